@@ -258,12 +258,12 @@ final class NodeDriver {
   }
 
   /** Sends the node's state directly to the others. An earlier such announcement ends. */
-  void spread(BroadcastProgress informing) {
+  void spread(BroadcastProgress progress) {
     input(
         now -> {
           spreading.end(now, swim.spreadConfirmed());
-          spreading = informing;
-          informing.begin(now, lastView);
+          spreading = progress;
+          progress.begin(now, lastView);
           swim.spread(now);
         });
   }

@@ -1,5 +1,6 @@
 package io.gossip.netty;
 
+import io.gossip.swim.TokenBucket;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -125,7 +126,7 @@ public final class Refusals {
 
   private final AtomicLongArray counts = new AtomicLongArray(Reason.values().length);
   private final LinkedHashMap<Key, Entry> recent = new LinkedHashMap<>();
-  private final Map<Reason, Bucket> limits = new EnumMap<>(Reason.class);
+  private final Map<Reason, TokenBucket> limits = new EnumMap<>(Reason.class);
   private final Map<Reason, Long> loggedAt = new EnumMap<>(Reason.class);
 
   /** Creates an empty record of refusals. */
@@ -203,12 +204,12 @@ public final class Refusals {
   }
 
   private boolean isToBeRemembered(Reason reason, long now) {
-    Bucket limit = limits.get(reason);
+    TokenBucket limit = limits.get(reason);
     if (limit == null) {
-      limit = new Bucket(REMEMBERED_PER_SECOND, now);
+      limit = TokenBucket.perSecond(REMEMBERED_PER_SECOND, now);
       limits.put(reason, limit);
     }
-    return limit.take(now);
+    return limit.take(now, 1);
   }
 
   /**

@@ -238,11 +238,11 @@ public final class Shell {
    *     the leave time-out, or when the node is stopped
    */
   public CompletableFuture<BroadcastProgress.Result> spread() {
-    BroadcastProgress informing = new BroadcastProgress();
-    if (!driver.execute(() -> driver.spread(informing))) {
-      informing.end(0, 0);
+    BroadcastProgress progress = new BroadcastProgress();
+    if (!driver.execute(() -> driver.spread(progress))) {
+      progress.end(0, 0);
     }
-    return informing.result();
+    return progress.result();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.gossip.netty;
 
+import io.gossip.swim.TokenBucket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Iterator;
@@ -39,18 +40,18 @@ final class SourceRates {
   static final int LOOPBACK_PER_SECOND = 200_000;
 
   // The source heard longest ago comes first.
-  private final Map<InetAddress, Bucket> strangers = new LinkedHashMap<>(16, 0.75f, true);
-  private final Map<InetSocketAddress, Bucket> members = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<InetAddress, TokenBucket> strangers = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<InetSocketAddress, TokenBucket> members = new LinkedHashMap<>(16, 0.75f, true);
 
   /** For all strangers whose datagrams prove nothing. */
-  private final Bucket allStrangers;
+  private final TokenBucket allStrangers;
 
   /** For all strangers whose datagrams name the current process of this node. */
-  private final Bucket allNamingThisProcess;
+  private final TokenBucket allNamingThisProcess;
 
   SourceRates(long now) {
-    allStrangers = new Bucket(ALL_STRANGERS_PER_SECOND, now);
-    allNamingThisProcess = new Bucket(ALL_STRANGERS_PER_SECOND, now);
+    allStrangers = TokenBucket.perSecond(ALL_STRANGERS_PER_SECOND, now);
+    allNamingThisProcess = TokenBucket.perSecond(ALL_STRANGERS_PER_SECOND, now);
   }
 
   /**
@@ -60,26 +61,26 @@ final class SourceRates {
    *     sender can that has heard from it; without this, a known source address proves nothing
    */
   boolean take(InetSocketAddress source, boolean namesThisProcess, long now) {
-    Bucket known = namesThisProcess ? members.get(source) : null;
+    TokenBucket known = namesThisProcess ? members.get(source) : null;
     if (known != null) {
-      return known.take(now);
+      return known.take(now, 1);
     }
-    Bucket all = namesThisProcess ? allNamingThisProcess : allStrangers;
+    TokenBucket all = namesThisProcess ? allNamingThisProcess : allStrangers;
     // Checked first, because in a flood from forged addresses this limit is the one that refuses.
-    return all.hasToken(now) && stranger(source.getAddress(), now).take(now) && all.take(now);
+    return all.has(now, 1) && stranger(source.getAddress(), now).take(now, 1) && all.take(now, 1);
   }
 
   /** Returns whether one more unencrypted datagram may be handled. */
   boolean takePlain(InetSocketAddress source, long now) {
-    Bucket known = members.get(source);
-    return known != null ? known.take(now) : stranger(source.getAddress(), now).take(now);
+    TokenBucket known = members.get(source);
+    return known != null ? known.take(now, 1) : stranger(source.getAddress(), now).take(now, 1);
   }
 
-  private Bucket stranger(InetAddress address, long now) {
-    Bucket bucket = strangers.get(address);
+  private TokenBucket stranger(InetAddress address, long now) {
+    TokenBucket bucket = strangers.get(address);
     if (bucket == null) {
       int rate = address.isLoopbackAddress() ? LOOPBACK_PER_SECOND : STRANGER_PER_SECOND;
-      bucket = new Bucket(rate, now);
+      bucket = TokenBucket.perSecond(rate, now);
       add(strangers, address, bucket);
     }
     return bucket;
@@ -88,11 +89,11 @@ final class SourceRates {
   /** Remembers that the source holds a key. */
   void addKeyHolder(InetSocketAddress source, long now) {
     if (!members.containsKey(source)) {
-      add(members, source, new Bucket(MEMBER_PER_SECOND, now));
+      add(members, source, TokenBucket.perSecond(MEMBER_PER_SECOND, now));
     }
   }
 
-  private static <K> void add(Map<K, Bucket> buckets, K source, Bucket bucket) {
+  private static <K> void add(Map<K, TokenBucket> buckets, K source, TokenBucket bucket) {
     if (buckets.size() >= MAX_SOURCES) {
       Iterator<K> oldest = buckets.keySet().iterator();
       oldest.next();

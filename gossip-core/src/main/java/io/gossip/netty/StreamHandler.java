@@ -76,7 +76,7 @@ final class StreamHandler extends SimpleChannelInboundHandler<ByteBuf> {
     if (from == null && ctx.channel().localAddress().equals(ctx.channel().remoteAddress())) {
       // If no process listens on the port, the kernel may choose that same port for this end. TCP
       // then connects the socket to itself.
-      streams.failed(this, StreamEnd.REFUSED);
+      streams.ended(this, StreamEnd.REFUSED);
       ctx.close();
       return;
     }

@@ -99,7 +99,7 @@ final class Streams {
         done -> {
           if (!done.isSuccess()) {
             log.debug("Cannot open a stream to {}", AddressText.of(to), done.cause());
-            failed(handler, end(done.cause()));
+            ended(handler, end(done.cause()));
           } else if (protection.seals() && active.containsKey(id)) {
             driver.reached(id); // it opens only when both ends have shown their keys
           }
@@ -252,11 +252,6 @@ final class Streams {
     } else if (active.containsKey(stream.id())) {
       driver.received(stream.id(), frame);
     }
-  }
-
-  /** Reports that the stream could not be opened. */
-  void failed(StreamHandler stream, StreamEnd end) {
-    ended(stream, end);
   }
 
   void ended(StreamHandler stream, StreamEnd end) {

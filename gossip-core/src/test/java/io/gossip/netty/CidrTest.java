@@ -28,6 +28,8 @@ class CidrTest {
     "2001:db8:0:fff0::/60, 2001:db8:0:ffff::1, true",
     "2001:db8:0:fff0::/60, 2001:db8:1::1, false",
     "::1/128, ::1, true",
+    "2000::/3, fd00::1, false",
+    "::ffff:10.0.0.0/104, 10.0.0.1, false",
     "::/0, 10.0.0.1, false"
   })
   void networkContainsTheAddressesThatBeginWithItsBits(

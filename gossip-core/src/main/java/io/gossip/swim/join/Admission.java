@@ -239,7 +239,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       outbox.sendBare(now, joiner.record.address(), new Ping(joiner.checkNonce, handle));
       if (step == 1) {
         streamPings.ping(
-            now, joiner.record.address(), joiner.checkNonce, handle, now + REACH_NANOS / 2, this);
+            joiner.record.address(), joiner.checkNonce, handle, now + REACH_NANOS / 2, this);
       }
     } else if (otherProcess != null) {
       refuseStale(now, stream, otherProcess.member.generation());
@@ -343,15 +343,6 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
         answer.add(new Update.Dead(end.handle(), end.incarnation(), List.of()));
       }
     }
-  }
-
-  /**
-   * Returns the member that was accepted on this stream; {@code null} if none was, or if it is no
-   * longer kept.
-   */
-  @Nullable Peer admittedOn(long stream) {
-    Joiner joiner = joiners.get(stream);
-    return joiner == null || !joiner.admitted ? null : list.find(joiner.record.handle());
   }
 
   /** Handles a request for a page of members. Only joiners that were accepted get one. */

@@ -2,8 +2,8 @@ package io.gossip.swim.probe;
 
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.TokenBucket;
 import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.TokenBucket;
 import io.gossip.swim.members.Trails;
 import org.jspecify.annotations.Nullable;
 

@@ -78,6 +78,6 @@ public final class ProbePaths {
     long deadline = probe.startedAt + probe.window - 1;
     long connected = Math.min(deadline, now + times.connect(now, probe.target, probe.window));
     Peer target = probe.target;
-    streams.ping(now, target.address(), probe.nonce, target.handle, connected, deadline, caller);
+    streams.ping(target.address(), probe.nonce, target.handle, connected, deadline, caller);
   }
 }

@@ -132,7 +132,7 @@ public final class ReturnChecks implements PendingPings.Sender, StreamPings.Call
     outbox.sendBare(now, record.address(), new Ping(nonce, record.handle()));
     if (step == 1) {
       streamPings.ping(
-          now, record.address(), nonce, record.handle(), now + END_NANOS - PING_AT_NANOS[1], this);
+          record.address(), nonce, record.handle(), now + END_NANOS - PING_AT_NANOS[1], this);
     }
   }
 

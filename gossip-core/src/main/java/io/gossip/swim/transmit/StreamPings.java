@@ -70,9 +70,8 @@ public final class StreamPings implements Streams.Owner {
   }
 
   /** Starts a ping with one deadline for the connection and the answer. */
-  public void ping(
-      long now, InetSocketAddress to, long nonce, long target, long deadline, Caller caller) {
-    ping(now, to, nonce, target, deadline, deadline, caller);
+  public void ping(InetSocketAddress to, long nonce, long target, long deadline, Caller caller) {
+    ping(to, nonce, target, deadline, deadline, caller);
   }
 
   /**
@@ -82,13 +81,7 @@ public final class StreamPings implements Streams.Owner {
    * @param deadline the time by which the answer must have arrived
    */
   public void ping(
-      long now,
-      InetSocketAddress to,
-      long nonce,
-      long target,
-      long reached,
-      long deadline,
-      Caller caller) {
+      InetSocketAddress to, long nonce, long target, long reached, long deadline, Caller caller) {
     long stream = streams.next(this);
     attempts.put(stream, new Attempt(caller, nonce, target, deadline));
     timers.always(reached, then -> timedOut(then, stream));

@@ -1,6 +1,7 @@
 package io.gossip.spring.lifecycle;
 
 import io.gossip.GossipNode;
+import io.gossip.membership.AddressText;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
 import java.util.ArrayList;
@@ -279,7 +280,7 @@ public final class LocalService {
     ServiceDefinition defined = definition.withGrpcPort(grpcPort);
     ServiceRecord own = defined.record(memberHost(), webPort, status(), known);
     List<String> others = new ArrayList<>(registeredElsewhere.get());
-    others.remove(own.uriHost() + ":" + own.port());
+    others.remove(AddressText.of(own.host(), own.port()));
     if (others.isEmpty()) {
       return own;
     }

@@ -1,5 +1,6 @@
 package io.gossip.spring.service;
 
+import io.gossip.membership.AddressText;
 import io.gossip.membership.Member;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -238,7 +239,7 @@ public record ServiceRecord(
 
   /** Returns the URI at which the instance is called. */
   public URI uri() {
-    return URI.create(scheme + "://" + uriHost() + ":" + port);
+    return URI.create(scheme + "://" + AddressText.of(host, port));
   }
 
   /** Returns the host as it is written in a URI, where an IPv6 address is in brackets. */

@@ -70,14 +70,15 @@ public final class Chaos {
       long faultTime = Line.now();
       String target = processes.causeFault(fault);
       ProcessGroup.pause(options.seconds * 1_000L);
-      Outcome outcome = Outcome.of(processes.notes(), options.customers, fault, target, faultTime);
+      Outcome outcome =
+          Outcome.of(processes.callLog(), options.customers, fault, target, faultTime);
       System.out.printf(Locale.ROOT, "%s, run %d: %s%n", fault.title(), number, outcome);
       String name = fault.name().toLowerCase(Locale.ROOT) + (options.retry ? "-retry" : "");
       Chart.write(
           options.out,
           number == 1 ? name : name + "-" + number,
           fault.title() + (options.retry ? ", with retry" : ""),
-          processes.notes(),
+          processes.callLog(),
           faultTime);
       return outcome;
     }

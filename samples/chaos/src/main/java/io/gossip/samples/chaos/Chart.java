@@ -31,7 +31,7 @@ final class Chart {
 
   private Chart() {}
 
-  static void write(Path folder, String name, String title, CallLog notes, long faultTime)
+  static void write(Path folder, String name, String title, CallLog callLog, long faultTime)
       throws IOException {
     Files.createDirectories(folder);
     XYChart chart =
@@ -47,21 +47,21 @@ final class Chart {
     chart.getStyler().setChartBackgroundColor(Color.WHITE);
     chart.getStyler().setLocale(Locale.ROOT);
     chart.getStyler().setMarkerSize(4);
-    add(chart, "answered", ANSWERED, notes, faultTime, false);
-    add(chart, "failed", FAILED, notes, faultTime, true);
+    add(chart, "answered", ANSWERED, callLog, faultTime, false);
+    add(chart, "failed", FAILED, callLog, faultTime, true);
     for (String format : List.of("svg", "png")) {
       try (OutputStream to = Files.newOutputStream(folder.resolve(name + "." + format))) {
         ChartEncoder.saveChart(chart, to, format);
       }
     }
-    writeCalls(folder.resolve(name + ".csv"), notes, faultTime);
+    writeCalls(folder.resolve(name + ".csv"), callLog, faultTime);
   }
 
   private static void add(
-      XYChart chart, String name, Color colour, CallLog notes, long faultTime, boolean failed) {
+      XYChart chart, String name, Color colour, CallLog callLog, long faultTime, boolean failed) {
     List<Double> seconds = new ArrayList<>();
     List<Double> millis = new ArrayList<>();
-    for (CallLog.Call call : notes.calls()) {
+    for (CallLog.Call call : callLog.calls()) {
       if (call.failed() == failed && call.due() >= faultTime - BEFORE_MICROS) {
         seconds.add((call.due() - faultTime) / 1e6);
         millis.add(call.took() / 1e3);
@@ -74,10 +74,10 @@ final class Chart {
     }
   }
 
-  private static void writeCalls(Path file, CallLog notes, long faultTime) throws IOException {
+  private static void writeCalls(Path file, CallLog callLog, long faultTime) throws IOException {
     List<String> lines = new ArrayList<>();
     lines.add("customer,seconds,ms,instance,failure");
-    for (CallLog.Call call : notes.calls()) {
+    for (CallLog.Call call : callLog.calls()) {
       lines.add(
           String.format(
               Locale.ROOT,

@@ -29,13 +29,13 @@ record Outcome(
     double median,
     double p99) {
 
-  /** Calculates the result from the notes of a run. */
-  static Outcome of(CallLog notes, int customers, Fault fault, String target, long faultTime) {
+  /** Calculates the result from the calls of a run. */
+  static Outcome of(CallLog callLog, int customers, Fault fault, String target, long faultTime) {
     Map<String, Integer> why = new TreeMap<>();
     double lastFailure = Double.NaN;
     int calls = 0;
     int failed = 0;
-    for (CallLog.Call call : notes.calls()) {
+    for (CallLog.Call call : callLog.calls()) {
       calls += call.due() >= faultTime ? 1 : 0;
       if (call.failed() && call.due() + call.took() >= faultTime) {
         failed++;
@@ -45,7 +45,7 @@ record Outcome(
       }
     }
     long[] latencies =
-        notes.calls().stream()
+        callLog.calls().stream()
             .filter(call -> !call.failed() && call.due() >= faultTime)
             .mapToLong(CallLog.Call::took)
             .sorted()
@@ -55,17 +55,17 @@ record Outcome(
         failed,
         why,
         lastFailure,
-        fault == Fault.ROLLING ? Double.NaN : out(notes, customers, target, faultTime),
-        firstUse(notes, faultTime),
+        fault == Fault.ROLLING ? Double.NaN : out(callLog, customers, target, faultTime),
+        firstUse(callLog, faultTime),
         percentile(latencies, 0.5),
         percentile(latencies, 0.99));
   }
 
-  private static double out(CallLog notes, int customers, String target, long faultTime) {
+  private static double out(CallLog callLog, int customers, String target, long faultTime) {
     double slowest = 0;
     for (int customer = 0; customer < customers; customer++) {
       double first = Double.NaN;
-      for (CallLog.Rotation rotation : notes.rotations()) {
+      for (CallLog.Rotation rotation : callLog.rotations()) {
         if (rotation.customer() == customer
             && rotation.at() >= faultTime
             && Double.isNaN(first)
@@ -81,10 +81,10 @@ record Outcome(
     return slowest;
   }
 
-  private static double firstUse(CallLog notes, long faultTime) {
+  private static double firstUse(CallLog callLog, long faultTime) {
     double slowest = Double.NaN;
-    List<CallLog.Call> calls = notes.calls();
-    for (CallLog.Ready ready : notes.ready()) {
+    List<CallLog.Call> calls = callLog.calls();
+    for (CallLog.Ready ready : callLog.ready()) {
       if (ready.at() < faultTime) {
         continue;
       }

@@ -40,13 +40,13 @@ final class ProcessGroup implements AutoCloseable {
           InventoryInstance.class,
           settings,
           options.quiet,
-          line -> notes.instance(name, line));
+          line -> callLog.instance(name, line));
     }
   }
 
   private final Options options;
   private final @Nullable NamespacePair network;
-  private final CallLog notes = new CallLog();
+  private final CallLog callLog = new CallLog();
   private final List<Instance> instances = new ArrayList<>();
   private final List<Child> customers = new ArrayList<>();
 
@@ -95,7 +95,7 @@ final class ProcessGroup implements AutoCloseable {
                   "--rate=" + options.rate / options.customers,
                   "--spring.cloud.loadbalancer.retry.enabled=" + options.retry),
               options.quiet,
-              line -> notes.customer(customer, line)));
+              line -> callLog.customer(customer, line)));
     }
     await("all customers to see all instances", this::allAreInRotation);
   }
@@ -104,8 +104,8 @@ final class ProcessGroup implements AutoCloseable {
     return network == null ? List.of() : network.prefix(alone);
   }
 
-  CallLog notes() {
-    return notes;
+  CallLog callLog() {
+    return callLog;
   }
 
   /**
@@ -115,7 +115,7 @@ final class ProcessGroup implements AutoCloseable {
   void startCalls() {
     customers.forEach(Child::go);
     int second = (int) Math.ceil(options.rate);
-    await("calls to be answered soon", () -> notes.areAnsweredWithin(second, CALM_MICROS));
+    await("calls to be answered soon", () -> callLog.areAnsweredWithin(second, CALM_MICROS));
   }
 
   /** Causes the fault, and returns the name of the last instance that had it. */
@@ -155,7 +155,7 @@ final class ProcessGroup implements AutoCloseable {
   }
 
   private boolean allAreInRotation() {
-    return notes.allHave(options.customers, options.instances);
+    return callLog.allHave(options.customers, options.instances);
   }
 
   private void await(String what, BooleanSupplier condition) {

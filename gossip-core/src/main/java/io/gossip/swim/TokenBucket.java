@@ -1,4 +1,4 @@
-package io.gossip.swim.members;
+package io.gossip.swim;
 
 /**
  * A rate limit that allows bursts. It holds tokens up to its capacity, and is refilled at a
@@ -31,12 +31,24 @@ public final class TokenBucket {
     this.tokens = capacity;
   }
 
+  /** Returns a bucket that holds the tokens of two seconds. The time may be negative. */
+  public static TokenBucket perSecond(double rate, long now) {
+    TokenBucket bucket = new TokenBucket(2 * rate, rate);
+    bucket.refilledAt = now;
+    return bucket;
+  }
+
+  /** Returns whether the amount is there. */
+  public boolean has(long now, double amount) {
+    refill(now);
+    return missing(amount) <= ROUNDING;
+  }
+
   /**
    * Takes the amount if it is there, and returns true; otherwise takes nothing and returns false.
    */
   public boolean take(long now, double amount) {
-    refill(now);
-    if (missing(amount) > ROUNDING) {
+    if (!has(now, amount)) {
       return false;
     }
     tokens -= amount;
@@ -68,7 +80,7 @@ public final class TokenBucket {
   }
 
   private void refill(long now) {
-    if (now > refilledAt) {
+    if (now - refilledAt > 0) {
       tokens = Math.min(capacity, tokens + (now - refilledAt) * perNano);
       refilledAt = now;
     }

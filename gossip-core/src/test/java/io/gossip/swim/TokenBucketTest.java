@@ -1,4 +1,4 @@
-package io.gossip.swim.members;
+package io.gossip.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
