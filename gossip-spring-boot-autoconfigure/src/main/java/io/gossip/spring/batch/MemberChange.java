@@ -2,6 +2,7 @@ package io.gossip.spring.batch;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.spring.history.TransitionType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,27 +54,16 @@ public record MemberChange(Kind kind, Member member) {
   }
 
   private static @Nullable Kind kind(MembershipEvent event) {
-    if (event instanceof MembershipEvent.Joined) {
-      return Kind.JOINED;
-    }
-    if (event instanceof MembershipEvent.Updated) {
-      return Kind.UPDATED;
-    }
-    if (event instanceof MembershipEvent.Restarted) {
-      return Kind.RESTARTED;
-    }
-    if (event instanceof MembershipEvent.Suspected) {
-      return Kind.SUSPECTED;
-    }
-    if (event instanceof MembershipEvent.Recovered) {
-      return Kind.RECOVERED;
-    }
-    if (event instanceof MembershipEvent.Failed) {
-      return Kind.FAILED;
-    }
-    if (event instanceof MembershipEvent.Left) {
-      return Kind.LEFT;
-    }
-    return event instanceof MembershipEvent.Forgotten ? Kind.EVICTED : null;
+    return switch (TransitionType.of(event)) {
+      case JOINED -> Kind.JOINED;
+      case UPDATED -> Kind.UPDATED;
+      case RESTARTED -> Kind.RESTARTED;
+      case SUSPECTED -> Kind.SUSPECTED;
+      case RECOVERED -> Kind.RECOVERED;
+      case FAILED -> Kind.FAILED;
+      case LEFT -> Kind.LEFT;
+      case FORGOTTEN -> Kind.EVICTED;
+      default -> null;
+    };
   }
 }

@@ -4,9 +4,12 @@ import io.gossip.MembershipListener;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.MembershipEvent.ZoneReachable;
+import io.gossip.membership.MembershipEvent.ZoneUnreachable;
 import io.gossip.membership.NodeId;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.damping.FlapRecord.Absence;
+import io.gossip.spring.history.TransitionType;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -121,46 +124,43 @@ public final class FlapScores implements MembershipListener {
   @Override
   public synchronized void onEvent(MembershipEvent event, Membership view) {
     Member member = event.member();
-    if (event instanceof MembershipEvent.Isolated || event instanceof MembershipEvent.Connected) {
-      clearAbsences();
-    } else if (event instanceof MembershipEvent.ZoneUnreachable unreachable) {
-      unreachable.members().forEach(this::clearAbsence);
-    } else if (event instanceof MembershipEvent.ZoneReachable reachable) {
-      reachable.members().forEach(this::clearAbsence);
-    } else if (!member.id().equals(view.self().id())) {
-      handle(event, member);
+    TransitionType type = TransitionType.of(event);
+    switch (type) {
+      case ISOLATED, CONNECTED -> clearAbsences();
+      case ZONE_UNREACHABLE -> ((ZoneUnreachable) event).members().forEach(this::clearAbsence);
+      case ZONE_REACHABLE -> ((ZoneReachable) event).members().forEach(this::clearAbsence);
+      default -> {
+        if (!member.id().equals(view.self().id())) {
+          handle(type, member);
+        }
+      }
     }
   }
 
-  private void handle(MembershipEvent event, Member member) {
+  private void handle(TransitionType type, Member member) {
     FlapRecord known = endpoints.get(member.id());
     if (known != null && known.isOfAnotherService(member)) {
       endpoints.remove(member.id());
       refreshDamped();
     }
-    if (event instanceof MembershipEvent.Suspected) {
-      remember(member).markAbsent(Absence.SILENT);
-    } else if (event instanceof MembershipEvent.Failed) {
-      remember(member).markAbsent(Absence.FAILED);
-    } else if (event instanceof MembershipEvent.Restarted) {
-      addPenalty(remember(member), member, RESTART);
-    } else if (event instanceof MembershipEvent.Joined) {
-      joined(member);
-    } else if (event instanceof MembershipEvent.Forgotten) {
-      endpoints.remove(member.id());
-    } else {
-      changed(event, member);
+    switch (type) {
+      case SUSPECTED -> remember(member).markAbsent(Absence.SILENT);
+      case FAILED -> remember(member).markAbsent(Absence.FAILED);
+      case RESTARTED -> addPenalty(remember(member), member, RESTART);
+      case JOINED -> joined(member);
+      case FORGOTTEN -> endpoints.remove(member.id());
+      default -> changed(type, member);
     }
   }
 
-  private void changed(MembershipEvent event, Member member) {
+  private void changed(TransitionType type, Member member) {
     FlapRecord endpoint = endpoints.get(member.id());
     if (endpoint == null) {
       return;
     }
-    if (event instanceof MembershipEvent.Recovered && endpoint.absence() == Absence.SILENT) {
+    if (type == TransitionType.RECOVERED && endpoint.absence() == Absence.SILENT) {
       addPenalty(endpoint, member, SUSPICION);
-    } else if (event instanceof MembershipEvent.Left) {
+    } else if (type == TransitionType.LEFT) {
       endpoint.markAbsent(Absence.NONE);
     }
     endpoint.update(member);

@@ -4,6 +4,16 @@ import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.MembershipEvent.Conflict;
+import io.gossip.membership.MembershipEvent.Failed;
+import io.gossip.membership.MembershipEvent.Joined;
+import io.gossip.membership.MembershipEvent.Recovered;
+import io.gossip.membership.MembershipEvent.Restarted;
+import io.gossip.membership.MembershipEvent.Suspected;
+import io.gossip.membership.MembershipEvent.Updated;
+import io.gossip.membership.MembershipEvent.ZoneReachable;
+import io.gossip.membership.MembershipEvent.ZoneUnreachable;
+import io.gossip.spring.history.TransitionType;
 import io.gossip.spring.service.ServiceChange;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
@@ -79,76 +89,52 @@ final class EventTranslator {
 
   private @Nullable GossipEvent event(MembershipEvent event, Membership view) {
     Member member = event.member();
-    if (event instanceof MembershipEvent.Joined joined) {
-      return new MemberJoinedEvent(node, view, joined);
-    }
-    if (event instanceof MembershipEvent.Updated updated) {
-      return new MemberUpdatedEvent(node, view, member, updated.previous());
-    }
-    if (event instanceof MembershipEvent.Restarted restarted) {
-      return new MemberRestartedEvent(node, view, member, restarted.previous());
-    }
-    if (event instanceof MembershipEvent.Suspected suspected) {
-      return suspicion ? new MemberSuspectedEvent(node, view, suspected) : null;
-    }
-    if (event instanceof MembershipEvent.Recovered recovered) {
-      return suspicion ? new MemberRecoveredEvent(node, view, recovered) : null;
-    }
-    if (event instanceof MembershipEvent.Failed failed) {
-      return new MemberFailedEvent(node, view, failed);
-    }
-    if (event instanceof MembershipEvent.Left) {
-      return new MemberLeftEvent(node, view, member);
-    }
-    if (event instanceof MembershipEvent.Forgotten) {
-      return new MemberEvictedEvent(node, view, member);
-    }
-    return nodeEvent(event, view);
+    return switch (TransitionType.of(event)) {
+      case JOINED -> new MemberJoinedEvent(node, view, (Joined) event);
+      case UPDATED -> new MemberUpdatedEvent(node, view, member, ((Updated) event).previous());
+      case RESTARTED ->
+          new MemberRestartedEvent(node, view, member, ((Restarted) event).previous());
+      case SUSPECTED -> suspicion ? new MemberSuspectedEvent(node, view, (Suspected) event) : null;
+      case RECOVERED -> suspicion ? new MemberRecoveredEvent(node, view, (Recovered) event) : null;
+      case FAILED -> new MemberFailedEvent(node, view, (Failed) event);
+      case LEFT -> new MemberLeftEvent(node, view, member);
+      case FORGOTTEN -> new MemberEvictedEvent(node, view, member);
+      case ZONE_UNREACHABLE ->
+          new GossipZoneUnreachableEvent(
+              node, view, ((ZoneUnreachable) event).zone(), affectedMembers(event));
+      case ZONE_REACHABLE ->
+          new GossipZoneReachableEvent(
+              node, view, ((ZoneReachable) event).zone(), affectedMembers(event));
+      case ISOLATED -> new GossipIsolatedEvent(node, view);
+      case CONNECTED -> connected(view);
+      case CONFLICT -> new GossipConflictEvent(node, view, ((Conflict) event).other());
+      case RESYNC -> throw new AssertionError(event);
+    };
   }
 
-  private GossipEvent nodeEvent(MembershipEvent event, Membership view) {
-    if (event instanceof MembershipEvent.Isolated) {
-      return new GossipIsolatedEvent(node, view);
-    }
-    if (event instanceof MembershipEvent.Connected) {
-      boolean again = joined;
-      joined = true;
-      return again
-          ? new GossipReconnectedEvent(node, view)
-          : new GossipClusterJoinedEvent(node, view);
-    }
-    if (event instanceof MembershipEvent.ZoneUnreachable cut) {
-      return new GossipZoneUnreachableEvent(node, view, cut.zone(), cut.members());
-    }
-    if (event instanceof MembershipEvent.ZoneReachable healed) {
-      return new GossipZoneReachableEvent(node, view, healed.zone(), healed.members());
-    }
-    if (event instanceof MembershipEvent.Conflict conflict) {
-      return new GossipConflictEvent(node, view, conflict.other());
-    }
-    throw new AssertionError(event);
+  private GossipEvent connected(Membership view) {
+    boolean again = joined;
+    joined = true;
+    return again
+        ? new GossipReconnectedEvent(node, view)
+        : new GossipClusterJoinedEvent(node, view);
   }
 
   /** Returns the members that an event is about, as they are after it. */
   private static List<Member> affectedMembers(MembershipEvent event) {
-    if (event instanceof MembershipEvent.ZoneUnreachable cut) {
-      return cut.members();
-    }
-    if (event instanceof MembershipEvent.ZoneReachable healed) {
-      return healed.members();
-    }
-    boolean aboutNode =
-        event instanceof MembershipEvent.Isolated
-            || event instanceof MembershipEvent.Connected
-            || event instanceof MembershipEvent.Conflict;
-    return aboutNode ? List.of() : List.of(event.member());
+    return switch (TransitionType.of(event)) {
+      case ZONE_UNREACHABLE -> ((ZoneUnreachable) event).members();
+      case ZONE_REACHABLE -> ((ZoneReachable) event).members();
+      case ISOLATED, CONNECTED, CONFLICT -> List.of();
+      default -> List.of(event.member());
+    };
   }
 
   private void addStatus(List<GossipEvent> events, MembershipEvent event, Membership view) {
     Member previous =
-        event instanceof MembershipEvent.Updated updated
+        event instanceof Updated updated
             ? updated.previous()
-            : event instanceof MembershipEvent.Restarted restarted ? restarted.previous() : null;
+            : event instanceof Restarted restarted ? restarted.previous() : null;
     if (previous == null) {
       return;
     }

@@ -5,7 +5,14 @@ import io.gossip.membership.AddressText;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.MembershipEvent.Conflict;
+import io.gossip.membership.MembershipEvent.Failed;
 import io.gossip.membership.MembershipEvent.Joined;
+import io.gossip.membership.MembershipEvent.Recovered;
+import io.gossip.membership.MembershipEvent.Suspected;
+import io.gossip.membership.MembershipEvent.Updated;
+import io.gossip.membership.MembershipEvent.ZoneReachable;
+import io.gossip.membership.MembershipEvent.ZoneUnreachable;
 import io.gossip.spring.service.ServiceRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,60 +30,44 @@ public final class Transitions {
    */
   public static @Nullable Transition of(MembershipEvent event, Membership view) {
     Member member = event.member();
-    if (event instanceof Joined joined) {
-      return of(TransitionType.JOINED, member, joined(joined));
+    TransitionType type = TransitionType.of(event);
+    String reason = reason(type, event, view);
+    if (reason == null) {
+      return null;
     }
-    if (event instanceof MembershipEvent.Updated updated) {
-      String changes = RelevantChanges.between(updated.previous(), member);
-      return changes == null ? null : of(TransitionType.UPDATED, member, changes);
-    }
-    if (event instanceof MembershipEvent.Restarted) {
-      return of(
-          TransitionType.RESTARTED, member, "a new process at " + AddressText.of(member.address()));
-    }
-    if (event instanceof MembershipEvent.Suspected suspected) {
-      return of(
-          TransitionType.SUSPECTED, member, suspected.reason(), names(suspected.accusations()));
-    }
-    if (event instanceof MembershipEvent.Recovered recovered) {
-      return of(TransitionType.RECOVERED, member, recovered.reason());
-    }
-    if (event instanceof MembershipEvent.Failed failed) {
-      return of(TransitionType.FAILED, member, failed.reason(), names(failed.accusations()));
-    }
-    if (event instanceof MembershipEvent.Left) {
-      return of(TransitionType.LEFT, member, "it announced that it leaves");
-    }
-    if (event instanceof MembershipEvent.Forgotten) {
-      return of(TransitionType.FORGOTTEN, member, "it is no longer remembered");
-    }
-    return ofNode(event, view);
+    return switch (type) {
+      case SUSPECTED -> of(type, member, reason, names(((Suspected) event).accusations()));
+      case FAILED -> of(type, member, reason, names(((Failed) event).accusations()));
+      case ZONE_UNREACHABLE -> ofZone(type, member, ((ZoneUnreachable) event).zone(), reason);
+      case ZONE_REACHABLE -> ofZone(type, member, ((ZoneReachable) event).zone(), reason);
+      default -> of(type, member, reason);
+    };
   }
 
-  private static Transition ofNode(MembershipEvent event, Membership view) {
-    Member self = event.member();
-    if (event instanceof MembershipEvent.ZoneUnreachable cut) {
-      String reason =
-          "unreachable; its " + cut.members().size() + " members are kept and called last";
-      return ofZone(TransitionType.ZONE_UNREACHABLE, self, cut.zone(), reason);
-    }
-    if (event instanceof MembershipEvent.ZoneReachable healed) {
-      String reason = "answers again; " + healed.members().size() + " members are back";
-      return ofZone(TransitionType.ZONE_REACHABLE, self, healed.zone(), reason);
-    }
-    if (event instanceof MembershipEvent.Isolated) {
-      return of(TransitionType.ISOLATED, self, "it hears no other member, or only few");
-    }
-    if (event instanceof MembershipEvent.Connected) {
-      String members = "; " + view.members().size() + " members";
-      return of(TransitionType.CONNECTED, self, "it hears most of the others" + members);
-    }
-    if (event instanceof MembershipEvent.Conflict conflict) {
-      String reason =
-          "another running process has the same id, at " + AddressText.of(conflict.other());
-      return of(TransitionType.CONFLICT, self, reason);
-    }
-    throw new AssertionError(event);
+  private static @Nullable String reason(
+      TransitionType type, MembershipEvent event, Membership view) {
+    return switch (type) {
+      case JOINED -> joined((Joined) event);
+      case UPDATED -> RelevantChanges.between(((Updated) event).previous(), event.member());
+      case RESTARTED -> "a new process at " + AddressText.of(event.member().address());
+      case SUSPECTED -> ((Suspected) event).reason();
+      case RECOVERED -> ((Recovered) event).reason();
+      case FAILED -> ((Failed) event).reason();
+      case LEFT -> "it announced that it leaves";
+      case FORGOTTEN -> "it is no longer remembered";
+      case ZONE_UNREACHABLE ->
+          "unreachable; its "
+              + ((ZoneUnreachable) event).members().size()
+              + " members are kept and called last";
+      case ZONE_REACHABLE ->
+          "answers again; " + ((ZoneReachable) event).members().size() + " members are back";
+      case ISOLATED -> "it hears no other member, or only few";
+      case CONNECTED -> "it hears most of the others; " + view.members().size() + " members";
+      case CONFLICT ->
+          "another running process has the same id, at "
+              + AddressText.of(((Conflict) event).other());
+      case RESYNC -> throw new AssertionError(event);
+    };
   }
 
   /**

@@ -54,14 +54,11 @@ final class MemberLines {
   }
 
   private static Level level(MembershipEvent event) {
-    if (event instanceof MembershipEvent.ZoneUnreachable) {
-      return Level.WARN;
-    }
-    boolean isInfo =
-        MembershipLog.isAboutPresence(event)
-            || event instanceof MembershipEvent.ZoneReachable
-            || event instanceof MembershipEvent.Connected;
-    return isInfo ? Level.INFO : Level.DEBUG;
+    return switch (TransitionType.of(event)) {
+      case ZONE_UNREACHABLE -> Level.WARN;
+      case JOINED, RESTARTED, LEFT, FAILED, ZONE_REACHABLE, CONNECTED -> Level.INFO;
+      default -> Level.DEBUG;
+    };
   }
 
   private static LoggingEventBuilder withFields(

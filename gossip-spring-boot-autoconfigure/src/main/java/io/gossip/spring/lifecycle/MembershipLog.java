@@ -6,6 +6,7 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.spring.batch.ChangeCounts;
 import io.gossip.spring.batch.Debouncer;
 import io.gossip.spring.batch.MemberChange;
+import io.gossip.spring.history.TransitionType;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -53,11 +54,11 @@ public final class MembershipLog implements MembershipListener, DisposableBean {
   }
 
   /** Returns whether a member appears or disappears. All members of a cluster may do so at once. */
-  static boolean isAboutPresence(MembershipEvent event) {
-    return event instanceof MembershipEvent.Joined
-        || event instanceof MembershipEvent.Restarted
-        || event instanceof MembershipEvent.Left
-        || event instanceof MembershipEvent.Failed;
+  private static boolean isAboutPresence(MembershipEvent event) {
+    return switch (TransitionType.of(event)) {
+      case JOINED, RESTARTED, LEFT, FAILED -> true;
+      default -> false;
+    };
   }
 
   /** Returns whether the event gets its own line. If not, it has been counted. */
