@@ -10,6 +10,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.damping.FlapRecord.Absence;
 import io.gossip.spring.history.TransitionType;
+import io.gossip.spring.service.AvoidedMembers;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -73,7 +74,7 @@ public final class FlapScores implements MembershipListener {
   private final LongSupplier nanoTime;
   private final double ceiling;
   private final LinkedHashMap<NodeId, FlapRecord> endpoints = new LinkedHashMap<>();
-  private volatile Damped damped = Damped.NO_MEMBERS;
+  private volatile AvoidedMembers<NodeId> damped = AvoidedMembers.none();
 
   /** Starts without any flaps. */
   public FlapScores(GossipProperties.FlapDamping properties) {
@@ -89,8 +90,8 @@ public final class FlapScores implements MembershipListener {
   }
 
   /** Returns the members that are damped now. */
-  public Damped damped() {
-    Damped now = damped;
+  public AvoidedMembers<NodeId> damped() {
+    AvoidedMembers<NodeId> now = damped;
     if (!now.isEmpty() && now.isOver(nanoTime.getAsLong())) {
       return refreshDamped();
     }
@@ -256,7 +257,7 @@ public final class FlapScores implements MembershipListener {
     }
   }
 
-  private synchronized Damped refreshDamped() {
+  private synchronized AvoidedMembers<NodeId> refreshDamped() {
     long now = nanoTime.getAsLong();
     Map<NodeId, Long> until = new HashMap<>();
     endpoints.forEach(
@@ -265,7 +266,7 @@ public final class FlapScores implements MembershipListener {
             until.put(id, endpoint.dampedUntil());
           }
         });
-    damped = Damped.of(until);
+    damped = AvoidedMembers.of(until, now);
     return damped;
   }
 

@@ -1,12 +1,13 @@
 package io.gossip.spring.discovery;
 
 import io.gossip.membership.Identity;
-import io.gossip.spring.damping.Damped;
+import io.gossip.membership.NodeId;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.WebAddress;
 import io.gossip.spring.quarantine.Quarantine;
-import io.gossip.spring.quarantine.Quarantined;
+import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.AvoidedMembers;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -29,64 +29,21 @@ public final class ServiceInstances {
   /**
    * The lists that were built from one list of the directory. They are valid as long as the
    * directory returns the same list object.
-   *
-   * @param open instances whose address is not known to be closed; contains all instances of
-   *     members, because their addresses are not checked
    */
   private record InstanceLists(
-      List<GossipInstance> from,
-      List<ServiceInstance> all,
-      List<ServiceInstance> open,
-      List<ServiceInstance> unsuspected) {
-
-    static final InstanceLists NOTHING =
-        new InstanceLists(List.of(), List.of(), List.of(), List.of());
-
-    List<ServiceInstance> first(boolean avoidSuspects) {
-      List<ServiceInstance> first = avoidSuspects && !unsuspected.isEmpty() ? unsuspected : open;
-      return first.isEmpty() ? all : first;
-    }
+      List<GossipInstance> from, List<ServiceInstance> all, List<ServiceInstance> unsuspected) {
+    static final InstanceLists NOTHING = new InstanceLists(List.of(), List.of(), List.of());
   }
 
-  /**
-   * The cluster's lists joined with the instances of other registries. Valid as long as both are
-   * the same objects.
-   */
-  private record JoinedLists(InstanceLists ours, OtherInstances.Found others, InstanceLists both) {
-
-    @SuppressWarnings("ReferenceEquality") // each change creates new objects
-    boolean isOf(InstanceLists made, OtherInstances.Found found) {
-      return ours == made && others == found;
-    }
-  }
-
-  /**
-   * The instances that remain when those to avoid are left out. Valid as long as all inputs are the
-   * same objects.
-   */
-  private record PreferredInstances(
-      InstanceLists of,
-      Damped damped,
-      Quarantined quarantined,
-      boolean avoidSuspects,
-      List<ServiceInstance> list) {
-
-    @SuppressWarnings("ReferenceEquality") // each change creates new objects
-    boolean isOf(InstanceLists made, Damped flapping, Quarantined unreachable, boolean avoid) {
-      return of == made
-          && damped == flapping
-          && quarantined == unreachable
-          && avoidSuspects == avoid;
-    }
-  }
+  private static final AvoidedMembers<Identity> NO_QUARANTINE = AvoidedMembers.none();
+  private static final AvoidedMembers<NodeId> NO_DAMPING = AvoidedMembers.none();
 
   private final GossipServices services;
   private final @Nullable FlapScores scores;
   private final Map<String, InstanceLists> made = new ConcurrentHashMap<>();
   private final @Nullable Quarantine quarantine;
-  private final Map<String, PreferredInstances> chosen = new ConcurrentHashMap<>();
+  private final Map<String, InstanceChoice> chosen = new ConcurrentHashMap<>();
   private final @Nullable OtherInstances others;
-  private final Map<String, JoinedLists> joined = new ConcurrentHashMap<>();
 
   /**
    * Creates the instances of these services, without flap damping, quarantine and other registries.
@@ -128,30 +85,21 @@ public final class ServiceInstances {
   }
 
   /**
-   * Returns the instances to call first, of the cluster and of other registries. The list is empty
-   * only if there is no instance at all. Instances that calls of this application could not reach
-   * are left out as long as another instance remains, and so are suspects if {@code avoidSuspects}
-   * is set. Of the rest, flapping instances are left out as long as at least half remain: they do
-   * answer at the moment, and a few others should not have to take all calls.
+   * Returns the instances to call, of the cluster and of other registries. Instances with a reason
+   * to {@linkplain Avoidance avoid} them are left out as long as enough others remain. The list is
+   * empty only if there is no instance at all.
    */
   public List<ServiceInstance> preferred(String name, boolean avoidSuspects) {
-    String serviceId = name.toLowerCase(Locale.ROOT);
-    InstanceLists lists = join(name, of(serviceId));
-    Damped damped = scores == null ? Damped.NO_MEMBERS : scores.damped();
-    Quarantined unreachable = quarantine == null ? Quarantined.NO_MEMBERS : quarantine.current();
-    if ((damped.isEmpty() && unreachable.isEmpty()) || lists.all.isEmpty()) {
-      chosen.remove(serviceId);
-      return lists.first(avoidSuspects);
-    }
-    PreferredInstances known = chosen.get(serviceId);
-    if (known == null || !known.isOf(lists, damped, unreachable, avoidSuspects)) {
-      List<ServiceInstance> reachable = reachable(lists, unreachable, avoidSuspects);
-      known =
-          new PreferredInstances(
-              lists, damped, unreachable, avoidSuspects, withoutFlapping(reachable, damped));
-      chosen.put(serviceId, known);
-    }
-    return known.list;
+    return choice(name, avoidSuspects).called();
+  }
+
+  /** Returns why an instance is not among the {@link #preferred} ones; {@code null} if it is. */
+  public @Nullable Avoidance whyAvoided(GossipInstance instance, boolean avoidSuspects) {
+    Avoidance reason = services.whyNotListed(instance);
+    return reason != null
+        ? reason
+        : choice(instance.service().serviceId(), avoidSuspects)
+            .reason(instance.member().identity());
   }
 
   /**
@@ -170,29 +118,25 @@ public final class ServiceInstances {
     return others != null;
   }
 
-  private InstanceLists join(String name, InstanceLists ours) {
-    OtherInstances.Found found = others == null ? OtherInstances.Found.NONE : others.of(name);
-    if (found.all().isEmpty()) {
-      joined.remove(name);
-      return ours;
+  private InstanceChoice choice(String name, boolean avoidSuspects) {
+    InstanceChoice.Inputs inputs =
+        new InstanceChoice.Inputs(
+            of(name).all,
+            others == null ? OtherInstances.Found.NONE : others.of(name),
+            quarantine == null ? NO_QUARANTINE : quarantine.current(),
+            scores == null ? NO_DAMPING : scores.damped(),
+            avoidSuspects);
+    String serviceId = name.toLowerCase(Locale.ROOT);
+    InstanceChoice choice = chosen.get(serviceId);
+    if (choice == null || !choice.isFor(inputs)) {
+      choice = new InstanceChoice(inputs);
+      if (choice.called().isEmpty()) {
+        chosen.remove(serviceId);
+      } else {
+        chosen.put(serviceId, choice);
+      }
     }
-    JoinedLists known = joined.get(name);
-    if (known == null || !known.isOf(ours, found)) {
-      InstanceLists both =
-          new InstanceLists(
-              ours.from,
-              concat(ours.all, found.all()),
-              concat(ours.open, found.open()),
-              concat(ours.unsuspected, found.open()));
-      known = new JoinedLists(ours, found, both);
-      joined.put(name, known);
-    }
-    return known.both;
-  }
-
-  private static List<ServiceInstance> concat(
-      List<ServiceInstance> ours, List<ServiceInstance> others) {
-    return Stream.concat(ours.stream(), others.stream()).toList();
+    return choice;
   }
 
   /** Returns the names of the services that have an instance, ordered. */
@@ -231,25 +175,8 @@ public final class ServiceInstances {
         unsuspected.add(made);
       }
     }
-    List<ServiceInstance> every = List.copyOf(all);
-    return new InstanceLists(from, every, every, List.copyOf(unsuspected));
-  }
 
-  private static List<ServiceInstance> reachable(
-      InstanceLists lists, Quarantined unreachable, boolean avoidSuspects) {
-    for (List<ServiceInstance> candidates :
-        List.of(lists.first(avoidSuspects), lists.open, lists.all)) {
-      List<ServiceInstance> rest = without(candidates, unreachable);
-      if (!rest.isEmpty()) {
-        return rest;
-      }
-    }
-    return lists.first(avoidSuspects);
-  }
-
-  private static List<ServiceInstance> without(
-      List<ServiceInstance> instances, Quarantined unreachable) {
-    return instances.stream().filter(each -> !unreachable.contains(identity(each))).toList();
+    return new InstanceLists(from, List.copyOf(all), List.copyOf(unsuspected));
   }
 
   /**
@@ -260,12 +187,5 @@ public final class ServiceInstances {
     return instance instanceof GossipServiceInstance ours
         ? ours.instance().member().identity()
         : WebAddress.of(instance).identity();
-  }
-
-  private static List<ServiceInstance> withoutFlapping(
-      List<ServiceInstance> candidates, Damped damped) {
-    List<ServiceInstance> rest =
-        candidates.stream().filter(each -> !damped.contains(identity(each).id())).toList();
-    return rest.size() * 2 >= candidates.size() ? rest : candidates;
   }
 }

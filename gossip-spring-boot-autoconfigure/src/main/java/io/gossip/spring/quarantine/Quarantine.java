@@ -1,6 +1,7 @@
 package io.gossip.spring.quarantine;
 
 import io.gossip.membership.Identity;
+import io.gossip.spring.service.AvoidedMembers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -48,7 +49,7 @@ public final class Quarantine {
   private final LongSupplier nanoTime;
   private final LinkedHashMap<Identity, QuarantineEntry> entries = new LinkedHashMap<>();
   private volatile boolean empty = true;
-  private volatile Quarantined current = Quarantined.NO_MEMBERS;
+  private volatile AvoidedMembers<Identity> current = AvoidedMembers.none();
 
   /**
    * Creates an empty quarantine.
@@ -65,8 +66,8 @@ public final class Quarantine {
   }
 
   /** Returns the members that are in quarantine now. */
-  public Quarantined current() {
-    Quarantined known = current;
+  public AvoidedMembers<Identity> current() {
+    AvoidedMembers<Identity> known = current;
     if (!known.isEmpty() && known.isOver(nanoTime.getAsLong())) {
       return updateCurrent();
     }
@@ -139,7 +140,7 @@ public final class Quarantine {
     }
   }
 
-  private synchronized Quarantined updateCurrent() {
+  private synchronized AvoidedMembers<Identity> updateCurrent() {
     long now = nanoTime.getAsLong();
     Map<Identity, Long> until = new HashMap<>();
     Iterator<Map.Entry<Identity, QuarantineEntry>> all = entries.entrySet().iterator();
@@ -153,7 +154,7 @@ public final class Quarantine {
       }
     }
     empty = entries.isEmpty();
-    current = Quarantined.of(until, now);
+    current = AvoidedMembers.of(until, now);
     return current;
   }
 }

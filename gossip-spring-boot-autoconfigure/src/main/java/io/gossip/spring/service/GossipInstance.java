@@ -32,10 +32,7 @@ public record GossipInstance(Member member, ServiceRecord service) {
    * a port and a weight.
    */
   public boolean isRoutable() {
-    return member.status().isActive()
-        && service.status() == ServiceStatus.UP
-        && service.port() > 0
-        && service.weight() > 0;
+    return Avoidance.byAllCallers(this) == null;
   }
 
   /** Returns the zone in which the instance runs; empty if it is unknown. */

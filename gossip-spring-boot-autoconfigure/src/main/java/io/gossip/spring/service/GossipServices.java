@@ -65,4 +65,11 @@ public final class GossipServices {
   public Set<String> names() {
     return current().services();
   }
+
+  /** Returns why an instance is not among the {@link #instances}; {@code null} if it is. */
+  public @Nullable Avoidance whyNotListed(GossipInstance instance) {
+    Avoidance reason = Avoidance.byAllCallers(instance);
+    boolean isHidden = !includeSelf && instance.member().id().equals(view.get().self().id());
+    return reason == null && isHidden ? Avoidance.SELF : reason;
+  }
 }

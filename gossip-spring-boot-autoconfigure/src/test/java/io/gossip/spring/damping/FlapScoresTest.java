@@ -9,6 +9,7 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.service.AvoidedMembers;
 import io.gossip.spring.service.Members;
 import java.time.Duration;
 import java.util.List;
@@ -242,15 +243,15 @@ class FlapScoresTest {
 
   @Test
   void theSetOfDampedMembersIsTheSameObjectUntilItChanges() {
-    assertThat(scores.damped()).isSameAs(Damped.NO_MEMBERS);
+    assertThat(scores.damped()).isEqualTo(AvoidedMembers.none());
     flap(A);
     flap(A);
     flap(A);
-    Damped damped = scores.damped();
+    AvoidedMembers<NodeId> damped = scores.damped();
     pass(Duration.ofMinutes(1));
     assertThat(scores.damped()).isSameAs(damped);
     pass(HALF_LIFE.multipliedBy(2));
-    assertThat(scores.damped()).isSameAs(Damped.NO_MEMBERS);
+    assertThat(scores.damped()).isEqualTo(AvoidedMembers.none());
   }
 
   private void flap(Member member) {

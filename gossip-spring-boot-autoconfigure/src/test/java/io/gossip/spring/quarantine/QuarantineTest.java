@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
+import io.gossip.spring.service.AvoidedMembers;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -113,13 +114,13 @@ class QuarantineTest {
 
   @Test
   void theSetOfQuarantinedInstancesIsTheSameObjectUntilItChanges() {
-    assertThat(quarantine.current()).isSameAs(Quarantined.NO_MEMBERS);
+    assertThat(quarantine.current()).isEqualTo(AvoidedMembers.none());
     quarantine.callFailed(A);
-    Quarantined out = quarantine.current();
+    AvoidedMembers<Identity> out = quarantine.current();
     pass(NEARLY);
     assertThat(quarantine.current()).isSameAs(out);
     pass(INSTANT);
-    assertThat(quarantine.current()).isSameAs(Quarantined.NO_MEMBERS);
+    assertThat(quarantine.current()).isEqualTo(AvoidedMembers.none());
   }
 
   @Test

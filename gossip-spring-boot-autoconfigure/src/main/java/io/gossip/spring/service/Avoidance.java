@@ -1,0 +1,40 @@
+package io.gossip.spring.service;
+
+import org.jspecify.annotations.Nullable;
+
+/** The reasons why a caller does not call an instance, in the order in which they are checked. */
+public enum Avoidance {
+  /** Its member has left or was declared dead. */
+  DEPARTED,
+  /** Its status is not UP. */
+  NOT_UP,
+  /** It has no port. */
+  NO_PORT,
+  /** Its weight is 0. */
+  NO_WEIGHT,
+  /** It is the caller itself, which does not want to call itself. */
+  SELF,
+  /** Calls of this application could not reach it lately. */
+  QUARANTINED,
+  /** Only another registry knows it, and its address accepts no connections. */
+  CLOSED,
+  /** Its member is suspected, alone or with its whole zone. */
+  SUSPECTED,
+  /** It has failed and returned often. */
+  FLAPPING;
+
+  /** Returns why no application calls this instance; {@code null} if it can be called. */
+  public static @Nullable Avoidance byAllCallers(GossipInstance instance) {
+    ServiceRecord service = instance.service();
+    if (!instance.member().status().isActive()) {
+      return DEPARTED;
+    }
+    if (service.status() != ServiceStatus.UP) {
+      return NOT_UP;
+    }
+    if (service.port() <= 0) {
+      return NO_PORT;
+    }
+    return service.weight() <= 0 ? NO_WEIGHT : null;
+  }
+}
