@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -89,6 +90,7 @@ import java.util.Set;
  * @param maxTombstones largest number of tombstones; 20,000
  * @param rules rules beyond plain SWIM that the failure detector follows; all; meant for
  *     experiments
+ * @param further values of the settings that are read with {@link #get}
  */
 public record SwimConfig(
     String cluster,
@@ -129,7 +131,8 @@ public record SwimConfig(
     int trailLength,
     int maxMembers,
     int maxTombstones,
-    Set<Rule> rules) {
+    Set<Rule> rules,
+    Map<SwimSetting<?>, Object> further) {
 
   /**
    * Checks every setting, and that they fit together.
@@ -210,6 +213,91 @@ public record SwimConfig(
     EnumSet<Rule> copy = EnumSet.noneOf(Rule.class);
     copy.addAll(rules);
     rules = Collections.unmodifiableSet(copy);
+    further = SwimSetting.further(further);
+  }
+
+  /** Creates the settings with the defaults of all further ones. */
+  public SwimConfig(
+      String cluster,
+      Duration probeInterval,
+      Duration probeTimeout,
+      Duration probeTimeoutFloor,
+      int relays,
+      boolean streamPing,
+      int watchLinks,
+      double suspicionMultiplier,
+      double suspicionMaxMultiplier,
+      int confirmations,
+      Duration unresponsiveFloor,
+      int maxLocalHealth,
+      Duration deafHold,
+      double deathShare,
+      Duration partitionHold,
+      Duration gossipInterval,
+      Duration eagerInterval,
+      int eagerRounds,
+      int fanout,
+      double crossZoneShare,
+      int retransmitMultiplier,
+      GossipMode mode,
+      int maxPacketSize,
+      int datagramOverhead,
+      int frameOverhead,
+      int bandwidth,
+      Duration syncInterval,
+      Duration reconnectInterval,
+      Duration joinTimeout,
+      Duration joinRetryInitial,
+      Duration joinRetryMax,
+      int maxJoins,
+      Duration leaveTimeout,
+      Duration departedRetention,
+      Duration tombstoneRetention,
+      int trailLength,
+      int maxMembers,
+      int maxTombstones,
+      Set<Rule> rules) {
+    this(
+        cluster,
+        probeInterval,
+        probeTimeout,
+        probeTimeoutFloor,
+        relays,
+        streamPing,
+        watchLinks,
+        suspicionMultiplier,
+        suspicionMaxMultiplier,
+        confirmations,
+        unresponsiveFloor,
+        maxLocalHealth,
+        deafHold,
+        deathShare,
+        partitionHold,
+        gossipInterval,
+        eagerInterval,
+        eagerRounds,
+        fanout,
+        crossZoneShare,
+        retransmitMultiplier,
+        mode,
+        maxPacketSize,
+        datagramOverhead,
+        frameOverhead,
+        bandwidth,
+        syncInterval,
+        reconnectInterval,
+        joinTimeout,
+        joinRetryInitial,
+        joinRetryMax,
+        maxJoins,
+        leaveTimeout,
+        departedRetention,
+        tombstoneRetention,
+        trailLength,
+        maxMembers,
+        maxTombstones,
+        rules,
+        Collections.emptyMap());
   }
 
   /** Returns the settings for members in one data-centre network. */
@@ -248,6 +336,11 @@ public record SwimConfig(
     return maxPacketSize - datagramOverhead;
   }
 
+  /** Returns the value of a setting. */
+  public <T> T get(SwimSetting<T> setting) {
+    return setting.valueIn(this);
+  }
+
   /** Returns whether the failure detector follows this rule. */
   public boolean has(Rule rule) {
     return rules.contains(rule);
@@ -258,7 +351,7 @@ public record SwimConfig(
     return new SwimConfigBuilder(this);
   }
 
-  private static void check(boolean isValid, String name, Object value, String rule) {
+  static void check(boolean isValid, String name, Object value, String rule) {
     if (!isValid) {
       throw new IllegalArgumentException(name + " must " + rule + ", but was " + value);
     }

@@ -2,23 +2,13 @@ package io.gossip.sim.tool;
 
 import io.gossip.swim.GossipMode;
 import io.gossip.swim.SwimConfig;
-import io.gossip.swim.SwimConfigBuilder;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
+import io.gossip.swim.SwimSetting;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 
 /** Sets the engine's settings by their names. */
 final class Settings {
-  private static final List<Method> SETTERS =
-      Arrays.stream(SwimConfigBuilder.class.getMethods())
-          .filter(method -> method.getReturnType() == SwimConfigBuilder.class)
-          .filter(method -> method.getParameterCount() == 1)
-          .sorted(Comparator.comparing(Method::getName))
-          .toList();
 
   private Settings() {}
 
@@ -35,27 +25,24 @@ final class Settings {
   /** Reads a setting's name and value and applies it. */
   static SwimConfig set(SwimConfig config, StatementReader words) {
     String name = words.word("the name of a setting");
-    for (Method setter : SETTERS) {
-      if (setter.getName().equals(name)) {
-        return set(config, setter, words);
+    for (SwimSetting<?> setting : SwimSetting.all()) {
+      if (setting.name().equals(name)) {
+        return set(config, setting, words);
       }
     }
     throw words.errorAtLastWord(
         "no such setting; there are "
-            + String.join(", ", SETTERS.stream().map(Method::getName).toList()));
+            + String.join(
+                ", ", SwimSetting.all().stream().map(SwimSetting::name).sorted().toList()));
   }
 
-  private static SwimConfig set(SwimConfig config, Method setter, StatementReader words) {
-    Object value = value(setter.getParameterTypes()[0], words);
-    SwimConfigBuilder builder = config.toBuilder();
+  private static <T> SwimConfig set(
+      SwimConfig config, SwimSetting<T> setting, StatementReader words) {
+    T value = setting.type().cast(value(setting.type(), words));
     try {
-      setter.invoke(builder, value);
-      return builder.build();
+      return config.toBuilder().set(setting, value).build();
     } catch (IllegalArgumentException e) {
       throw words.errorAtLastWord(String.valueOf(e.getMessage()));
-    } catch (ReflectiveOperationException e) {
-      Throwable cause = e instanceof InvocationTargetException ? e.getCause() : e;
-      throw words.errorAtLastWord(String.valueOf(cause));
     }
   }
 
@@ -63,13 +50,13 @@ final class Settings {
     if (type == Duration.class) {
       return words.duration();
     }
-    if (type == int.class) {
+    if (type == Integer.class) {
       return words.count(0);
     }
-    if (type == double.class) {
+    if (type == Double.class) {
       return words.decimal();
     }
-    if (type == boolean.class) {
+    if (type == Boolean.class) {
       return flag(words);
     }
     if (type == GossipMode.class) {

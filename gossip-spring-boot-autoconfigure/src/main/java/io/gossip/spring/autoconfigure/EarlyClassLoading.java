@@ -67,9 +67,8 @@ final class EarlyClassLoading implements ApplicationListener<ApplicationEnvironm
   private static void load(TransportType transport) {
     ClassPreloading.load(transport);
     Binder defaults = new Binder(new MapConfigurationPropertySource(Map.of()));
-    SwimConfigs.of(
-        defaults.bindOrCreate("gossip", GossipProperties.class),
-        defaults.bindOrCreate("gossip.swim", GossipSwimProperties.class));
+    SwimConfigs.of(defaults.bindOrCreate("gossip", GossipProperties.class), defaults);
+    defaults.bindOrCreate("gossip.swim", GossipSwimProperties.class);
     defaults.bindOrCreate("gossip.instance", GossipInstanceProperties.class);
   }
 }

@@ -93,8 +93,8 @@ public final class GossipAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  SwimConfig gossipSwimConfig(GossipProperties properties, GossipSwimProperties swim) {
-    return SwimConfigs.of(properties, swim);
+  SwimConfig gossipSwimConfig(GossipProperties properties, Environment environment) {
+    return SwimConfigs.of(properties, Binder.get(environment));
   }
 
   @Bean

@@ -1,15 +1,17 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimConfigBuilder;
+import io.gossip.swim.SwimSetting;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindResult;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -23,7 +25,6 @@ final class SwimConfigs {
           Map.entry("cluster", "gossip.cluster-name"),
           Map.entry("relays", "gossip.swim.indirect-probes"),
           Map.entry("streamPing", "gossip.swim.tcp-fallback-probe"),
-          Map.entry("watchLinks", "gossip.swim.watch-links"),
           Map.entry("fanout", "gossip.swim.gossip-fanout"),
           Map.entry("mode", "gossip.swim.gossip-mode"),
           Map.entry("maxPacketSize", "gossip.transport.max-packet-size"),
@@ -33,6 +34,9 @@ final class SwimConfigs {
           Map.entry("leaveTimeout", "gossip.shutdown.leave-timeout"),
           Map.entry("departedRetention", "gossip.swim.dead-retention"),
           Map.entry("tombstoneRetention", "gossip.swim.tombstone-timeout"));
+
+  /** Settings whose properties are sizes, such as 32KB. */
+  private static final Set<String> SIZES = Set.of("bandwidth", "maxPacketSize");
 
   private static final Pattern BROKEN_RULE =
       Pattern.compile("(?<name>\\w+) (?<rule>must .*), but was (?<value>.*)", Pattern.DOTALL);
@@ -45,46 +49,11 @@ final class SwimConfigs {
    *
    * @throws InvalidGossipPropertyException if one of them is invalid
    */
-  static SwimConfig of(GossipProperties gossip, GossipSwimProperties swim) {
+  static SwimConfig of(GossipProperties gossip, Binder binder) {
     SwimConfigBuilder builder = profile(gossip.profile()).toBuilder();
-    builder.cluster(gossip.clusterName());
-    set(swim.probeInterval(), builder::probeInterval);
-    set(swim.probeTimeout(), builder::probeTimeout);
-    set(swim.probeTimeoutFloor(), builder::probeTimeoutFloor);
-    set(swim.indirectProbes(), builder::relays);
-    set(swim.tcpFallbackProbe(), builder::streamPing);
-    set(swim.watchLinks(), builder::watchLinks);
-    set(swim.suspicionMultiplier(), builder::suspicionMultiplier);
-    set(swim.suspicionMaxMultiplier(), builder::suspicionMaxMultiplier);
-    set(swim.confirmations(), builder::confirmations);
-    set(swim.unresponsiveFloor(), builder::unresponsiveFloor);
-    set(swim.maxLocalHealth(), builder::maxLocalHealth);
-    set(swim.deafHold(), builder::deafHold);
-    set(swim.deathShare(), builder::deathShare);
-    set(swim.partitionHold(), builder::partitionHold);
-    set(swim.gossipInterval(), builder::gossipInterval);
-    set(swim.eagerInterval(), builder::eagerInterval);
-    set(swim.eagerRounds(), builder::eagerRounds);
-    set(swim.gossipFanout(), builder::fanout);
-    set(swim.crossZoneShare(), builder::crossZoneShare);
-    set(swim.retransmitMultiplier(), builder::retransmitMultiplier);
-    set(swim.gossipMode(), builder::mode);
-    set(bytes("gossip.swim.bandwidth", swim.bandwidth()), builder::bandwidth);
-    set(swim.syncInterval(), builder::syncInterval);
-    set(swim.reconnectInterval(), builder::reconnectInterval);
-    set(swim.maxJoins(), builder::maxJoins);
-    set(swim.deadRetention(), builder::departedRetention);
-    set(swim.tombstoneTimeout(), builder::tombstoneRetention);
-    set(swim.maxMembers(), builder::maxMembers);
-    set(swim.maxTombstones(), builder::maxTombstones);
-    set(swim.trailLength(), builder::trailLength);
-    set(
-        bytes("gossip.transport.max-packet-size", gossip.transport().maxPacketSize()),
-        builder::maxPacketSize);
-    set(gossip.join().timeout(), builder::joinTimeout);
-    set(gossip.join().retryInitial(), builder::joinRetryInitial);
-    set(gossip.join().retryMax(), builder::joinRetryMax);
-    set(gossip.shutdown().leaveTimeout(), builder::leaveTimeout);
+    SwimSetting.all().stream()
+        .filter(SwimConfigs::hasProperty)
+        .forEach(setting -> bind(setting, binder, builder));
     return build(builder);
   }
 
@@ -96,16 +65,21 @@ final class SwimConfigs {
     };
   }
 
-  private static <T> void set(@Nullable T value, Consumer<T> setter) {
-    if (value != null) { // else the profile decides
-      setter.accept(value);
-    }
+  /** Returns whether users set this. The node knows the overheads of its packets itself. */
+  static boolean hasProperty(SwimSetting<?> setting) {
+    return !setting.name().endsWith("Overhead");
   }
 
-  private static @Nullable Integer bytes(String property, @Nullable DataSize size) {
-    if (size == null) {
-      return null;
-    }
+  private static <T> void bind(SwimSetting<T> setting, Binder binder, SwimConfigBuilder builder) {
+    String property = property(setting.name());
+    BindResult<?> value =
+        SIZES.contains(setting.name())
+            ? binder.bind(property, DataSize.class).map(size -> bytes(property, size))
+            : binder.bind(property, setting.type());
+    value.ifBound(bound -> builder.set(setting, setting.type().cast(bound)));
+  }
+
+  private static int bytes(String property, DataSize size) {
     if (size.toBytes() > Integer.MAX_VALUE) {
       throw new InvalidGossipPropertyException(property, size, "must be less than 2GB");
     }
@@ -134,19 +108,7 @@ final class SwimConfigs {
 
   /** Returns the property for a setting. */
   static String property(String component) {
-    String known = PROPERTIES.get(component);
-    if (known != null) {
-      return known;
-    }
-    StringBuilder hyphenated = new StringBuilder("gossip.swim.");
-    for (int i = 0; i < component.length(); i++) {
-      char c = component.charAt(i);
-      if (Character.isUpperCase(c)) {
-        hyphenated.append('-').append(Character.toLowerCase(c));
-      } else {
-        hyphenated.append(c);
-      }
-    }
-    return hyphenated.toString();
+    return PROPERTIES.getOrDefault(
+        component, "gossip.swim." + DataObjectPropertyName.toDashedForm(component));
   }
 }

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.swim.GossipMode;
 import io.gossip.swim.SwimConfig;
+import io.gossip.swim.SwimSetting;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -122,11 +120,7 @@ class SwimConfigsTest {
             .getResourceAsStream("META-INF/spring-configuration-metadata.json")) {
       metadata = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     }
-    assertThat(
-            Arrays.stream(SwimConfig.class.getRecordComponents())
-                .map(RecordComponent::getName)
-                .filter(name -> !name.equals("rules")) // for experiments only
-                .filter(name -> !name.endsWith("Overhead"))) // which the node knows itself
+    assertThat(SwimSetting.all().stream().filter(SwimConfigs::hasProperty).map(SwimSetting::name))
         .allSatisfy(
             name -> assertThat(metadata).contains("\"" + SwimConfigs.property(name) + "\""));
   }
@@ -154,8 +148,6 @@ class SwimConfigsTest {
 
   private SwimConfig config() {
     Binder binder = Binder.get(environment);
-    return SwimConfigs.of(
-        binder.bindOrCreate("gossip", GossipProperties.class),
-        binder.bindOrCreate("gossip.swim", GossipSwimProperties.class));
+    return SwimConfigs.of(binder.bindOrCreate("gossip", GossipProperties.class), binder);
   }
 }
