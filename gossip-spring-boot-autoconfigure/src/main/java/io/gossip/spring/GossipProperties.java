@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -315,13 +316,23 @@ public record GossipProperties(
    *     cluster probe it at once.
    * @param quarantine Length of the first quarantine of an instance. Each further failure doubles
    *     it, up to 16 times this value.
-   * @param patience How long a call can wait for an answer before its instance goes into
-   *     quarantine. Longer for instances that usually answer slowly. 0 turns this off.
+   * @param minWait How long a call can wait for an answer before its instance goes into quarantine.
+   *     Longer for instances that usually answer slowly. 0 turns this off. 300ms unless set.
+   * @param patience Deprecated name of min-wait.
    */
   public record Feedback(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("2s") Duration quarantine,
-      @DefaultValue("300ms") Duration patience) {}
+      @Nullable Duration minWait,
+      @DefaultValue("300ms") Duration patience) {
+
+    /** Returns the value of the former name of {@link #minWait}. */
+    @Override
+    @DeprecatedConfigurationProperty(replacement = "gossip.loadbalancer.feedback.min-wait")
+    public Duration patience() {
+      return patience;
+    }
+  }
 
   /**
    * Instances that fail and return often. The flap score of an instance rises by 1000 when it

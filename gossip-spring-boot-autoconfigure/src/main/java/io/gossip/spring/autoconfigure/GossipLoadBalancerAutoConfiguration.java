@@ -11,6 +11,7 @@ import io.gossip.spring.loadbalancer.GossipLoadBalancerClientConfiguration;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.quarantine.ResponseTimes;
 import java.time.Duration;
+import java.util.Objects;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -79,12 +80,14 @@ public final class GossipLoadBalancerAutoConfiguration {
         Quarantine quarantine,
         GossipProperties properties,
         ObjectProvider<ClosedAddresses> closed) {
-      Duration patience = properties.loadbalancer().feedback().patience();
-      PropertyRules.notNegative("gossip.loadbalancer.feedback.patience", patience);
+      GossipProperties.Feedback feedback = properties.loadbalancer().feedback();
+      PropertyRules.notNegative("gossip.loadbalancer.feedback.patience", feedback.patience());
+      Duration minWait = Objects.requireNonNullElse(feedback.minWait(), feedback.patience());
+      PropertyRules.notNegative("gossip.loadbalancer.feedback.min-wait", minWait);
       return new CallFeedback(
           node,
           quarantine,
-          patience.isZero() ? null : new ResponseTimes(patience),
+          minWait.isZero() ? null : new ResponseTimes(minWait),
           closed.getIfAvailable());
     }
 

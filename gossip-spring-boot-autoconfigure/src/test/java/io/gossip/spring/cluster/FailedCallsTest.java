@@ -50,7 +50,7 @@ class FailedCallsTest {
         Shops.Shop.class,
         "shop",
         "gossip.loadbalancer.feedback.quarantine=" + quarantine,
-        "gossip.loadbalancer.feedback.patience=2s", // longer than any pause of this process
+        "gossip.loadbalancer.feedback.min-wait=2s", // longer than any pause of this process
         "gossip.swim.probe-interval=1m", // so that only failed calls cause probes
         "gossip.loadbalancer.suspect=include"); // a member without CPU time may be suspected
   }
