@@ -4,6 +4,7 @@ import io.gossip.crypto.Keyring;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.Problem;
 import io.gossip.membership.TrailEntry;
 import io.gossip.netty.BroadcastProgress;
 import io.gossip.netty.EventDispatcher;
@@ -29,6 +30,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -190,7 +192,8 @@ public final class GossipNode implements AutoCloseable {
 
   /** Calls the listener for each event from now on, also after a stop and a new start. */
   public Subscription subscribe(MembershipListener listener) {
-    Mailbox mailbox = dispatcher.subscribe(listener::onEvent, listener::onResync);
+    Mailbox mailbox =
+        dispatcher.subscribe(listener.getClass(), listener::onEvent, listener::onResync);
     return () -> dispatcher.unsubscribe(mailbox);
   }
 
@@ -259,6 +262,12 @@ public final class GossipNode implements AutoCloseable {
     return running == null ? SwimReport.Phase.LEFT : running.phase();
   }
 
+  /** Returns what is wrong at this node, the most serious first; at most a second old. */
+  public List<Problem> problems() {
+    Shell running = shell;
+    return running == null ? List.of() : running.problems();
+  }
+
   /** Returns the counters since the last start; all are 0 before the first start. */
   public SwimStats stats() {
     return runs.latest();
@@ -306,8 +315,7 @@ public final class GossipNode implements AutoCloseable {
   public CompletionStage<NodeReport> report() {
     Shell running = shell;
     if (running == null) {
-      return CompletableFuture.failedFuture(
-          new IllegalStateException("node " + id() + " is not running"));
+      return notRunning();
     }
     return running
         .report()
@@ -332,10 +340,7 @@ public final class GossipNode implements AutoCloseable {
    */
   public CompletionStage<List<TrailEntry>> trail(NodeId id) {
     Shell running = shell;
-    return running == null
-        ? CompletableFuture.failedFuture(
-            new IllegalStateException("node " + id() + " is not running"))
-        : running.trail(id);
+    return running == null ? notRunning() : running.trail(id);
   }
 
   /**
@@ -345,11 +350,7 @@ public final class GossipNode implements AutoCloseable {
    *     time-out; at once when alone or not running
    */
   public CompletionStage<SpreadResult> leave() {
-    Shell running = shell;
-    if (running == null) {
-      return CompletableFuture.completedFuture(new SpreadResult(0, 0, Duration.ZERO));
-    }
-    return toSpreadResult(running.leave());
+    return broadcast(Shell::leave);
   }
 
   /**
@@ -360,18 +361,25 @@ public final class GossipNode implements AutoCloseable {
    *     128 of them), or after the leave time-out; at once when alone or not running
    */
   public CompletionStage<SpreadResult> spread() {
+    return broadcast(Shell::spread);
+  }
+
+  private <T> CompletionStage<T> notRunning() {
+    return CompletableFuture.failedFuture(
+        new IllegalStateException("node " + id() + " is not running"));
+  }
+
+  private CompletionStage<SpreadResult> broadcast(
+      Function<Shell, CompletableFuture<BroadcastProgress.Result>> begin) {
     Shell running = shell;
     if (running == null) {
       return CompletableFuture.completedFuture(new SpreadResult(0, 0, Duration.ZERO));
     }
-    return toSpreadResult(running.spread());
-  }
-
-  private CompletionStage<SpreadResult> toSpreadResult(
-      CompletableFuture<BroadcastProgress.Result> progress) {
-    return progress.thenApplyAsync(
-        done -> new SpreadResult(done.members(), done.informed(), done.took()),
-        dispatcher::execute);
+    return begin
+        .apply(running)
+        .thenApplyAsync(
+            done -> new SpreadResult(done.members(), done.informed(), done.took()),
+            dispatcher::execute);
   }
 
   /** Closes sockets and threads without leaving. Takes at most 5 seconds. Can be started again. */

@@ -30,7 +30,16 @@ class ArchitectureTest {
    * The packages of the engine below {@code io.gossip.swim}. Each one uses only those before it.
    */
   private static final List<String> ENGINE =
-      List.of("members", "transmit", "suspicion", "join", "probe", "sync", "spread", "engine");
+      List.of(
+          "members",
+          "transmit",
+          "suspicion",
+          "join",
+          "probe",
+          "sync",
+          "spread",
+          "diagnosis",
+          "engine");
 
   @ArchTest
   static final ArchRule packagesAreFreeOfCycles =

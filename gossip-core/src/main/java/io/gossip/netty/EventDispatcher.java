@@ -2,7 +2,9 @@ package io.gossip.netty;
 
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.Problem;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -72,10 +74,20 @@ public final class EventDispatcher {
     return most;
   }
 
-  /** Calls a listener for each event from now on. */
+  /** Returns the listeners that do not return, as of this {@link System#nanoTime}. */
+  List<Problem> blockedListeners(long now) {
+    return mailboxes.stream()
+        .map(mailbox -> mailbox.watch.check(now, view.self().id(), mailbox.waiting()))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Calls a listener of this class for each event from now on. */
   public Mailbox subscribe(
-      BiConsumer<MembershipEvent, Membership> onEvent, ObjIntConsumer<Membership> onResync) {
-    Mailbox mailbox = new Mailbox(onEvent, onResync, capacity, stats);
+      Class<?> listener,
+      BiConsumer<MembershipEvent, Membership> onEvent,
+      ObjIntConsumer<Membership> onResync) {
+    Mailbox mailbox = new Mailbox(listener, onEvent, onResync, capacity, stats);
     mailboxes.add(mailbox);
     return mailbox;
   }

@@ -24,6 +24,7 @@ public final class Mailbox {
 
   private final BiConsumer<MembershipEvent, Membership> onEvent;
   private final ObjIntConsumer<Membership> onResync;
+  final ListenerWatch watch;
   private final int capacity;
   private final ShellStats stats;
   private final ArrayDeque<Entry> waiting = new ArrayDeque<>();
@@ -31,10 +32,12 @@ public final class Mailbox {
   private volatile boolean closed;
 
   Mailbox(
+      Class<?> listener,
       BiConsumer<MembershipEvent, Membership> onEvent,
       ObjIntConsumer<Membership> onResync,
       int capacity,
       ShellStats stats) {
+    this.watch = new ListenerWatch(listener);
     this.onEvent = onEvent;
     this.onResync = onResync;
     this.capacity = capacity;
@@ -136,6 +139,7 @@ public final class Mailbox {
     if (closed) {
       return;
     }
+    watch.begin();
     try {
       if (entry.event() != null) {
         onEvent.accept(entry.event(), entry.view());
@@ -148,6 +152,8 @@ public final class Mailbox {
           "A membership listener threw an exception and may have missed an event; it is called"
               + " again with the next one. Correct the listener",
           e);
+    } finally {
+      watch.end();
     }
   }
 }

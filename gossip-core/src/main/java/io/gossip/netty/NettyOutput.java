@@ -1,6 +1,5 @@
 package io.gossip.netty;
 
-import io.gossip.membership.AddressText;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
@@ -17,8 +16,6 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Does what the state machine asks for: sends packets, opens streams, looks up seeds. Keeps events
@@ -26,9 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class NettyOutput implements Output {
 
-  private static final Logger log = LoggerFactory.getLogger(NettyOutput.class);
-
-  private final NodeId id;
   private final Datagrams datagrams;
   private final Streams streams;
   private final SeedResolver resolver;
@@ -45,14 +39,13 @@ final class NettyOutput implements Output {
    *     machine
    */
   NettyOutput(
-      NodeId id,
       Datagrams datagrams,
       Streams streams,
       SeedResolver resolver,
       Protection protection,
       BiConsumer<Seed, List<InetSocketAddress>> resolved,
       Consumer<InetSocketAddress> joiners) {
-    this.id = id;
+
     this.datagrams = datagrams;
     this.streams = streams;
     this.resolver = resolver;
@@ -124,6 +117,11 @@ final class NettyOutput implements Output {
   }
 
   @Override
+  public boolean allows(InetAddress address) {
+    return protection.allows(address);
+  }
+
+  @Override
   public boolean accepts(Member member) {
     return protection.accepts(member);
   }
@@ -147,19 +145,5 @@ final class NettyOutput implements Output {
   @Override
   public void publish(MembershipEvent event) {
     events.add(event);
-    if (event instanceof MembershipEvent.Conflict conflict) {
-      log.error(
-          "Another live process has the same node id {}, at {}. This process takes no part in the"
-              + " cluster as long as the other one answers. Give each process an id of its own",
-          id,
-          AddressText.of(conflict.other()));
-    } else if (event instanceof MembershipEvent.Isolated) {
-      log.warn(
-          "Gossip node {} hears no other member, or only a few; it keeps its last view. If the"
-              + " others work, they cannot reach this node at {}: check gossip.advertise.host"
-              + " (AddressPreference) and the firewall",
-          id,
-          AddressText.of(event.member().address()));
-    }
   }
 }

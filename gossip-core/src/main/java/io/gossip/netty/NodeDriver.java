@@ -56,12 +56,12 @@ final class NodeDriver {
   private final Datagrams datagrams;
   private final Streams streams;
   private final EngineFaults faults;
-  private final ConnectivityWarnings warnings;
-  private final DefaultNameWarning nameWarning;
+
   private final long firstVersion;
   private final CompletableFuture<Membership> joined = new CompletableFuture<>();
   private final BroadcastProgress departure = new BroadcastProgress();
   final NettyOutput output;
+  final ProblemMonitor problems;
 
   private volatile SwimReport.Phase phase = SwimReport.Phase.ALONE;
 
@@ -73,7 +73,7 @@ final class NodeDriver {
   private long notBefore;
   private boolean handlingInput;
   private boolean inputWaiting;
-  private long looked;
+
   private boolean stopped;
   private BroadcastProgress spreading = new BroadcastProgress();
 
@@ -109,7 +109,7 @@ final class NodeDriver {
     this.streams = new Streams(loop, transport, limits, stats, this, protection, cluster, secure);
     this.output =
         new NettyOutput(
-            id, datagrams, streams, resolver, protection, this::resolved, this::joinRequested);
+            datagrams, streams, resolver, protection, this::resolved, this::joinRequested);
     this.swim =
         new Swim(
             settings.self(address.address()),
@@ -120,8 +120,7 @@ final class NodeDriver {
             Sharing.NONE,
             signing == null ? null : new NodeSigner(signing));
     this.faults = new EngineFaults(stats);
-    this.warnings = new ConnectivityWarnings(id, budget);
-    this.nameWarning = new DefaultNameWarning(cluster);
+    this.problems = new ProblemMonitor(swim, dispatcher, cluster);
     this.lastView = swim.membership();
     this.firstVersion = dispatcher.view().version() + 1;
   }
@@ -156,14 +155,11 @@ final class NodeDriver {
     if (clock.wasSet(now())) {
       input(now -> swim.clockSet(now, clock.millis()));
     }
-    if (++looked % ConnectivityWarnings.INTERVAL_SECONDS == 0) {
-      nameWarning.checkClusterName(lastView);
-      warnings.checkAnnouncedAddress(swim.isUnreachable(now()), address.address());
-      warnings.checkSeedsAndUdp(
-          phase,
-          swim.stats().count(SwimStats.Counter.PROBES_STREAM),
-          () -> swim.report(now()).seeds());
-    }
+    input(
+        now -> {
+          swim.noticePause(now);
+          problems.check(now);
+        });
   }
 
   private void lookAtAddress() {
@@ -327,6 +323,10 @@ final class NodeDriver {
     input(now -> swim.received(now, stream, frame));
   }
 
+  void declined(long stream, String reason) {
+    input(now -> swim.declined(now, stream, reason));
+  }
+
   void closed(long stream, StreamEnd end) {
     input(now -> swim.closed(now, stream, end));
   }
@@ -391,9 +391,8 @@ final class NodeDriver {
     }
     SwimReport.Phase reached = swim.phase();
     if (reached != phase) {
-      boolean leaves = reached == SwimReport.Phase.LEAVING || reached == SwimReport.Phase.LEFT;
-      if (phase == SwimReport.Phase.CONFLICT && !leaves) {
-        log.info("Gossip node {} takes part again: the other process with its id is gone", id);
+      if (reached == SwimReport.Phase.CONFLICT) {
+        problems.check(now); // at once: the application may stop because of it
       }
       phase = reached;
     }
@@ -412,9 +411,6 @@ final class NodeDriver {
     if (!swim.isSpreading()) {
       spreading.end(now, swim.spreadConfirmed());
     }
-    warnings.checkTcp(swim.isWatchingBlocked());
-    warnings.checkProxy(swim.streamProxy());
-    warnings.checkDatagramSizes(swim.hasNarrowPaths());
   }
 
   private void flushAndSetTimer() {

@@ -49,8 +49,8 @@ public final class Refusals {
     /** Not encrypted, where everything must be. */
     PLAIN(
         "are not encrypted, but this node accepts only encrypted ones",
-        "If a member sends them, check its gossip.encryption.keys and"
-            + " gossip.encryption.verify-outgoing"),
+        "If a member sends them, set the same gossip.encryption.keys there, and leave"
+            + " gossip.encryption.verify-outgoing on"),
     /** Encrypted, but this node has no keys. */
     NO_KEYS(
         "are encrypted, but this node has no keys",
@@ -75,10 +75,8 @@ public final class Refusals {
         "If the other end is a member, check the gossip.ssl properties of both nodes"),
     /** A stream that the other end closed instead of answering the handshake. */
     HANDSHAKE(
-        "were closed by the other end instead of answered: it has other keys or none, another"
-            + " cluster name, or does not allow this address; behind a service mesh it may also be"
-            + " gone",
-        "Compare the settings of both nodes"),
+        "were closed by the other end instead of answered",
+        "If a member runs there, its log says why"),
     /** News of a member that this member has not signed, where members sign. */
     UNSIGNED(
         "contain news of a member that this member has not signed",
@@ -90,7 +88,11 @@ public final class Refusals {
     /** Too many accusations of members that refuted them, where members sign. */
     ACCUSER(
         "accuse members that are alive, and are ignored for five minutes",
-        "Check the network connection of the member that sends them");
+        "Check the network connection of the member that sends them"),
+    /** A stream without encryption that was opened for another cluster. */
+    CLUSTER(
+        "are of another cluster",
+        "If the sender should join, set the same gossip.cluster-name at both nodes");
 
     private final String sentence;
     private final String advice;

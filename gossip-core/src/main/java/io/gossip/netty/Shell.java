@@ -4,6 +4,7 @@ import io.gossip.crypto.Keyring;
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.Problem;
 import io.gossip.membership.TrailEntry;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
@@ -175,6 +176,11 @@ public final class Shell {
   /** Returns the phase of the node. */
   public SwimReport.Phase phase() {
     return driver.phase();
+  }
+
+  /** Returns the problems that the last check found. */
+  public List<Problem> problems() {
+    return driver.problems.current();
   }
 
   /** Returns the counters of the state machine. */

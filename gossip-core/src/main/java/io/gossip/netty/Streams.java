@@ -4,6 +4,7 @@ import io.gossip.crypto.FrameCipher;
 import io.gossip.crypto.Keyring;
 import io.gossip.membership.AddressText;
 import io.gossip.membership.NodeId;
+import io.gossip.swim.Remedies;
 import io.gossip.swim.StreamEnd;
 import io.gossip.wire.Limits;
 import io.netty.bootstrap.Bootstrap;
@@ -44,7 +45,7 @@ final class Streams {
   /** Explains why a stream may come from this machine where only other networks are allowed. */
   private static final String FROM_SIDECAR =
       "as happens behind a service mesh, which forwards the streams of all members. "
-          + ConnectivityWarnings.EXCLUDE_FROM_MESH;
+          + Remedies.EXCLUDE_FROM_MESH;
 
   private final EventLoop loop;
   private final Transport transport;
@@ -245,11 +246,7 @@ final class Streams {
 
   void received(StreamHandler stream, ByteBuffer frame) {
     unproven.remove(stream.id());
-    InetSocketAddress from = stream.from();
-    if (from != null && FrameCipher.isHandshake(frame)) { // only a node without keys gets here
-      protection.refusals().add(from.getAddress(), Refusals.Reason.NO_KEYS, "");
-      stream.abort();
-    } else if (active.containsKey(stream.id())) {
+    if (active.containsKey(stream.id())) {
       driver.received(stream.id(), frame);
     }
   }
@@ -306,6 +303,7 @@ final class Streams {
             new LengthFieldPrepender(Integer.BYTES),
             new LengthFieldBasedFrameDecoder(
                 Integer.BYTES + longest, 0, Integer.BYTES, 0, Integer.BYTES));
+        addNotices(pipeline, handler);
         if (encryption != null) {
           pipeline.addLast(encryption);
         }
@@ -318,6 +316,17 @@ final class Streams {
         }
       }
     };
+  }
+
+  private void addNotices(ChannelPipeline pipeline, StreamHandler stream) {
+    InetSocketAddress from = stream.from();
+    if (from == null) {
+      pipeline.addLast(
+          new NoticeReceiver(protection, cluster, reason -> driver.declined(stream.id(), reason)));
+    } else if (!protection.refusesPlain()) {
+      pipeline.addLast(
+          new NoticeSender(protection, cluster, from.getAddress(), driver.swimStats()));
+    }
   }
 
   /** Finds a refused connection by the message, because NIO and epoll throw different classes. */

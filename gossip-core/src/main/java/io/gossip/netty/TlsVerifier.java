@@ -13,6 +13,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether the TLS handshake of a stream succeeded, and whether the certificate of the other
@@ -26,6 +27,7 @@ final class TlsVerifier extends ChannelDuplexHandler {
   private final Tls tls;
   private final boolean initiator;
   private boolean refused;
+  private @Nullable String refusal;
   private boolean secured;
   private boolean givenUp;
   private boolean failed;
@@ -49,6 +51,11 @@ final class TlsVerifier extends ChannelDuplexHandler {
         refuse(ctx, problem);
       }
     }
+  }
+
+  /** Returns what was wrong with TLS; {@code null} if nothing is known. */
+  @Nullable String refusal() {
+    return refusal;
   }
 
   /** Returns whether the TLS handshake succeeded, and no problem has appeared since. */
@@ -114,12 +121,8 @@ final class TlsVerifier extends ChannelDuplexHandler {
     if (!refused && ctx.channel().remoteAddress() instanceof InetSocketAddress other) {
       refused = true;
       String plain = problem.replaceAll("\\p{Cntrl}", " "); // a certificate may have any name
-      protection
-          .refusals()
-          .add(
-              other.getAddress(),
-              Refusals.Reason.TLS,
-              plain.substring(0, Math.min(MAX_DETAIL, plain.length())));
+      refusal = plain.substring(0, Math.min(MAX_DETAIL, plain.length()));
+      protection.refusals().add(other.getAddress(), Refusals.Reason.TLS, refusal);
     }
     ctx.close();
   }

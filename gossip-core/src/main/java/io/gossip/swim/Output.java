@@ -66,6 +66,11 @@ public interface Output {
    */
   default void askedToJoin(long stream) {}
 
+  /** Returns whether members may have this address. */
+  default boolean allows(InetAddress address) {
+    return true;
+  }
+
   /**
    * Returns whether the application accepts this member at its address. The member is new or has a
    * new address. Its state is not known yet.

@@ -77,5 +77,8 @@ public enum Rule {
   EAGER_GOSSIP,
 
   /** A node finds out whether datagrams of the full size arrive (ours). */
-  SIZE_TRIALS
+  SIZE_TRIALS,
+
+  /** A node finds out whether UDP or TCP is blocked on the way to a member (ours). */
+  PATH_CHECKS
 }

@@ -96,6 +96,10 @@ public final class SwimSetting<T> {
   static final SwimSetting<Integer> MAX_TOMBSTONES =
       component("maxTombstones", 20_000, SwimConfig::maxTombstones);
 
+  /** Shortest pause of the own process that is reported as a problem. */
+  public static final SwimSetting<Duration> PAUSE_WARNING =
+      of("pauseWarning", Duration.ofSeconds(2), Duration.ZERO);
+
   private final String name;
   private final T defaultValue;
   private final @Nullable Function<SwimConfig, T> component;

@@ -74,6 +74,16 @@ public final class PacketReader {
     return new Packet(header, Collections.unmodifiableList(messages), skipped, lost);
   }
 
+  /**
+   * Returns whether the bytes begin like a packet of another cluster than the one with this hash.
+   */
+  public static boolean isOfOtherCluster(ByteBuffer in, long cluster) {
+    ByteBuffer packet = in.slice();
+    return packet.remaining() > PacketLayout.HEADER_BYTES
+        && packet.getShort(0) == PacketLayout.MAGIC
+        && packet.getLong(PacketLayout.CLUSTER_AT) != cluster;
+  }
+
   /** Checks the header and the checksum. The cheap checks come first. */
   private void check(ByteBuffer packet) throws MalformedPacketException {
     if (packet.remaining() <= PacketLayout.HEADER_BYTES

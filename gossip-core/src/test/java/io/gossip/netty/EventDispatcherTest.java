@@ -44,6 +44,7 @@ class EventDispatcherTest {
   void eventsComeInOrderEachWithTheViewRightAfterIt() {
     List<String> heard = new CopyOnWriteArrayList<>();
     dispatcher.subscribe(
+        getClass(),
         (event, view) -> heard.add(event.member().id() + " in " + view.version()),
         EventDispatcherTest::noResync);
 
@@ -58,15 +59,40 @@ class EventDispatcherTest {
   }
 
   @Test
+  void listenerThatBlocksForThirtySecondsIsNamedUntilItReturns() {
+    CountDownLatch release = new CountDownLatch(1);
+    dispatcher.subscribe(
+        Object.class,
+        (event, view) -> awaitUninterruptibly(release),
+        EventDispatcherTest::noResync);
+    dispatcher.publish(List.of(joined("a"), joined("b"), joined("c")));
+    long later = System.nanoTime() + TimeUnit.SECONDS.toNanos(45);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(dispatcher.blockedListeners(later))
+                    .singleElement()
+                    .asString()
+                    .contains("Listener io.gossip.netty.EventDispatcherTest.", "2 events wait"));
+    assertThat(dispatcher.blockedListeners(System.nanoTime())).isEmpty();
+    release.countDown();
+    await().until(() -> dispatcher.blockedListeners(later).isEmpty());
+  }
+
+  @Test
   void listenerThatBlocksDelaysNoOther() throws InterruptedException {
     CountDownLatch release = new CountDownLatch(1);
     List<String> heard = new CopyOnWriteArrayList<>();
     for (int i = 0; i < 8; i++) {
       dispatcher.subscribe(
-          (event, view) -> awaitUninterruptibly(release), EventDispatcherTest::noResync);
+          getClass(),
+          (event, view) -> awaitUninterruptibly(release),
+          EventDispatcherTest::noResync);
     }
     dispatcher.subscribe(
-        (event, view) -> heard.add(event.member().id().value()), EventDispatcherTest::noResync);
+        getClass(),
+        (event, view) -> heard.add(event.member().id().value()),
+        EventDispatcherTest::noResync);
 
     dispatcher.publish(List.of(joined("a")));
     dispatcher.publish(List.of(joined("b")));
@@ -80,6 +106,7 @@ class EventDispatcherTest {
     CountDownLatch release = new CountDownLatch(1);
     List<String> heard = new CopyOnWriteArrayList<>();
     dispatcher.subscribe(
+        getClass(),
         (event, view) -> {
           heard.add(event.member().id().value());
           awaitUninterruptibly(release);
@@ -109,6 +136,7 @@ class EventDispatcherTest {
     List<String> heard = new CopyOnWriteArrayList<>();
     for (String listener : List.of("1", "2", "3")) {
       dispatcher.subscribe(
+          getClass(),
           (event, view) -> heard.add(event.member().id() + " by " + listener),
           EventDispatcherTest::noResync);
     }
@@ -137,6 +165,7 @@ class EventDispatcherTest {
   void listenerThatThrowsIsCalledAgain() {
     List<String> heard = new CopyOnWriteArrayList<>();
     dispatcher.subscribe(
+        getClass(),
         (event, view) -> {
           heard.add(event.member().id().value());
           throw new IllegalStateException("thrown by a test's listener");
@@ -156,6 +185,7 @@ class EventDispatcherTest {
     List<String> other = new CopyOnWriteArrayList<>();
     Mailbox mailbox =
         dispatcher.subscribe(
+            getClass(),
             (event, view) -> {
               heard.add(event.member().id().value());
               awaitUninterruptibly(release);
@@ -167,7 +197,9 @@ class EventDispatcherTest {
     dispatcher.unsubscribe(mailbox);
     release.countDown();
     dispatcher.subscribe(
-        (event, view) -> other.add(event.member().id().value()), EventDispatcherTest::noResync);
+        getClass(),
+        (event, view) -> other.add(event.member().id().value()),
+        EventDispatcherTest::noResync);
     publish("c");
     await().until(() -> other.size() == 1);
     dispatcher.close(TimeUnit.SECONDS.toNanos(5));
@@ -179,6 +211,7 @@ class EventDispatcherTest {
   void newRunTellsListenersToStartOverFromItsFirstView() {
     List<String> heard = new CopyOnWriteArrayList<>();
     dispatcher.subscribe(
+        getClass(),
         (event, view) -> heard.add(event.member().id().value()),
         (view, dropped) -> heard.add("view " + view.version() + " without " + dropped));
     publish("a");
@@ -196,6 +229,7 @@ class EventDispatcherTest {
   void noThreadIsLeftAfterTheRun() {
     List<String> threads = new CopyOnWriteArrayList<>();
     dispatcher.subscribe(
+        getClass(),
         (event, view) -> threads.add(Thread.currentThread().getName()),
         EventDispatcherTest::noResync);
     publish("a");
@@ -215,6 +249,7 @@ class EventDispatcherTest {
   void listenerMayEndTheRunItself() {
     List<String> heard = new CopyOnWriteArrayList<>();
     dispatcher.subscribe(
+        getClass(),
         (event, view) -> {
           long before = System.nanoTime();
           dispatcher.close(TimeUnit.SECONDS.toNanos(60));

@@ -7,6 +7,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.Problem;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.membership.TrailEntry;
 import io.gossip.swim.Signer;
@@ -146,9 +147,9 @@ public final class SimNode {
     return swim.hasNarrowPaths();
   }
 
-  /** Returns whether it has found that TCP is blocked. */
-  public boolean isWatchingBlocked() {
-    return swim.isWatchingBlocked();
+  /** Returns what is wrong at it. Call it about once a second. */
+  public List<Problem> problems() {
+    return swim.problems(loop.localNow());
   }
 
   /** Returns how many members have confirmed that it leaves. */

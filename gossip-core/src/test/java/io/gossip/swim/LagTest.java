@@ -125,4 +125,14 @@ class LagTest {
     usualChanges(60);
     assertThat(found().lag99()).isEqualTo(Duration.ofMillis(64));
   }
+
+  @Test
+  void lagOfAClusterAtRestIsUnknownAndNotTheTimeOfItsFirstSamples() {
+    change();
+    sample(20, false);
+    for (int half = 3; half < 400; half++) {
+      sample(half * 500L, true);
+    }
+    assertThat(after(Duration.ofSeconds(200)).lag99()).isNull();
+  }
 }

@@ -66,7 +66,10 @@ public final class SingleNodeHarness {
 
   public SingleNodeHarness(SwimConfig config, List<Seed> seeds, @Nullable Signer signer) {
     // Watch links would need answers, and packet size probes would add pings.
-    this(seeds, config.toBuilder().watchLinks(0).without(Rule.SIZE_TRIALS).build(), signer);
+    this(
+        seeds,
+        config.toBuilder().watchLinks(0).without(Rule.SIZE_TRIALS, Rule.PATH_CHECKS).build(),
+        signer);
   }
 
   private SingleNodeHarness(List<Seed> seeds, SwimConfig config, @Nullable Signer signer) {

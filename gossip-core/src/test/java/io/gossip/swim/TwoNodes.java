@@ -96,7 +96,7 @@ public final class TwoNodes {
               0,
               Map.of());
       // Packet size probes would add bytes.
-      SwimConfig numbers = config.toBuilder().without(Rule.SIZE_TRIALS).build();
+      SwimConfig numbers = config.toBuilder().without(Rule.SIZE_TRIALS, Rule.PATH_CHECKS).build();
       swim = new Swim(self, numbers, List.of(), new SplittableRandom(number), this);
       swim.start(0);
     }

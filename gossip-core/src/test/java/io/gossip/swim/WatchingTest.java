@@ -13,6 +13,7 @@ import io.gossip.membership.MembershipEvent.Failed;
 import io.gossip.membership.MembershipEvent.Left;
 import io.gossip.membership.MembershipEvent.Restarted;
 import io.gossip.membership.MembershipEvent.Suspected;
+import io.gossip.membership.Problem;
 import io.gossip.sim.ActiveFault;
 import io.gossip.sim.Effect;
 import io.gossip.sim.Link;
@@ -298,7 +299,9 @@ class WatchingTest {
     assertThat(sim.falseDeaths()).isEmpty();
     assertThat(sim.nodes()).filteredOn(node -> node.report().watched() == 0).isNotEmpty();
     for (SimNode node : sim.nodes()) {
-      assertThat(node.isWatchingBlocked()).isEqualTo(node.report().watched() == 0);
+      assertThat(node.problems())
+          .hasSize(node.report().toWatch() - node.report().watched())
+          .allMatch(problem -> problem.kind() == Problem.Kind.TCP_BLOCKED);
     }
     SimNode killed = sim.node(7);
     sim.crash(killed);

@@ -54,6 +54,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxMembers Largest number of members in a view.
  * @param maxTombstones Largest number of tombstones.
  * @param trailLength Number of entries in the evidence trail of a member. 0 for none.
+ * @param pauseWarning Shortest pause of this process that is reported as a problem.
  */
 @ConfigurationProperties("gossip.swim")
 public record GossipSwimProperties(
@@ -86,4 +87,5 @@ public record GossipSwimProperties(
     @Nullable Duration tombstoneTimeout,
     @Nullable Integer maxMembers,
     @Nullable Integer maxTombstones,
-    @Nullable Integer trailLength) {}
+    @Nullable Integer trailLength,
+    @Nullable Duration pauseWarning) {}

@@ -11,6 +11,8 @@ import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.TokenBucket;
+import io.gossip.swim.diagnosis.Diagnosis;
+import io.gossip.swim.diagnosis.PathProblems;
 import io.gossip.swim.join.Admission;
 import io.gossip.swim.join.JoinRules;
 import io.gossip.swim.join.Joining;
@@ -43,6 +45,8 @@ import io.gossip.swim.probe.ProbeTimeouts;
 import io.gossip.swim.probe.ProbeTurns;
 import io.gossip.swim.probe.Prober;
 import io.gossip.swim.probe.Relays;
+import io.gossip.swim.probe.TcpChecks;
+import io.gossip.swim.probe.UdpChecks;
 import io.gossip.swim.probe.WatchLinks;
 import io.gossip.swim.spread.GossipRounds;
 import io.gossip.swim.spread.Leaving;
@@ -135,6 +139,7 @@ public final class Components {
   final LastMinuteStats lastMinute;
   final Reporter reporter;
   final Sampling sampling;
+  final Diagnosis diagnosis;
 
   public Components(
       Member member,
@@ -239,6 +244,9 @@ public final class Components {
     RoundTrips roundTrips = new RoundTrips(config);
     ProbeTimeouts times = new ProbeTimeouts(config, list, terms, isolation, health, roundTrips);
     packetSizeProbes = new PacketSizeProbes(context, packetSizes, roundTrips, outbox);
+    EngineContext checking = context.withRandom(new MeasurementRandom(~handle));
+    UdpChecks udpChecks = new UdpChecks(checking, outbox);
+    TcpChecks tcpChecks = new TcpChecks(checking, outbox);
     joining = new Joining(context, self, signatures, streams, outbox);
     prober =
         new Prober(
@@ -251,10 +259,11 @@ public final class Components {
             hold,
             health,
             times,
-            new ProbePaths(config, selector, streamPings, hold, times, outbox),
+            new ProbePaths(config, selector, streamPings, hold, times, udpChecks, outbox),
             joining,
             packetSizeProbes);
     suspicions.finalProbes(prober);
+    udpChecks.prober((peer, now) -> prober.verify(now, peer));
     returns.listener(reconciler::returned);
     failureReports = new FailureReports(trails, prober, stats);
     relays = new Relays(context, roundTrips, outbox);
@@ -285,7 +294,16 @@ public final class Components {
     incomingLinks = new IncomingWatchLinks(context, self, proxy, outbox);
     links =
         new WatchLinks(
-            context, hold, prober, terms, trails, roundTrips, incomingLinks, streams, outbox);
+            context,
+            hold,
+            prober,
+            terms,
+            trails,
+            roundTrips,
+            incomingLinks,
+            streams,
+            tcpChecks,
+            outbox);
     leaving =
         new Leaving(context, self, incomingLinks, new DirectBroadcast(context, selector, outbox));
     stateBroadcast = new StateBroadcast(context, new DirectBroadcast(context, selector, outbox));
@@ -321,6 +339,13 @@ public final class Components {
             incomingLinks,
             outbox,
             source);
+    diagnosis =
+        new Diagnosis(
+            context,
+            self,
+            isolation,
+            this.seeds,
+            new PathProblems(context, udpChecks, tcpChecks, packetSizes, proxy, signer != null));
     lastMinute = new LastMinuteStats(stats);
     reporter =
         new Reporter(
@@ -355,6 +380,7 @@ public final class Components {
     reconnecting.arm(now);
     links.begin(now);
     admission.begin(now);
+    diagnosis.begin(now);
     seeds.begin(now);
   }
 

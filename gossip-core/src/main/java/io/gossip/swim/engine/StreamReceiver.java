@@ -1,5 +1,6 @@
 package io.gossip.swim.engine;
 
+import io.gossip.membership.AddressText;
 import io.gossip.swim.Output;
 import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimStats;
@@ -27,7 +28,9 @@ import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.Watch;
 import io.gossip.wire.Message.WrongTarget;
 import io.gossip.wire.Packet;
+import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +103,22 @@ final class StreamReceiver {
       handle(now, stream, packet.header(), messages.get(i));
     }
     answerPages(now, stream, messages);
+  }
+
+  /** Handles a frame while another process has this node's id: only a joiner gets an answer. */
+  void whileSilent(long now, long stream, ByteBuffer bytes, InetSocketAddress otherProcess) {
+    stats.drop(Drop.SILENT);
+    Packet packet = receiver.read(bytes, false);
+    if (packet != null
+        && stream < 0
+        && !packet.messages().isEmpty()
+        && packet.messages().get(0) instanceof Join join) {
+      String detail =
+          "this seed is silent, because another process has its id, at "
+              + AddressText.of(otherProcess);
+      outbox.frame(
+          now, stream, List.of(new JoinRefused(join.nonce(), RefusalReason.IDENTITY, 0, detail)));
+    }
   }
 
   /**

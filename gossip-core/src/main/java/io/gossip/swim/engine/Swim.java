@@ -3,6 +3,7 @@ package io.gossip.swim.engine;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.Problem;
 import io.gossip.membership.TrailEntry;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
@@ -15,11 +16,9 @@ import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.StateLimits;
 import io.gossip.swim.members.Timers;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -114,6 +113,12 @@ public final class Swim {
     settle(now);
   }
 
+  /** Notices a pause of this process, as each input does, and does nothing else. */
+  public void noticePause(long now) {
+    enter(now);
+    settle(now);
+  }
+
   /** Handles a datagram. Never throws because of its content. */
   public void receive(long now, InetSocketAddress from, ByteBuffer packet) {
     stats.add(Counter.DATAGRAMS_RECEIVED);
@@ -155,11 +160,19 @@ public final class Swim {
     stats.add(Counter.FRAMES_RECEIVED);
     stats.add(Counter.FRAME_BYTES_RECEIVED, frame.remaining() + config.frameOverhead());
     enter(now);
-    if (components.self.isInConflict()) {
-      stats.drop(Drop.SILENT);
+    InetSocketAddress otherProcess = components.self.otherProcess();
+    if (otherProcess != null) {
+      components.streamReceiver.whileSilent(now, stream, frame, otherProcess);
     } else {
       components.streamReceiver.frame(now, stream, frame);
     }
+    settle(now);
+  }
+
+  /** Handles the reason why the other end has refused a stream. {@link #closed} follows. */
+  public void declined(long now, long stream, String reason) {
+    enter(now);
+    components.joining.declined(now, stream, reason);
     settle(now);
   }
 
@@ -258,7 +271,9 @@ public final class Swim {
 
   /** Before an input: if this process was paused, the answers it missed count against no member. */
   private void enter(long now) {
-    if (components.isolation.showsPause(components.timers.next(), now)) {
+    long pause = components.isolation.pause(components.timers.next(), now);
+    if (pause > 0) {
+      components.diagnosis.paused(now, pause);
       stats.add(Counter.PAUSES);
       components.isolation.paused(now);
       components.health.add(1);
@@ -355,14 +370,12 @@ public final class Swim {
     StateLimits.check(state);
   }
 
-  /** Returns whether TCP seems blocked: several watch links were tried, and none was opened. */
-  public boolean isWatchingBlocked() {
-    return components.links.isBlocked();
-  }
-
-  /** Returns where a service mesh forwards streams from; {@code null} if there is none. */
-  public @Nullable InetAddress streamProxy() {
-    return components.proxy.address();
+  /**
+   * Returns the present problems, the most serious first. Call it about once a second, because it
+   * compares with the last call. The protocol does not depend on it.
+   */
+  public List<Problem> problems(long now) {
+    return components.diagnosis.check(now);
   }
 
   /** Returns whether others declared this node dead and do not reach it at its address. */

@@ -1,5 +1,6 @@
 package io.gossip.swim.join;
 
+import io.gossip.membership.AddressText;
 import io.gossip.swim.Output;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
@@ -66,10 +67,16 @@ public final class JoinRules {
   }
 
   private @Nullable Refusal checkIdentity(long stream, Update.Alive record) {
-    if (!output.accepts(records.record(record))) {
+    if (!output.allows(record.address().getAddress())) {
       return new Refusal(
           RefusalReason.IDENTITY,
-          "the application of this seed does not want it, or its address is not allowed there");
+          "the announced address "
+              + AddressText.of(record.address())
+              + " is not in gossip.security.allowed-networks of this seed");
+    }
+    if (!output.accepts(records.record(record))) {
+      return new Refusal(
+          RefusalReason.IDENTITY, "the application of this seed does not want it (MemberFilter)");
     }
     if (!output.permits(stream, record.id())) {
       return new Refusal(

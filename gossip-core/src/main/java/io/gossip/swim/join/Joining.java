@@ -1,5 +1,6 @@
 package io.gossip.swim.join;
 
+import io.gossip.membership.AddressText;
 import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
@@ -25,6 +26,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * the others when an attempt has ended.
  */
 public final class Joining implements Streams.Owner {
+
+  /** The beginning of a problem with a seed that runs, but does not accept this node. */
+  public static final String REFUSED = "refused: ";
 
   /** The most attempts that are answered, or may still be answered soon. */
   private static final int MAX_AT_ONCE = 16;
@@ -267,7 +272,7 @@ public final class Joining implements Streams.Owner {
       return;
     }
     end(now, stream);
-    reportProblem(attempt, "refused: " + refusal.detail());
+    reportProblem(attempt, REFUSED + refusal.detail());
     if (refusal.reason() == RefusalReason.FUTURE_GENERATION) {
       self.refusedAsFuture();
     }
@@ -280,7 +285,9 @@ public final class Joining implements Streams.Owner {
     } else if (refusal.reason() == RefusalReason.CONFLICT) {
       // If there are other members, they see from the two records which process is newer.
       if (list.activeCount() == 1) {
-        self.conflict(attempt.address);
+        // The seed names the address of the other process, unless it is that process itself.
+        self.conflict(
+            Objects.requireNonNullElse(AddressText.atEndOf(refusal.detail()), attempt.address));
       }
     } else if (refusal.reason() == RefusalReason.STALE_GENERATION
         && !self.isFuture(now, refusal.generation())) {
@@ -308,6 +315,15 @@ public final class Joining implements Streams.Owner {
 
   // Ending
 
+  /** Handles a seed that has refused the stream itself, before it read the request. */
+  public void declined(long now, long stream, String reason) {
+    Attempt attempt = attempts.get(stream);
+    if (attempt != null) {
+      end(now, stream);
+      reportProblem(attempt, REFUSED + reason);
+    }
+  }
+
   @Override
   public void closed(long now, long stream, StreamEnd end) {
     Attempt attempt = attempts.remove(stream);
@@ -315,11 +331,7 @@ public final class Joining implements Streams.Owner {
       if (end == StreamEnd.REFUSED) {
         reportProblem(attempt, "connection refused");
       } else if (attempt.connected || end == StreamEnd.CLOSED) {
-        reportProblem(
-            attempt,
-            "closed the connection: it is of another cluster, has other keys or certificates, or"
-                + " does not allow this address (behind a service mesh 127.0.0.6: exclude the"
-                + " gossip port from it)");
+        reportProblem(attempt, "closed the connection before the join was complete");
       } else {
         reportProblem(attempt, "no connection");
       }

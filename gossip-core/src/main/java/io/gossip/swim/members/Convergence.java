@@ -43,6 +43,11 @@ public final class Convergence {
 
   private static final int MAX_DOUBLINGS = 2;
 
+  /** The class of 2 s. From there on, a lag needs {@link #MIN_LACKING} samples that show it. */
+  private static final int FIRST_LONG_CLASS = 11;
+
+  private static final int MIN_LACKING = 3;
+
   private static final double WEIGHT_OF_NEWEST = 1.0 / 8; // in a moving average, as in RFC 6298
 
   private final MembershipList list;
@@ -164,8 +169,10 @@ public final class Convergence {
     int sampled = 0;
     int holds = 0;
     for (Peer peer : list.all()) {
-      sampled += peer.answer() == Answer.NONE ? 0 : 1;
-      holds += peer.answer() == Answer.HOLDS ? 1 : 0;
+      if (peer.isActive()) {
+        sampled += peer.answer() == Answer.NONE ? 0 : 1;
+        holds += peer.answer() == Answer.HOLDS ? 1 : 0;
+      }
     }
     return new SwimReport.Convergence(
         heard,
@@ -228,9 +235,19 @@ public final class Convergence {
     while (supported < CLASSES && sum(samples, 0, supported + 1) < MIN_SAMPLES) {
       supported++; // too few samples up to this class show nothing
     }
-    return supported == CLASSES || supported > first + MAX_DOUBLINGS
+    return supported == CLASSES || supported > first + MAX_DOUBLINGS || !isSeen(supported)
         ? null
         : Duration.ofMillis(1L << supported);
+  }
+
+  /**
+   * Returns whether a long lag was seen in members that lacked a change. After a single change,
+   * samples are rare at first, and the first class that has enough says nothing about the lag.
+   */
+  private boolean isSeen(int lagClass) {
+    int from = Math.max(0, lagClass - MAX_DOUBLINGS);
+    return lagClass < FIRST_LONG_CLASS
+        || sum(samples, from, CLASSES) - sum(holding, from, CLASSES) >= MIN_LACKING;
   }
 
   /**

@@ -80,12 +80,12 @@ public final class Isolation {
   }
 
   /**
-   * Returns whether an event that was due at {@code due} and happens now shows that this process
-   * was paused. Each pause is reported once, however much is overdue after it.
+   * Returns for how long this process was paused at least, if an event that was due at {@code due}
+   * happens now; 0 if it was not. Each pause is reported once, however much is overdue after it.
    */
-  public boolean showsPause(long due, long now) {
+  public long pause(long due, long now) {
     long since = Math.max(due, pausedAt);
-    return detectsPauses && since < now && now - since > pauseAfter;
+    return detectsPauses && since < now && now - since > pauseAfter ? now - since : 0;
   }
 
   /** Notes that this process was paused. What it did not hear during the pause means nothing. */

@@ -21,6 +21,7 @@ public final class ProbePaths {
   private final StreamPings streams;
   private final PartitionHold hold;
   private final ProbeTimeouts times;
+  private final UdpChecks udpChecks;
   private final Outbox outbox;
 
   public ProbePaths(
@@ -29,12 +30,14 @@ public final class ProbePaths {
       StreamPings streams,
       PartitionHold hold,
       ProbeTimeouts times,
+      UdpChecks udpChecks,
       Outbox outbox) {
     this.config = config;
     this.selector = selector;
     this.streams = streams;
     this.hold = hold;
     this.times = times;
+    this.udpChecks = udpChecks;
     this.outbox = outbox;
   }
 
@@ -79,5 +82,14 @@ public final class ProbePaths {
     long connected = Math.min(deadline, now + times.connect(now, probe.target, probe.window));
     Peer target = probe.target;
     streams.ping(target.address(), probe.nonce, target.handle, connected, deadline, caller);
+  }
+
+  /** Notes on which path a probe was answered. */
+  void answered(long now, Probe probe, boolean isDirect) {
+    if (isDirect) {
+      udpChecks.answeredDirectly(now, probe.target);
+    } else {
+      udpChecks.answeredIndirectly(now, probe.target);
+    }
   }
 }

@@ -340,6 +340,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   private void succeed(long now, Probe probe, Counter path) {
     remove(probe);
     hold.answered(now, probe.target);
+    paths.answered(now, probe, path == Counter.PROBES_DIRECT);
     stats.add(path);
     stats.took(path, now - probe.startedAt);
     probe.target.setInFinalProbe(false);

@@ -40,18 +40,13 @@ public final class WatchLinks implements Streams.Owner {
   /** A link that lasted at least this long was stable: its end counts as the first failure. */
   private static final long STEADY_NANOS = 5_000_000_000L;
 
-  /**
-   * The number of attempts that must fail, while no link was ever opened, before TCP counts as
-   * blocked.
-   */
-  private static final int BLOCKED_SIGNS = 6;
-
   private static final class Link {
     final Peer target;
     final InetSocketAddress from;
     final InetSocketAddress to;
     final long nonce;
     long askedAt;
+    boolean reached;
     boolean up;
     long upSince;
 
@@ -84,6 +79,7 @@ public final class WatchLinks implements Streams.Owner {
   private final RoundTrips roundTrips;
   private final IncomingWatchLinks incomingLinks;
   private final Streams streams;
+  private final TcpChecks tcpChecks;
   private final Outbox outbox;
   private final Timers timers;
   private final RandomGenerator random;
@@ -92,8 +88,6 @@ public final class WatchLinks implements Streams.Owner {
 
   private final Map<Long, Link> links = new LinkedHashMap<>(); // by stream
   private final Map<Long, Pause> pauses = new LinkedHashMap<>(); // by handle
-  private boolean worked;
-  private int failures;
 
   public WatchLinks(
       EngineContext context,
@@ -104,6 +98,7 @@ public final class WatchLinks implements Streams.Owner {
       RoundTrips roundTrips,
       IncomingWatchLinks incomingLinks,
       Streams streams,
+      TcpChecks tcpChecks,
       Outbox outbox) {
     this.wanted = context.config().watchLinks();
     this.timeout = 2 * context.config().probeInterval().toNanos();
@@ -115,6 +110,7 @@ public final class WatchLinks implements Streams.Owner {
     this.roundTrips = roundTrips;
     this.incomingLinks = incomingLinks;
     this.streams = streams;
+    this.tcpChecks = tcpChecks;
     this.outbox = outbox;
     this.timers = context.timers();
     this.random = context.random();
@@ -139,11 +135,6 @@ public final class WatchLinks implements Streams.Owner {
   /** Returns the number of links that there should be. */
   public int wanted() {
     return Math.min(wanted, list.activeCount() - 1);
-  }
-
-  /** Returns whether no link was ever opened, though several were tried. */
-  public boolean isBlocked() {
-    return !worked && failures >= BLOCKED_SIGNS;
   }
 
   public boolean owns(long stream) {
@@ -181,6 +172,7 @@ public final class WatchLinks implements Streams.Owner {
               }
               return ends;
             });
+    tcpChecks.retain(following);
     pauses.keySet().removeIf(handle -> !following.contains(list.find(handle)));
     for (int i = 0; i < following.size(); i++) {
       Peer target = following.get(i);
@@ -213,7 +205,17 @@ public final class WatchLinks implements Streams.Owner {
   }
 
   @Override
+  public void reached(long stream) {
+    Link link = links.get(stream);
+    if (link != null) {
+      link.reached = true;
+      tcpChecks.end(link.target);
+    }
+  }
+
+  @Override
   public void connected(long now, long stream) {
+    reached(stream);
     Link link = links.get(stream);
     if (link != null) {
       link.askedAt = now;
@@ -231,7 +233,7 @@ public final class WatchLinks implements Streams.Owner {
     if (sender == link.target.handle) {
       link.up = true;
       link.upSince = now;
-      worked = true;
+
       roundTrips.sample(link.target, now - link.askedAt);
       terms.streamsWork();
     } else {
@@ -277,7 +279,9 @@ public final class WatchLinks implements Streams.Owner {
     Pause before = steady ? null : pauses.get(link.target.handle);
     int doublings = before == null ? 0 : Math.min(before.doublings + 1, LONGEST_PAUSE);
     pauses.put(link.target.handle, new Pause(doublings, now + (FIRST_PAUSE_NANOS << doublings)));
-    failures += worked ? 0 : 1;
+    if (!link.reached) {
+      tcpChecks.connectionFailed(now, link.target);
+    }
     return link;
   }
 }

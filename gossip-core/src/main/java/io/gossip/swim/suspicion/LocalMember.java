@@ -80,6 +80,7 @@ public final class LocalMember {
   private int renewals;
   private long renewedAt = Long.MIN_VALUE / 2;
   private Phase phase = Phase.ALONE;
+  private @Nullable InetSocketAddress otherProcess;
 
   public LocalMember(
       EngineContext context,
@@ -179,6 +180,16 @@ public final class LocalMember {
   public boolean isUnreachable(long now) {
     return now - declaredDeadAt <= DECLARED_DEAD_NANOS
         && declaredDeadAt - declaredDeadSince >= UNREACHABLE_AFTER_NANOS;
+  }
+
+  /** Returns when another member last said that this node is dead. */
+  public long declaredDeadAt() {
+    return declaredDeadAt;
+  }
+
+  /** Returns the address of the process that has this node's id; {@code null} if none has. */
+  public @Nullable InetSocketAddress otherProcess() {
+    return isInConflict() ? otherProcess : null;
   }
 
   /** Spreads this node's record again, because another member has an old one. */
@@ -300,6 +311,7 @@ public final class LocalMember {
   public void conflict(InetSocketAddress other) {
     if (phase != Phase.CONFLICT) {
       phase = Phase.CONFLICT;
+      otherProcess = other;
       pendingEvents.add(new MembershipEvent.Conflict(list.self().member, other));
     }
   }

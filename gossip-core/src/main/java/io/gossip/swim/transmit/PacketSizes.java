@@ -52,7 +52,7 @@ public final class PacketSizes {
   }
 
   /** Returns whether a trial has found that large datagrams do not reach this member. */
-  boolean isNarrow(Peer peer) {
+  public boolean isNarrow(Peer peer) {
     return narrow.containsKey(peer.handle);
   }
 

@@ -105,9 +105,15 @@ class StreamProxyTest {
   @Test
   void connectionsCountAgainOnceTheSidecarNoLongerTakesThem() {
     isWatchedFrom(SIDECAR, -1);
-    assertThat(harness.swim.streamProxy()).isEqualTo(SIDECAR.getAddress());
+    assertThat(harness.swim.problems(harness.now()))
+        .singleElement()
+        .asString()
+        .contains(
+            "from " + SIDECAR.getAddress().getHostAddress(),
+            "excludeInboundPorts",
+            "skip-outbound-ports");
     isWatchedFrom(others.get(0).address, -2);
-    assertThat(harness.swim.streamProxy()).isNull();
+    assertThat(harness.swim.problems(harness.now())).isEmpty();
     Duration death = untilDeath(Duration.ofSeconds(30), this::accepted);
     assertThat(death).isGreaterThan(Duration.ofSeconds(10));
   }

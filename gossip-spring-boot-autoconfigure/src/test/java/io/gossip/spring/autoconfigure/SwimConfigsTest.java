@@ -68,7 +68,8 @@ class SwimConfigsTest {
         .withProperty("gossip.swim.tombstone-timeout", "48h")
         .withProperty("gossip.swim.max-members", "100")
         .withProperty("gossip.swim.max-tombstones", "101")
-        .withProperty("gossip.swim.trail-length", "9");
+        .withProperty("gossip.swim.trail-length", "9")
+        .withProperty("gossip.swim.pause-warning", "7s");
     SwimConfig expected =
         SwimConfig.lan().toBuilder()
             .cluster("shop")
@@ -107,6 +108,7 @@ class SwimConfigsTest {
             .maxMembers(100)
             .maxTombstones(101)
             .trailLength(9)
+            .set(SwimSetting.PAUSE_WARNING, Duration.ofSeconds(7))
             .build();
     assertThat(config()).isEqualTo(expected);
   }
@@ -144,6 +146,13 @@ class SwimConfigsTest {
     assertThatThrownBy(this::config)
         .isInstanceOf(InvalidGossipPropertyException.class)
         .hasMessage("gossip.swim.indirect-probes must be 0 to 16, but was '99'");
+  }
+
+  @Test
+  void aSettingThatIsNoComponentIsCheckedLikeTheOthers() {
+    environment.setProperty("gossip.swim.pause-warning", "-1s");
+    assertThatThrownBy(this::config)
+        .hasMessage("gossip.swim.pause-warning must be at least PT0S, but was 'PT-1S'");
   }
 
   private SwimConfig config() {

@@ -1,0 +1,52 @@
+package io.gossip.membership;
+
+/**
+ * Something that is wrong at a node and needs a person, as long as it lasts.
+ *
+ * @param kind the kind of problem
+ * @param member the member concerned; the node itself unless the kind says otherwise
+ * @param description what the node has observed, as a sentence without a full stop
+ * @param remedy what to do, as a sentence without a full stop
+ */
+public record Problem(Kind kind, NodeId member, String description, String remedy) {
+
+  /** The kinds of problems, the most serious first. Later versions may have more. */
+  public enum Kind {
+    /** Another process has the id of this node, which is therefore silent. */
+    ID_CONFLICT,
+    /** No seed has accepted this node. */
+    NOT_JOINED,
+    /** Other members cannot reach this node at the address that it announces. */
+    ADDRESS_UNREACHABLE,
+    /** This node hears no other member. */
+    ISOLATED,
+    /** Many members went silent at the same time. */
+    NETWORK_CUT,
+    /** UDP does not work with another member; or with any, if this node is the member concerned. */
+    UDP_BLOCKED,
+    /** Another member answers over UDP, but no TCP connection reaches it. */
+    TCP_BLOCKED,
+    /** The network delivers small datagrams and drops large ones. */
+    LARGE_DATAGRAMS_LOST,
+    /** The sidecar of a service mesh forwards the TCP connections of members. */
+    SERVICE_MESH,
+    /** This process stood still within the last minute. */
+    PAUSED,
+    /** Other members declared this node dead within the last minute. */
+    DECLARED_DEAD,
+    /** A listener of the application does not return. */
+    LISTENER_BLOCKED,
+    /** The application does not become ready. */
+    NOT_READY,
+    /** Calls of the application do not reach another member. */
+    CALLS_FAIL,
+    /** Another member fails and returns again and again. */
+    FLAPPING
+  }
+
+  /** Returns description and remedy. */
+  @Override
+  public String toString() {
+    return description + ". " + remedy;
+  }
+}

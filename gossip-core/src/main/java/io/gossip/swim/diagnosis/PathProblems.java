@@ -1,0 +1,148 @@
+package io.gossip.swim.diagnosis;
+
+import io.gossip.membership.AddressText;
+import io.gossip.membership.MemberStatus;
+import io.gossip.membership.Problem;
+import io.gossip.membership.Problem.Kind;
+import io.gossip.swim.Remedies;
+import io.gossip.swim.SwimConfig;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.probe.TcpChecks;
+import io.gossip.swim.probe.UdpChecks;
+import io.gossip.swim.transmit.PacketSizes;
+import io.gossip.swim.transmit.StreamProxy;
+import io.gossip.wire.Limits;
+import io.gossip.wire.PacketWriter;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.util.List;
+
+/** Describes the problems on the way to members that are alive. */
+public final class PathProblems {
+  private final SwimConfig config;
+  private final MembershipList list;
+  private final UdpChecks udp;
+  private final TcpChecks tcp;
+  private final PacketSizes sizes;
+  private final StreamProxy proxy;
+  private final int smallestPacketSize;
+
+  public PathProblems(
+      EngineContext context,
+      UdpChecks udp,
+      TcpChecks tcp,
+      PacketSizes sizes,
+      StreamProxy proxy,
+      boolean signs) {
+    this.config = context.config();
+    this.list = context.list();
+    this.udp = udp;
+    this.tcp = tcp;
+    this.sizes = sizes;
+    this.proxy = proxy;
+    this.smallestPacketSize =
+        Limits.MIN_DATAGRAM_BYTES
+            + config.datagramOverhead()
+            + (signs ? PacketWriter.SIGNATURE_OVERHEAD : 0);
+  }
+
+  /** Returns whether members that this node does not hear over UDP are known to be alive. */
+  boolean isUdpBlocked() {
+    return udp.blocked().stream().anyMatch(path -> path.member().status() == MemberStatus.ALIVE);
+  }
+
+  /**
+   * Adds the present problems.
+   *
+   * @param hearsMembers whether any datagram of a member has arrived lately
+   */
+  void addTo(List<Problem> problems, boolean hearsMembers) {
+    if (udp.isBlockedForAll()) {
+      problems.add(udpOfThisNode(hearsMembers));
+    } else {
+      udp.blocked().forEach(path -> problems.add(udp(path)));
+    }
+    tcp.blocked().forEach(member -> problems.add(tcp(member)));
+    List<Peer> narrow =
+        sizes.narrowCount() == 0 ? List.of() : list.all().stream().filter(sizes::isNarrow).toList();
+    if (!narrow.isEmpty()) {
+      problems.add(largeDatagrams(narrow));
+    }
+    InetAddress sidecar = proxy.address();
+    if (sidecar != null) {
+      problems.add(mesh(sidecar));
+    }
+  }
+
+  private Problem udpOfThisNode(boolean hearsMembers) {
+    return new Problem(
+        Kind.UDP_BLOCKED,
+        list.self().member.id(),
+        (hearsMembers
+                ? "The UDP datagrams of this node reach no member"
+                : "No UDP datagram arrives at this node")
+            + ", though TCP works",
+        "Allow UDP to and from " + AddressText.of(list.self().address()));
+  }
+
+  private Problem udp(UdpChecks.Blocked path) {
+    Peer member = path.member();
+    return new Problem(
+        Kind.UDP_BLOCKED,
+        member.member.id(),
+        path.isHeard()
+            ? "UDP datagrams of this node do not reach "
+                + Names.of(member)
+                + ", though its datagrams arrive here"
+            : "No UDP datagram comes back from " + Names.of(member) + ", though it is alive",
+        "Allow UDP between "
+            + AddressText.of(list.self().address())
+            + " and "
+            + AddressText.of(member.address())
+            + " in both directions");
+  }
+
+  private Problem tcp(Peer member) {
+    return new Problem(
+        Kind.TCP_BLOCKED,
+        member.member.id(),
+        "No TCP connection to "
+            + Names.of(member)
+            + ", though UDP answers; if it is killed, this node notices that after seconds instead"
+            + " of at once",
+        "Allow TCP from "
+            + list.self().address().getAddress().getHostAddress()
+            + " to "
+            + AddressText.of(member.address()));
+  }
+
+  private Problem largeDatagrams(List<Peer> members) {
+    int headers = list.self().address().getAddress() instanceof Inet6Address ? 48 : 28;
+    return new Problem(
+        Kind.LARGE_DATAGRAMS_LOST,
+        list.self().member.id(),
+        "Small datagrams reach "
+            + Names.of(members)
+            + ", but none of "
+            + config.maxPacketSize()
+            + " bytes; values of more than about 300 bytes may not arrive there",
+        "Set the MTU of this host's network interface to that of the path. If the path carries "
+            + (smallestPacketSize + headers)
+            + " bytes or more, you can instead set gossip.transport.max-packet-size to its MTU"
+            + " minus "
+            + headers);
+  }
+
+  private Problem mesh(InetAddress sidecar) {
+    return new Problem(
+        Kind.SERVICE_MESH,
+        list.self().member.id(),
+        "The TCP connections of other members come from "
+            + sidecar.getHostAddress()
+            + ": the sidecar of a service mesh forwards them, so a killed process is noticed after"
+            + " seconds instead of at once",
+        Remedies.EXCLUDE_FROM_MESH);
+  }
+}

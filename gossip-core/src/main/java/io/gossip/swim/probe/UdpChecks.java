@@ -1,0 +1,148 @@
+package io.gossip.swim.probe;
+
+import io.gossip.swim.Rule;
+import io.gossip.swim.SwimConfig;
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.PendingPings;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Message;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Finds the members that are alive but exchange no datagrams with this node. Probes hide that,
+ * because relays and TCP answer for them.
+ *
+ * <p>After a probe without a direct answer, the member gets a series of pings. If it answers none,
+ * but a further probe shows that it is still alive, the path is blocked. Where a fifth of all
+ * datagrams is lost, one check in 200,000 ends so by chance.
+ */
+public final class UdpChecks {
+  private static final int PINGS = 12;
+  private static final int MAX_CHECKS = 16;
+
+  /** Protocol periods between two pings on a path that is blocked. */
+  private static final int PERIODS_BETWEEN_PINGS = 3;
+
+  /**
+   * A member that answers no ping over UDP.
+   *
+   * @param isHeard whether its own datagrams still arrive, so that only one direction is blocked
+   */
+  public record Blocked(Peer member, boolean isHeard) {}
+
+  private final class Check implements PendingPings.Sender {
+    final Peer member;
+    final long since;
+    final long nonce = context.random().nextLong();
+    int steps;
+    boolean isBlocked;
+
+    Check(Peer member, long since) {
+      this.member = member;
+      this.since = since;
+    }
+
+    @Override
+    public PendingPings.Result acked(long now, PendingPings.Answer answer) {
+      if (answer.member() != member) {
+        return PendingPings.Result.UNEXPECTED;
+      }
+      answeredDirectly(now, member);
+      return PendingPings.Result.ALIVE;
+    }
+  }
+
+  private final EngineContext context;
+  private final Outbox outbox;
+  private final Map<Long, Check> checks = new LinkedHashMap<>(); // by handle, the oldest first
+  private ObjLongConsumer<Peer> prober = (member, now) -> {};
+  private long lastAnswer = Peer.NEVER;
+
+  public UdpChecks(EngineContext context, Outbox outbox) {
+    this.context = context;
+    this.outbox = outbox;
+  }
+
+  /** Sets the part that probes a member on all paths. */
+  public void prober(ObjLongConsumer<Peer> verify) {
+    prober = verify;
+  }
+
+  void answeredDirectly(long now, Peer member) {
+    if (!checks.isEmpty() && isBlockedForAll()) { // one cause, which is gone
+      List.copyOf(checks.values()).forEach(check -> end(check.member));
+    }
+    lastAnswer = now;
+    end(member);
+  }
+
+  /** Handles an answer that came through a relay or over TCP. */
+  void answeredIndirectly(long now, Peer member) {
+    Check check = checks.get(member.handle);
+    if (check != null) {
+      check.isBlocked |= check.steps > PINGS;
+    } else if (checks.size() >= MAX_CHECKS) {
+      context.stats().drop(SwimStats.Drop.LIMIT);
+    } else if (context.config().has(Rule.PATH_CHECKS)) {
+      Check begun = new Check(member, now);
+      checks.put(member.handle, begun);
+      context.pings().add(begun.nonce, begun);
+      planStep(now, begun);
+    }
+  }
+
+  /** Returns the members whose path is blocked. */
+  public List<Blocked> blocked() {
+    return checks.values().stream()
+        .filter(check -> check.isBlocked && check.member.isActive())
+        .map(check -> new Blocked(check.member, check.member.lastHeard() > check.since))
+        .toList();
+  }
+
+  /** Returns whether no member at all answers over UDP, so that the cause is at this node. */
+  public boolean isBlockedForAll() {
+    return checks.values().stream().filter(check -> check.since > lastAnswer).count() > 1
+        && checks.values().stream().anyMatch(check -> check.isBlocked && check.since > lastAnswer);
+  }
+
+  private void planStep(long now, Check check) {
+    SwimConfig config = context.config();
+    long pause =
+        check.steps > PINGS
+            ? PERIODS_BETWEEN_PINGS * config.probeInterval().toNanos()
+            : config.probeTimeout().toNanos() / 2;
+    context.timers().whileStaying(now + pause, then -> step(then, check));
+  }
+
+  private void step(long now, Check check) {
+    Peer member = check.member;
+    if (checks.get(member.handle) != check) {
+      return;
+    }
+    boolean isGone = context.list().find(member.handle) != member || !member.isActive();
+    if (isGone || (check.steps > PINGS && !check.isBlocked)) {
+      end(member);
+      return;
+    }
+    if (outbox.hasRoom(now)) {
+      if (check.steps++ == PINGS) {
+        prober.accept(member, now);
+      } else {
+        outbox.sendBare(now, member.address(), new Message.Ping(check.nonce, member.handle));
+      }
+    }
+    planStep(now, check);
+  }
+
+  private void end(Peer member) {
+    Check check = checks.remove(member.handle);
+    if (check != null) {
+      context.pings().remove(check.nonce);
+    }
+  }
+}
