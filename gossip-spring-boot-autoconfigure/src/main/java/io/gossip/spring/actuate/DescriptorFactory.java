@@ -15,9 +15,11 @@ import io.gossip.netty.Refusals;
 import io.gossip.netty.Signing;
 import io.gossip.spring.damping.FlapScore;
 import io.gossip.spring.damping.FlapScores;
+import io.gossip.spring.explain.NotCalled;
 import io.gossip.spring.keys.MemberKeys;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.quarantine.Quarantine;
+import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.ServiceDirectory;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
@@ -26,11 +28,13 @@ import io.gossip.swim.SwimReport.MemberReport;
 import io.gossip.swim.SwimReport.SeedReport;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the report of a node into what the endpoint returns. */
@@ -38,8 +42,7 @@ final class DescriptorFactory {
 
   private final Instant now;
   private final Instant reportedAt;
-  private final @Nullable FlapScores scores;
-  private final @Nullable Quarantine quarantine;
+  private final Explanations explanations;
 
   private final Protection protection;
   private final @Nullable Instant certificateNotAfter;
@@ -55,14 +58,12 @@ final class DescriptorFactory {
       Instant reportedAt,
       Protection protection,
       @Nullable Instant certificateNotAfter,
-      @Nullable FlapScores scores,
-      @Nullable Quarantine quarantine) {
+      Explanations explanations) {
     this.now = now;
     this.reportedAt = reportedAt;
     this.protection = protection;
     this.certificateNotAfter = certificateNotAfter;
-    this.scores = scores;
-    this.quarantine = quarantine;
+    this.explanations = explanations;
   }
 
   /**
@@ -85,10 +86,24 @@ final class DescriptorFactory {
     services.services().stream()
         .limit(GossipDescriptor.MAX_GROUPS)
         .forEach(id -> counts.put(id, services.instances(id).size()));
+    // Dead members are listed for an hour, and must not use up the room for the others.
+    List<NotCalled> notCalled =
+        explanations.reasons().all(report.swim()).stream()
+            .sorted(Comparator.comparing(each -> each.reason() == Avoidance.DEPARTED))
+            .toList();
     return new GossipDescriptor(
         report.cluster(),
         view.self().id().value(),
         report.swim().phase().name(),
+        explanations.problems().get().stream()
+            .map(
+                each ->
+                    new GossipDescriptor.Problem(
+                        each.kind().name(),
+                        each.member().value(),
+                        each.description(),
+                        each.remedy()))
+            .toList(),
         report.protocolVersion(),
         view.version(),
         report.swim().agreeing(),
@@ -98,12 +113,18 @@ final class DescriptorFactory {
         counts(view::count),
         zones.stream().limit(GossipDescriptor.MAX_GROUPS).toList(),
         report.swim().unreachableZones().stream().limit(GossipDescriptor.MAX_GROUPS).toList(),
-        selected.subList(0, shown).stream().map(each -> member(each, trail)).toList(),
+        selected.subList(0, shown).stream()
+            .map(each -> member(each, report.swim().unreachableZones(), trail))
+            .toList(),
         counts,
+        notCalled.stream()
+            .limit(GossipDescriptor.MAX_GROUPS)
+            .collect(Collectors.groupingBy(NotCalled::service, TreeMap::new, Collectors.toList())),
         new GossipDescriptor.Omitted(
             selected.size() - shown,
             Math.max(0, zones.size() - GossipDescriptor.MAX_GROUPS),
-            services.services().size() - counts.size()),
+            services.services().size() - counts.size(),
+            Math.max(0, notCalled.size() - GossipDescriptor.MAX_GROUPS)),
         convergence(report.swim().convergence()),
         lastMinute(report.swim().lastMinute()));
   }
@@ -232,9 +253,12 @@ final class DescriptorFactory {
    *
    * @param trail its evidence trail; {@code null} in a list of members
    */
-  GossipDescriptor.Member member(MemberReport report, @Nullable List<TrailEntry> trail) {
+  GossipDescriptor.Member member(
+      MemberReport report, List<String> unreachableZones, @Nullable List<TrailEntry> trail) {
     Member member = report.member();
     ServiceRecord service = ServiceRecord.read(member);
+    FlapScores scores = explanations.scores();
+    Quarantine quarantine = explanations.quarantine();
     FlapScore score = scores == null ? null : scores.of(member.id());
     Duration dampedFor = score == null ? null : score.dampedFor();
     Duration quarantinedFor = quarantine == null ? null : quarantine.rest(member.identity());
@@ -244,6 +268,7 @@ final class DescriptorFactory {
         zone(member.zone()),
         member.status().name(),
         service == null ? null : service.status().name(),
+        explanations.reasons().because(report, unreachableZones),
         Instant.ofEpochMilli(member.generation()),
         Integer.toUnsignedLong(member.incarnation()),
         ago(report.since()),

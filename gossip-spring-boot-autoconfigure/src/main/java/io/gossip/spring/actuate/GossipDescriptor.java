@@ -1,5 +1,6 @@
 package io.gossip.spring.actuate;
 
+import io.gossip.spring.explain.NotCalled;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param cluster name of the cluster
  * @param self id of this node
  * @param state phase of this node, such as JOINED
+ * @param problems what is wrong in this application, the most serious first
  * @param protocolVersion newest protocol version that it supports
  * @param viewVersion version of its view
  * @param agreeing share of the recently heard members that have the same view, 0 to 1
@@ -24,6 +26,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *     #MAX_GROUPS}
  * @param members the requested members, ordered by id, up to the requested limit
  * @param services number of instances that can be called, by service, at most {@value #MAX_GROUPS}
+ * @param notCalled instances that this application does not call, by service, at most {@value
+ *     #MAX_GROUPS}
  * @param omitted how many more members, zones and services there are
  * @param convergence how many members have the same view, and how changes of this node spread
  * @param lastMinute what was counted within the last minute
@@ -32,6 +36,7 @@ public record GossipDescriptor(
     String cluster,
     String self,
     String state,
+    List<Problem> problems,
     int protocolVersion,
     long viewVersion,
     double agreeing,
@@ -43,6 +48,7 @@ public record GossipDescriptor(
     List<String> unreachableZones,
     List<Member> members,
     Map<String, Integer> services,
+    Map<String, List<NotCalled>> notCalled,
     Omitted omitted,
     Convergence convergence,
     LastMinute lastMinute)
@@ -53,6 +59,16 @@ public record GossipDescriptor(
    * come from the network.
    */
   static final int MAX_GROUPS = 200;
+
+  /**
+   * Something that is wrong.
+   *
+   * @param kind the kind of problem, such as NETWORK_CUT
+   * @param member id of the member concerned
+   * @param description what was observed
+   * @param remedy what to do
+   */
+  public record Problem(String kind, String member, String description, String remedy) {}
 
   /**
    * How many members have the same view, and how changes of this node's state spread.
@@ -240,8 +256,9 @@ public record GossipDescriptor(
    * @param members requested members
    * @param zones zones
    * @param services services
+   * @param notCalled instances that are not called
    */
-  public record Omitted(int members, int zones, int services) {}
+  public record Omitted(int members, int zones, int services, int notCalled) {}
 
   /**
    * A member.
@@ -251,6 +268,7 @@ public record GossipDescriptor(
    * @param zone zone that it runs in; {@code null} for none
    * @param state its status in the view
    * @param status status of its service; {@code null} if it offers none
+   * @param notCalledBecause why this application does not call it; {@code null} if it does
    * @param generation start time of its process
    * @param incarnation number that it raises to refute what others say about it
    * @param since when this node gave it its present state
@@ -275,6 +293,7 @@ public record GossipDescriptor(
       @Nullable String zone,
       String state,
       @Nullable String status,
+      @Nullable String notCalledBecause,
       Instant generation,
       long incarnation,
       @Nullable Instant since,

@@ -3,11 +3,9 @@ package io.gossip.spring.actuate;
 import io.gossip.GossipNode;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.TrailEntry;
-import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.lifecycle.GossipLeaveLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
-import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.GossipServices;
 import java.time.Instant;
 import java.util.List;
@@ -34,16 +32,13 @@ public final class GossipEndpoint {
   private final LocalService local;
   private final Operations operations;
   private final GossipServices services;
-  private final @Nullable FlapScores scores;
-  private final @Nullable Quarantine quarantine;
+  private final Explanations explanations;
   private final @Nullable OwnCertificate certificate;
 
   /**
    * Reads from this node.
    *
    * @param leaving lets the node leave the cluster
-   * @param scores flap scores of the members; {@code null} if flap damping is off
-   * @param quarantine members that calls could not reach; {@code null} if no calls are watched
    * @param certificate certificate of this node; {@code null} if its connections have no TLS
    */
   public GossipEndpoint(
@@ -52,16 +47,14 @@ public final class GossipEndpoint {
       LocalService local,
       GossipLeaveLifecycle leaving,
       GossipServices services,
-      @Nullable FlapScores scores,
-      @Nullable Quarantine quarantine,
+      Explanations explanations,
       @Nullable OwnCertificate certificate) {
     this.node = node;
     this.reports = reports;
     this.local = local;
     this.operations = new Operations(node, local, leaving);
     this.services = services;
-    this.scores = scores;
-    this.quarantine = quarantine;
+    this.explanations = explanations;
     this.certificate = certificate;
   }
 
@@ -108,8 +101,7 @@ public final class GossipEndpoint {
         account.at(),
         node.protection(),
         certificate == null ? null : certificate.notAfter(),
-        scores,
-        quarantine);
+        explanations);
   }
 
   /** Returns one member; 404 if it is not known. */
@@ -122,7 +114,11 @@ public final class GossipEndpoint {
             .findFirst()
             .map(
                 found ->
-                    descriptorFactory(account).member(found, reports.trail(found.member().id())))
+                    descriptorFactory(account)
+                        .member(
+                            found,
+                            account.report().swim().unreachableZones(),
+                            reports.trail(found.member().id())))
             .orElse(null);
   }
 

@@ -3,10 +3,14 @@ package io.gossip.spring.actuate;
 import io.gossip.GossipNode;
 import io.gossip.NodeReport;
 import io.gossip.membership.Membership;
+import io.gossip.membership.Problem;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.swim.SwimReport;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -21,6 +25,7 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
 
   private final GossipNode node;
   private final Reports reports;
+  private final ApplicationProblems problems;
   private final GossipProperties.Health properties;
   private final @Nullable OwnCertificate certificate;
 
@@ -32,11 +37,13 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
   public GossipHealthIndicator(
       GossipNode node,
       Reports reports,
+      ApplicationProblems problems,
       GossipProperties.Health properties,
       @Nullable OwnCertificate certificate) {
     super("Gossip health check failed");
     this.node = node;
     this.reports = reports;
+    this.problems = problems;
     this.properties = properties;
     this.certificate = certificate;
   }
@@ -58,7 +65,15 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
         view,
         node.protection(),
         certificate == null ? null : certificate.notAfter());
-    builder.status(status(swim, view));
+    Status status = status(swim, view);
+    builder.status(status);
+    List<Problem> present = problems.current();
+    if (!Status.UP.equals(status)) {
+      builder.withDetail("reason", reason(swim, view, present));
+    }
+    if (!present.isEmpty()) {
+      builder.withDetail("problems", present.stream().map(Problem::toString).toList());
+    }
     if (swim.localHealth() >= properties.degradedScore()) {
       builder.withDetail("degraded", true);
     }
@@ -71,6 +86,29 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
       case JOINING, ISOLATED -> isolated();
       case ALONE, JOINED ->
           view.members().size() < properties.minMembers() ? isolated() : Status.UP;
+    };
+  }
+
+  private String reason(SwimReport swim, Membership view, List<Problem> present) {
+    Optional<String> cause =
+        present.stream()
+            .filter(problem -> problem.kind().compareTo(Problem.Kind.UDP_BLOCKED) <= 0)
+            .map(Problem::description)
+            .findFirst();
+    return switch (swim.phase()) {
+      case CONFLICT -> cause.orElse("Another process has the id of this node");
+      case LEAVING, LEFT -> "This node has announced that it leaves the cluster";
+      case JOINING ->
+          cause.orElse(
+              view.departed().isEmpty()
+                  ? "No seed has accepted this node yet"
+                  : "All other members have left; this node asks its seeds");
+      case ISOLATED -> cause.orElse("This node hears no other member, or only a few");
+      case ALONE, JOINED ->
+          "This node knows "
+              + view.members().size()
+              + " members, and gossip.health.min-members is "
+              + properties.minMembers();
     };
   }
 

@@ -4,8 +4,11 @@ import io.gossip.spring.batch.Background;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.ServiceStatus;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Status;
@@ -43,22 +46,37 @@ public final class HealthGroupPoller implements SmartLifecycle {
 
   private void poll() {
     try {
-      service.health(status());
+      HealthDescriptor health = endpoint.healthForPath(group);
+      if (health == null) {
+        throw new IllegalStateException("there is no health group '" + group + "'");
+      }
+      service.health(status(health), cause(health));
     } catch (RuntimeException e) {
       log.warn(
           "Health group {} cannot be read, so the service of this application is DOWN: check"
               + " gossip.status.health-group",
           group,
           e);
-      service.health(ServiceStatus.DOWN);
+      service.health(ServiceStatus.DOWN, "its health group " + group + " cannot be read");
     }
   }
 
-  private ServiceStatus status() {
-    HealthDescriptor health = endpoint.healthForPath(group);
-    if (health == null) {
-      throw new IllegalStateException("there is no health group '" + group + "'");
-    }
+  private String cause(HealthDescriptor health) {
+    Map<String, HealthDescriptor> parts =
+        health instanceof CompositeHealthDescriptor composite ? composite.getComponents() : null;
+    List<String> failing =
+        parts == null
+            ? List.of()
+            : parts.entrySet().stream()
+                .filter(part -> status(part.getValue()) != ServiceStatus.UP)
+                .map(Map.Entry::getKey)
+                .toList();
+    return "set by its health group "
+        + group
+        + (failing.isEmpty() ? "" : ", in which " + String.join(" and ", failing) + " failed");
+  }
+
+  private static ServiceStatus status(HealthDescriptor health) {
     Status status = health.getStatus();
     if (Status.DOWN.equals(status)) {
       return ServiceStatus.DOWN;

@@ -100,6 +100,11 @@ public final class Reports {
     return taken == null ? null : taken.report();
   }
 
+  /** Returns a new report and does not keep it, so that other readers get none older for it. */
+  public @Nullable NodeReport peek() {
+    return awaitUnlessInterrupted(report.get());
+  }
+
   /**
    * Returns a report that is at most 200 ms old, and not older than the last known change.
    *
@@ -146,8 +151,12 @@ public final class Reports {
 
   /** Returns the evidence trail of a member; {@code null} as for {@link #recent}. */
   @Nullable List<TrailEntry> trail(NodeId id) {
+    return awaitUnlessInterrupted(trail.apply(id));
+  }
+
+  private <T> @Nullable T awaitUnlessInterrupted(CompletionStage<T> answer) {
     try {
-      return await(trail.apply(id));
+      return await(answer);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return null;

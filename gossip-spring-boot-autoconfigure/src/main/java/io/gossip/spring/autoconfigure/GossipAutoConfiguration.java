@@ -14,6 +14,8 @@ import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.event.GossipEventPublisher;
+import io.gossip.spring.explain.ApplicationProblems;
+import io.gossip.spring.explain.CallReasons;
 import io.gossip.spring.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
@@ -32,6 +34,8 @@ import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.lifecycle.ServiceAnnouncer;
 import io.gossip.spring.lifecycle.ServiceDefinition;
 import io.gossip.spring.lifecycle.WebServerListener;
+import io.gossip.spring.quarantine.Quarantine;
+import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.swim.SwimConfig;
 import java.time.Duration;
@@ -286,6 +290,30 @@ public final class GossipAutoConfiguration {
   @Bean
   Reports gossipReports(GossipNode node) {
     return new Reports(node);
+  }
+
+  @Bean
+  CallReasons gossipCallReasons(
+      GossipServices services,
+      ObjectProvider<CallerChoice> choice,
+      ObjectProvider<FlapScores> scores,
+      ObjectProvider<Quarantine> quarantine) {
+    return new CallReasons(
+        services,
+        choice.getIfAvailable(() -> services::whyNotListed),
+        scores.getIfAvailable(),
+        quarantine.getIfAvailable());
+  }
+
+  @Bean
+  ApplicationProblems gossipProblems(
+      GossipNode node,
+      LocalService service,
+      CallReasons reasons,
+      Reports reports,
+      ObjectProvider<GossipEventPublisher> publisher) {
+    return new ApplicationProblems(
+        node, service, reasons, reports::peek, publisher.getIfAvailable());
   }
 
   @Bean

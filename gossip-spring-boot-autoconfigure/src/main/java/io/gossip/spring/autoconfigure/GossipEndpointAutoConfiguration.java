@@ -1,11 +1,14 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.actuate.Explanations;
 import io.gossip.spring.actuate.GossipEndpoint;
 import io.gossip.spring.actuate.GossipEventsEndpoint;
 import io.gossip.spring.actuate.GossipKeysEndpoint;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.damping.FlapScores;
+import io.gossip.spring.explain.ApplicationProblems;
+import io.gossip.spring.explain.CallReasons;
 import io.gossip.spring.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
@@ -39,6 +42,8 @@ public final class GossipEndpointAutoConfiguration {
       LocalService service,
       GossipLeaveLifecycle leaving,
       GossipServices services,
+      ApplicationProblems problems,
+      CallReasons reasons,
       ObjectProvider<FlapScores> scores,
       ObjectProvider<Quarantine> quarantine,
       ObjectProvider<OwnCertificate> certificate) {
@@ -48,8 +53,8 @@ public final class GossipEndpointAutoConfiguration {
         service,
         leaving,
         services,
-        scores.getIfAvailable(),
-        quarantine.getIfAvailable(),
+        new Explanations(
+            problems::current, reasons, scores.getIfAvailable(), quarantine.getIfAvailable()),
         certificate.getIfAvailable());
   }
 

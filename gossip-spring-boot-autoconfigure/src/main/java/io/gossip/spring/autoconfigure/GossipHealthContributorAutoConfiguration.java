@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.GossipHealthIndicator;
 import io.gossip.spring.actuate.Reports;
+import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,9 +27,10 @@ public final class GossipHealthContributorAutoConfiguration {
   GossipHealthIndicator gossipHealthIndicator(
       GossipNode node,
       Reports reports,
+      ApplicationProblems problems,
       GossipProperties properties,
       ObjectProvider<OwnCertificate> certificate) {
     return new GossipHealthIndicator(
-        node, reports, properties.health(), certificate.getIfAvailable());
+        node, reports, problems, properties.health(), certificate.getIfAvailable());
   }
 }

@@ -3,13 +3,16 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.external.ClosedAddresses;
 import io.gossip.spring.loadbalancer.CacheBypass;
 import io.gossip.spring.loadbalancer.CallFeedback;
 import io.gossip.spring.loadbalancer.GatewayCalls;
 import io.gossip.spring.loadbalancer.GossipLoadBalancerClientConfiguration;
+import io.gossip.spring.loadbalancer.LoadBalancerChoice;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.quarantine.ResponseTimes;
+import io.gossip.spring.service.CallerChoice;
 import java.time.Duration;
 import java.util.Objects;
 import org.springframework.beans.factory.ObjectProvider;
@@ -58,6 +61,12 @@ public final class GossipLoadBalancerAutoConfiguration {
   @ConditionalOnBooleanProperty(name = "gossip.loadbalancer.bypass-cache", matchIfMissing = true)
   static CacheBypass gossipCacheBypass() {
     return new CacheBypass();
+  }
+
+  @Bean
+  CallerChoice gossipCallerChoice(ServiceInstances instances, GossipProperties properties) {
+    return new LoadBalancerChoice(
+        instances, properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID);
   }
 
   /** Learns from calls which instances do not answer. */

@@ -5,10 +5,12 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.ClusterTag;
 import io.gossip.spring.actuate.GossipEventMeters;
 import io.gossip.spring.actuate.GossipMeterBinder;
+import io.gossip.spring.actuate.ProblemMeters;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.event.DispatchTimes;
 import io.gossip.spring.event.GossipEventPublisher;
+import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.quarantine.Quarantine;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -43,6 +45,11 @@ public final class GossipMetricsAutoConfiguration {
   @ConditionalOnMissingBean
   GossipEventMeters gossipEventMeters(GossipNode node, GossipProperties properties) {
     return new GossipEventMeters(node, properties.metrics().services());
+  }
+
+  @Bean
+  ProblemMeters gossipProblemMeters(GossipNode node, ApplicationProblems problems) {
+    return new ProblemMeters(node, problems);
   }
 
   @Bean

@@ -4,6 +4,9 @@ import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.spring.service.ServiceRecord;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,12 @@ final class FlapRecord {
     FAILED
   }
 
+  private static final int MAX_RETURNS = 5;
+
+  /** What the endpoint returned from, and when. */
+  private record Return(String after, long at) {}
+
+  private final ArrayDeque<Return> returns = new ArrayDeque<>(MAX_RETURNS);
   private final double halfLifeNanos;
   private InetSocketAddress address;
   private @Nullable String service;
@@ -82,7 +91,18 @@ final class FlapRecord {
     return score * Math.pow(2, -(now - scoredAt) / halfLifeNanos);
   }
 
-  void add(double penalty, double ceiling, long now) {
+  /** Returns what the endpoint has returned from lately, the latest last. */
+  List<String> returns(long now) {
+    return returns.stream()
+        .map(each -> each.after + " " + Duration.ofNanos(now - each.at).toSeconds() + " s ago")
+        .toList();
+  }
+
+  void add(double penalty, String after, double ceiling, long now) {
+    if (returns.size() == MAX_RETURNS) {
+      returns.remove();
+    }
+    returns.add(new Return(after, now));
     score = Math.min(ceiling, score(now) + penalty);
     scoredAt = now;
   }

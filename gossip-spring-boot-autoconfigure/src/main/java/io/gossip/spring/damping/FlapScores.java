@@ -15,11 +15,10 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the members that fail and return so often that others should be called first: the
@@ -62,13 +61,6 @@ public final class FlapScores implements MembershipListener {
    * dropped.
    */
   static final int MAX_ENDPOINTS = 4096;
-
-  /**
-   * Up to this number of damped members, each new one is logged at level INFO; above it, at DEBUG.
-   */
-  private static final int MAX_LOGGED_AT_INFO = 10;
-
-  private static final Logger log = LoggerFactory.getLogger(FlapScores.class);
 
   private final GossipProperties.FlapDamping properties;
   private final LongSupplier nanoTime;
@@ -114,12 +106,18 @@ public final class FlapScores implements MembershipListener {
     return new FlapScore(endpoint.score(now), remaining);
   }
 
+  /** Returns what a member has returned from lately, such as "a crash 40 s ago". */
+  public synchronized List<String> returns(NodeId id) {
+    FlapRecord endpoint = endpoints.get(id);
+    return endpoint == null ? List.of() : endpoint.returns(nanoTime.getAsLong());
+  }
+
   /**
    * Adds a penalty to an endpoint that is no member of the cluster, but is called too: it was
    * unreachable and has returned.
    */
   public synchronized void penalizeReturn(NodeId id) {
-    addPenalty(remember(id, new FlapRecord(id, halfLifeNanos())), id, RESTART);
+    addPenalty(remember(id, new FlapRecord(id, halfLifeNanos())), RESTART, "a closed port");
   }
 
   @Override
@@ -147,7 +145,7 @@ public final class FlapScores implements MembershipListener {
     switch (type) {
       case SUSPECTED -> remember(member).markAbsent(Absence.SILENT);
       case FAILED -> remember(member).markAbsent(Absence.FAILED);
-      case RESTARTED -> addPenalty(remember(member), member, RESTART);
+      case RESTARTED -> addPenalty(remember(member), member, RESTART, "a crash");
       case JOINED -> joined(member);
       case FORGOTTEN -> endpoints.remove(member.id());
       default -> changed(type, member);
@@ -160,7 +158,7 @@ public final class FlapScores implements MembershipListener {
       return;
     }
     if (type == TransitionType.RECOVERED && endpoint.absence() == Absence.SILENT) {
-      addPenalty(endpoint, member, SUSPICION);
+      addPenalty(endpoint, member, SUSPICION, "a wrong suspicion");
     } else if (type == TransitionType.LEFT) {
       endpoint.markAbsent(Absence.NONE);
     }
@@ -169,6 +167,7 @@ public final class FlapScores implements MembershipListener {
 
   private void joined(Member member) {
     FlapRecord endpoint = endpoints.get(member.id());
+    boolean hasSameId = endpoint != null;
     boolean sameProcess = endpoint != null && endpoint.generation() == member.generation();
     if (endpoint == null) {
       endpoint = takeOverRecord(member);
@@ -177,7 +176,11 @@ public final class FlapScores implements MembershipListener {
       return;
     }
     if (endpoint.absence() == Absence.FAILED) {
-      addPenalty(endpoint, member, sameProcess ? FLAP : RESTART);
+      addPenalty(
+          endpoint,
+          member,
+          sameProcess ? FLAP : RESTART,
+          sameProcess ? "a wrong death" : hasSameId ? "a crash" : "a crash at its address");
     }
     endpoint.update(member);
   }
@@ -224,36 +227,20 @@ public final class FlapScores implements MembershipListener {
     return properties.halfLife().toNanos();
   }
 
-  private void addPenalty(FlapRecord endpoint, Member member, double penalty) {
+  private void addPenalty(FlapRecord endpoint, Member member, double penalty, String after) {
     endpoint.update(member);
-    addPenalty(endpoint, member.id(), penalty);
+    addPenalty(endpoint, penalty, after);
   }
 
-  private void addPenalty(FlapRecord endpoint, NodeId id, double penalty) {
+  private void addPenalty(FlapRecord endpoint, double penalty, String after) {
     long now = nanoTime.getAsLong();
     boolean wasDamped = endpoint.isDamped(now);
-    endpoint.add(penalty, ceiling, now);
+    endpoint.add(penalty, after, ceiling, now);
     endpoint.markAbsent(Absence.NONE);
     double score = endpoint.score(now);
     if (wasDamped || score > properties.suppress()) {
       endpoint.damp(properties.reuse(), now);
       refreshDamped();
-      if (!wasDamped) {
-        logDamping(id, score, endpoint.dampedUntil() - now);
-      }
-    }
-  }
-
-  private void logDamping(NodeId id, double score, long nanos) {
-    String message =
-        "{} has failed and returned several times (flap score {}) and is called last for the next"
-            + " {} s: check its process and its network"
-            + " (settings: gossip.loadbalancer.flap-damping)";
-    long seconds = Duration.ofNanos(nanos).toSeconds();
-    if (damped.size() <= MAX_LOGGED_AT_INFO) {
-      log.info(message, id, Math.round(score), seconds);
-    } else {
-      log.debug(message, id, Math.round(score), seconds);
     }
   }
 

@@ -8,6 +8,7 @@ import io.gossip.spring.external.WebAddress;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.AvoidedMembers;
+import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import java.util.ArrayList;
@@ -90,7 +91,8 @@ public final class ServiceInstances {
    * empty only if there is no instance at all.
    */
   public List<ServiceInstance> preferred(String name, boolean avoidSuspects) {
-    return choice(name, avoidSuspects).called();
+    return choice(name, others == null ? OtherInstances.Found.NONE : others.of(name), avoidSuspects)
+        .called();
   }
 
   /** Returns why an instance is not among the {@link #preferred} ones; {@code null} if it is. */
@@ -98,8 +100,41 @@ public final class ServiceInstances {
     Avoidance reason = services.whyNotListed(instance);
     return reason != null
         ? reason
-        : choice(instance.service().serviceId(), avoidSuspects)
-            .reason(instance.member().identity());
+        : whyLeftOut(instance.service().serviceId(), instance.member().identity(), avoidSuspects);
+  }
+
+  /** Returns the instances of other registries that are not among the {@link #preferred} ones. */
+  public List<CallerChoice.OtherInstance> avoidedOthers(boolean avoidSuspects) {
+    List<CallerChoice.OtherInstance> avoided = new ArrayList<>();
+    if (others != null) {
+      for (Map.Entry<String, List<ServiceInstance>> service : others.listed().entrySet()) {
+        for (ServiceInstance each : service.getValue()) {
+          Avoidance reason = others.whyNotListed(each);
+          reason =
+              reason != null ? reason : whyLeftOut(service.getKey(), identity(each), avoidSuspects);
+          if (reason != null) {
+            avoided.add(
+                new CallerChoice.OtherInstance(
+                    service.getKey(), identity(each), each.getUri(), reason));
+          }
+        }
+      }
+    }
+    return avoided;
+  }
+
+  /** Returns whether another registry lists the address that this id stands for. */
+  public boolean isListedElsewhere(NodeId id) {
+    return others != null
+        && others.listed().values().stream()
+            .flatMap(List::stream)
+            .anyMatch(each -> identity(each).id().equals(id));
+  }
+
+  private @Nullable Avoidance whyLeftOut(String name, Identity instance, boolean avoidSuspects) {
+    return choice(
+            name, others == null ? OtherInstances.Found.NONE : others.peek(name), avoidSuspects)
+        .reason(instance);
   }
 
   /**
@@ -118,11 +153,11 @@ public final class ServiceInstances {
     return others != null;
   }
 
-  private InstanceChoice choice(String name, boolean avoidSuspects) {
+  private InstanceChoice choice(String name, OtherInstances.Found found, boolean avoidSuspects) {
     InstanceChoice.Inputs inputs =
         new InstanceChoice.Inputs(
             of(name).all,
-            others == null ? OtherInstances.Found.NONE : others.of(name),
+            found,
             quarantine == null ? NO_QUARANTINE : quarantine.current(),
             scores == null ? NO_DAMPING : scores.damped(),
             avoidSuspects);

@@ -4,6 +4,8 @@ import io.gossip.GossipNode;
 import io.gossip.MembershipListener;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.Problem;
+import io.gossip.netty.ListenerWatch;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.batch.Debouncer;
 import io.gossip.spring.batch.MemberChange;
@@ -52,6 +54,7 @@ public final class GossipEventPublisher
    */
   private final ReentrantLock publishLock = new ReentrantLock();
 
+  private final ListenerWatch batchWatch = new ListenerWatch(GossipEventPublisher.class);
   private volatile boolean closed;
 
   /**
@@ -108,7 +111,12 @@ public final class GossipEventPublisher
 
   private void publishPending() {
     if (isOpen()) {
-      runLocked(this::publishBatch);
+      batchWatch.begin();
+      try {
+        runLocked(this::publishBatch);
+      } finally {
+        batchWatch.end();
+      }
     }
   }
 
@@ -194,6 +202,14 @@ public final class GossipEventPublisher
     } finally {
       outcome.add(System.nanoTime() - began);
     }
+  }
+
+  /**
+   * Returns the listener that blocks the thread of batches; {@code null} if none does. The node
+   * itself watches the thread of the other events.
+   */
+  public @Nullable Problem blockedBatchListener(long now) {
+    return batchWatch.check(now, node.id(), node.eventsWaiting());
   }
 
   /** Returns count and time of the events that all listeners handled without an exception. */

@@ -2,6 +2,7 @@ package io.gossip.spring.external;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.Membership;
+import io.gossip.spring.service.Avoidance;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,23 @@ public final class OtherInstances {
    * they do not change.
    */
   public Found of(String serviceId) {
-    List<ServiceInstance> answer = registries.instances(serviceId);
+    return of(serviceId, registries.instances(serviceId));
+  }
+
+  /** Returns the same as {@link #of(String)}, but the registries are not asked because of it. */
+  public Found peek(String serviceId) {
+    return of(serviceId, registries.answers().getOrDefault(serviceId, List.of()));
+  }
+
+  /** Returns all that the registries list and no member offers, for each service that is called. */
+  public Map<String, List<ServiceInstance>> listed() {
+    Map<String, List<ServiceInstance>> listed = registries.answers();
+    listed.replaceAll(
+        (name, all) -> all.stream().filter(each -> !known().belongsToMember(each)).toList());
+    return listed;
+  }
+
+  private Found of(String serviceId, List<ServiceInstance> answer) {
     if (answer.isEmpty()) {
       return Found.NONE;
     }
@@ -112,17 +129,22 @@ public final class OtherInstances {
     KnownAddresses known = known();
     Set<WebAddress> seen = new HashSet<>();
     return instances.stream()
-        .filter(each -> isUnknown(each, known) && seen.add(WebAddress.of(each)))
+        .filter(
+            each ->
+                !known.belongsToMember(each)
+                    && whyNotListed(each) == null
+                    && seen.add(WebAddress.of(each)))
         .toList();
   }
 
-  private boolean isUnknown(ServiceInstance instance, KnownAddresses known) {
-    if (isOutOfService(instance) || known.belongsToMember(instance)) {
-      return false;
+  /** Returns why an instance that no member offers is never called; {@code null} if it may be. */
+  public @Nullable Avoidance whyNotListed(ServiceInstance instance) {
+    if (isOutOfService(instance)) {
+      return Avoidance.NOT_UP;
     }
     WebAddress address = WebAddress.of(instance);
-    Identity departed = known.departed(address);
-    return departed == null || !closed.isClosedSince(address, departed);
+    Identity departed = known().departed(address);
+    return departed != null && closed.isClosedSince(address, departed) ? Avoidance.DEPARTED : null;
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -90,6 +91,13 @@ public final class OtherRegistries implements DisposableBean {
     }
     service.called = nanoTime.getAsLong();
     return service.found;
+  }
+
+  /** Returns the last answers for the services that are called. It does not count as a call. */
+  Map<String, List<ServiceInstance>> answers() {
+    Map<String, List<ServiceInstance>> answers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    services.forEach((name, service) -> answers.put(name, service.found));
+    return answers;
   }
 
   /** Adds a service for which the registries are asked regularly from now on. */

@@ -86,10 +86,13 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
   private void warnOrFail(GossipNode node) {
     int members = node.members().members().size();
     int wanted = Math.max(minMembers, members + 1);
+    if (!failFast && node.phase() == SwimReport.Phase.CONFLICT) {
+      return; // the node has logged the reason
+    }
     if (!failFast) {
       log.warn(
-          "Found {} members in {} ms instead of {}; the application starts without the others."
-              + " Check gossip.seeds, or raise gossip.join.startup-timeout",
+          "Found {} members in {} ms instead of {}; the application starts without the others. To"
+              + " wait longer, raise gossip.join.startup-timeout",
           members,
           millis(),
           wanted);
@@ -111,10 +114,9 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
       if (refused.reason() == Refusals.Reason.HANDSHAKE && ring != null) {
         sentences.add(
             refused.source()
-                + " closed the encrypted connection instead of answering: it does not hold the key"
-                + " that this node encrypts with, "
+                + " closed the connection that this node encrypts with key "
                 + ring.primary().idText()
-                + ", has another cluster name, or does not allow this address");
+                + "; its log says why");
       } else if (refused.reason() == Refusals.Reason.TLS) {
         sentences.add("TLS with " + refused.source() + ": " + refused.detail());
       }

@@ -4,6 +4,10 @@ import io.gossip.GossipNode;
 import io.gossip.membership.AddressText;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
+import io.gossip.spring.service.StatusCause;
+import io.gossip.wire.Limits;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +56,9 @@ public final class LocalService {
   private @Nullable Boolean accepting;
   private @Nullable ServiceStatus health;
   private @Nullable ServiceStatus override;
+  private String healthCause = "";
+  private String overrideCause = "";
+  private boolean isLate;
   private Supplier<List<String>> registeredElsewhere = List::of;
   private boolean metadataChecked;
   private boolean nameChecked;
@@ -131,6 +138,7 @@ public final class LocalService {
         () -> {
           leaving = false;
           serving = false;
+          isLate = false;
         });
   }
 
@@ -181,9 +189,13 @@ public final class LocalService {
     change(() -> accepting = accepts);
   }
 
-  /** Sets the status that follows from the observed health group. */
-  public void health(ServiceStatus status) {
-    change(() -> health = status);
+  /** Sets the status that follows from the observed health group, and the reason for callers. */
+  public void health(ServiceStatus status, String cause) {
+    change(
+        () -> {
+          health = status;
+          healthCause = cause;
+        });
   }
 
   /**
@@ -216,16 +228,26 @@ public final class LocalService {
    * Sets the operator's status, which has priority over readiness until it is cancelled.
    *
    * @param status UP, OUT_OF_SERVICE, DOWN, or {@link #CANCEL_OVERRIDE}
+   * @param through the endpoint or bean with which it is set
    * @throws IllegalArgumentException if it is none of these
    */
-  public void override(String status) {
+  public void override(String status, String through) {
     if (!isStatus(status)) {
       throw new UnknownStatusException(
           "status must be UP, OUT_OF_SERVICE, DOWN or CANCEL_OVERRIDE, but was '" + status + "'");
     }
     String name = plain(status);
     ServiceStatus wanted = name.equals(CANCEL_OVERRIDE) ? null : ServiceStatus.valueOf(name);
-    change(() -> override = wanted);
+    change(
+        () -> {
+          override = wanted;
+          overrideCause =
+              "set by an operator through "
+                  + through
+                  + " at "
+                  + Instant.now().truncatedTo(ChronoUnit.SECONDS)
+                  + "; the status CANCEL_OVERRIDE there ends this";
+        });
   }
 
   /** Returns whether an operator can set this status. Other registries have further ones. */
@@ -262,12 +284,39 @@ public final class LocalService {
     return health == null ? ServiceStatus.UP : health;
   }
 
-  /**
-   * Returns whether the service is announced and gets no calls only because the application is not
-   * ready.
-   */
-  synchronized boolean isAwaitingReadiness() {
-    return announced && serving && !leaving && settings.readiness() && accepting == null;
+  /** Returns why the status is not UP; {@code null} if it is, and in an ordinary start or stop. */
+  public synchronized @Nullable String statusCause() {
+    if (leaving || status() == ServiceStatus.UP) {
+      return null;
+    }
+    if (override != null) {
+      return overrideCause;
+    }
+    if (isStarting()) {
+      return !isLate
+          ? null
+          : serving
+              ? "a CommandLineRunner or ApplicationRunner has not returned"
+              : "a Lifecycle bean has not finished its start";
+    }
+    return settings.readiness() && Boolean.FALSE.equals(accepting)
+        ? "the application has set its readiness state to REFUSING_TRAFFIC"
+        : StatusCause.plain(healthCause);
+  }
+
+  /** Returns whether the service is announced, and gets no calls only because it still starts. */
+  public synchronized boolean isStarting() {
+    return isOffered()
+        && announced
+        && !leaving
+        && override == null
+        && status() != ServiceStatus.UP
+        && (!serving || (settings.readiness() && accepting == null));
+  }
+
+  /** Tells callers what the start waits for, because it takes unusually long. */
+  public void startIsLate() {
+    change(() -> isLate = true);
   }
 
   /** Returns the service as it is announced, or would be. */
@@ -304,12 +353,31 @@ public final class LocalService {
     ServiceRecord wanted = announced ? record() : null;
     Map<String, @Nullable String> changes =
         ServiceRecord.changes(node.state(), wanted, memberHost());
-    if (changes.isEmpty()) {
-      return;
+    String cause = wanted == null ? null : statusCause();
+    if (cause != null && cause.equals(node.state().get(StatusCause.KEY)) && changes.size() == 1) {
+      return; // the only change would be to remove the cause
     }
-    node.update(changes);
+    if (cause == null || !updateWithCause(changes, cause)) {
+      if (changes.isEmpty()) {
+        return;
+      }
+      node.update(changes);
+    }
     if (wanted != null) {
       logChanges(wanted, changes);
+    }
+  }
+
+  /** Returns {@code false} if the state has no room for the cause. The status matters more. */
+  private boolean updateWithCause(Map<String, @Nullable String> changes, String cause) {
+    Map<String, @Nullable String> all = new TreeMap<>(changes);
+    all.put(StatusCause.KEY, cause);
+    try {
+      node.update(all);
+      return true;
+    } catch (IllegalArgumentException e) {
+      log.debug("The status of the service is announced without its cause", e);
+      return false;
     }
   }
 
@@ -328,9 +396,12 @@ public final class LocalService {
     if (bytes > MUCH_METADATA && !metadataChecked) {
       metadataChecked = true;
       log.warn(
-          "The service announces {} bytes of metadata, and every member stores them:"
-              + " remove what is not needed from gossip.instance.metadata",
-          bytes);
+          "The service announces {} bytes of metadata (gossip.instance.metadata). Every member"
+              + " stores them, and a member can announce {} bytes in all: remove what is not"
+              + " needed. Up to {} bytes, there is no warning",
+          bytes,
+          Limits.STATE_BYTES,
+          MUCH_METADATA);
     }
   }
 

@@ -1,7 +1,5 @@
 package io.gossip.spring.lifecycle;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +14,7 @@ public final class ServiceAnnouncement {
 
   private final LocalService service;
   private final Supplier<ServiceAnnouncer> announcer;
-  private final StartReminder reminder =
-      new StartReminder(CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
+
   private final AtomicBoolean announced = new AtomicBoolean();
   private final AtomicBoolean left = new AtomicBoolean();
 
@@ -56,7 +53,6 @@ public final class ServiceAnnouncement {
       announcer.get().announce();
     }
     service.serving();
-    reminder.begin(service);
   }
 
   void readiness(boolean accepting) {

@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
+import io.gossip.spring.service.StatusCause;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -8,6 +9,8 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
@@ -48,6 +51,23 @@ enum CallFailure {
       cause = cause.getCause();
     }
     return found;
+  }
+
+  /** Returns why no connection was opened. It leaves out outer messages, which contain the URL. */
+  static String describe(@Nullable Throwable thrown) {
+    Throwable cause = thrown;
+    String text = "no connection";
+    for (int i = 0; cause != null && i < MAX_CAUSES; i++, cause = cause.getCause()) {
+      if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
+        return "its host name does not resolve";
+      }
+      if (isUnreachable(cause) && cause.getMessage() != null) {
+        text = "no connection (" + StatusCause.plain(cause.getMessage()) + ")";
+      } else if (cause instanceof ClosedChannelException) { // all that the JDK's client keeps of it
+        text = "no connection (refused by its host)";
+      }
+    }
+    return text;
   }
 
   /**

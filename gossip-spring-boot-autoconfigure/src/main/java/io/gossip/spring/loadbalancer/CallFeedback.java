@@ -9,8 +9,6 @@ import io.gossip.spring.external.WebAddress;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.quarantine.ResponseTimes;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
@@ -24,8 +22,6 @@ import org.springframework.cloud.client.loadbalancer.Response;
  * once for the whole cluster. Any answer shows that the instance works, whatever its HTTP status.
  */
 public final class CallFeedback implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
-
-  private static final Logger log = LoggerFactory.getLogger(CallFeedback.class);
 
   /** Attribute in which Spring Cloud Gateway keeps the instance's answer, once it has begun. */
   static final String ANSWER =
@@ -73,10 +69,9 @@ public final class CallFeedback implements LoadBalancerLifecycle<Object, Object,
     quarantine.callStarted(identity);
     if (times != null) {
       for (Identity overdue : times.recordCall(identity, response)) {
-        log.debug(
-            "Calls to {} have waited for much longer than usual; it is avoided and probed",
-            overdue);
-        quarantine.callFailed(overdue);
+
+        quarantine.callFailed(
+            overdue, "no answer within " + times.limit(overdue).toMillis() + " ms");
         probe(overdue);
       }
     }
@@ -97,16 +92,17 @@ public final class CallFeedback implements LoadBalancerLifecycle<Object, Object,
       }
     } else if (completion.status() == CompletionContext.Status.FAILED) {
       switch (CallFailure.of(completion.getThrowable())) {
-        case UNREACHABLE -> unreachable(instance, identity);
+        case UNREACHABLE ->
+            unreachable(instance, identity, CallFailure.describe(completion.getThrowable()));
         case BROKEN -> probe(identity);
         case NONE -> cancelled(completion.getLoadBalancerResponse());
       }
     }
   }
 
-  private void unreachable(ServiceInstance instance, Identity identity) {
+  private void unreachable(ServiceInstance instance, Identity identity, String error) {
     if (instance instanceof GossipServiceInstance) {
-      quarantine.callFailed(identity);
+      quarantine.callFailed(identity, error);
       node.reportFailure(identity.id());
     } else if (closed != null) {
       closed.failed(WebAddress.of(instance));

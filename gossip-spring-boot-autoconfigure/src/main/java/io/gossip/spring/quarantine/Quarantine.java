@@ -36,6 +36,7 @@ public final class Quarantine {
 
   private static final class QuarantineEntry {
     int failures;
+    String error = "";
     long until;
 
     /** Length of the current quarantine. */
@@ -84,8 +85,24 @@ public final class Quarantine {
     return until == null ? null : Duration.ofNanos(until - nanoTime.getAsLong());
   }
 
-  /** Puts a member into quarantine, because a call could not reach it. */
-  public synchronized void callFailed(Identity member) {
+  /**
+   * Returns the last error of each member that no call has reached since, for up to a minute after
+   * its quarantine.
+   */
+  public synchronized Map<Identity, String> errors() {
+    long now = nanoTime.getAsLong();
+    Map<Identity, String> errors = new LinkedHashMap<>();
+    entries.forEach(
+        (member, entry) -> {
+          if (now - entry.until <= FORGOTTEN_AFTER.toNanos()) {
+            errors.put(member, entry.error);
+          }
+        });
+    return errors;
+  }
+
+  /** Puts a member into quarantine, because a call could not reach it with this error. */
+  public synchronized void callFailed(Identity member, String error) {
     long now = nanoTime.getAsLong();
     QuarantineEntry entry = entries.remove(member);
     if (entry == null) {
@@ -99,6 +116,7 @@ public final class Quarantine {
     }
     entry.time = time << Math.min(entry.failures, DOUBLINGS);
     entry.failures++;
+    entry.error = error;
     entry.tried = false;
     entry.until = now + entry.time;
     entries.put(

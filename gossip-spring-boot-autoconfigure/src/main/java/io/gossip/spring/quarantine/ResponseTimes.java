@@ -131,6 +131,11 @@ public final class ResponseTimes {
     }
   }
 
+  /** Returns how long a call to this member may wait before it is overdue. */
+  public synchronized Duration limit(Identity member) {
+    return Duration.ofNanos(limit(known.getOrDefault(member, new Answers())));
+  }
+
   private Answers add(Identity member) {
     if (known.size() >= MAX_MEMBERS) {
       known.remove(known.keySet().iterator().next());

@@ -29,7 +29,7 @@ final class EveryRegistryEndpoint extends ServiceRegistryEndpoint {
   public WebEndpointResponse<?> setStatus(String status) {
     WebEndpointResponse<?> answer = other.setStatus(status);
     if (answer.getStatus() < 400 && LocalService.isStatus(status)) {
-      service.override(status);
+      service.override(status, "its endpoint serviceregistry");
     }
     return answer;
   }

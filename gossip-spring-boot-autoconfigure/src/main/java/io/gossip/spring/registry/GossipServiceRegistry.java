@@ -37,7 +37,7 @@ public final class GossipServiceRegistry implements ServiceRegistry<GossipRegist
    */
   @Override
   public void setStatus(GossipRegistration registration, String status) {
-    service.override(status);
+    service.override(status, "its endpoint serviceregistry (the ServiceRegistry bean)");
   }
 
   @Override

@@ -12,9 +12,11 @@ import io.gossip.netty.Protection;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.damping.FlapScores;
+import io.gossip.spring.explain.CallReasons;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.lifecycle.LocalServiceSettings;
 import io.gossip.spring.lifecycle.ServiceDefinition;
+import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport;
@@ -72,7 +74,7 @@ class DescriptorFactoryTest {
         .containsExactly(null, "b", "c");
     Member watcher = Members.inZone(Members.member("watcher", Map.of()), "b");
     MemberReport report = new MemberReport(watcher, Duration.ZERO, null, null, List.of(), -1);
-    assertThat(factory().member(report, null).zone()).isEqualTo("b");
+    assertThat(factory().member(report, List.of(), null).zone()).isEqualTo("b");
   }
 
   @Test
@@ -117,7 +119,12 @@ class DescriptorFactoryTest {
 
   private DescriptorFactory factory() {
     Protection none = new Protection(List.of(), null, null, null, null);
-    return new DescriptorFactory(NOW, NOW, none, null, scores, null);
+    Membership alone = Members.view(Members.member("self", Map.of()));
+    CallReasons reasons =
+        new CallReasons(
+            new GossipServices(() -> alone, true), Avoidance::byAllCallers, scores, null);
+    return new DescriptorFactory(
+        NOW, NOW, none, null, new Explanations(List::of, reasons, scores, null));
   }
 
   /**

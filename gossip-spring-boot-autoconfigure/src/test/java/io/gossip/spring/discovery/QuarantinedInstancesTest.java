@@ -29,11 +29,11 @@ class QuarantinedInstancesTest {
 
   @Test
   void aQuarantinedInstanceIsLeftOutAsLongAsAnotherRemains() {
-    quarantine.callFailed(A.identity());
+    quarantine.callFailed(A.identity(), "refused");
     assertThat(preferred()).containsExactly("b", "c");
-    quarantine.callFailed(C.identity());
+    quarantine.callFailed(C.identity(), "refused");
     assertThat(preferred()).containsExactly("b");
-    quarantine.callFailed(B.identity());
+    quarantine.callFailed(B.identity(), "refused");
     assertThat(preferred()).containsExactly("a", "b", "c");
     quarantine.callSucceeded(B.identity());
     assertThat(preferred()).containsExactly("b");
@@ -43,21 +43,21 @@ class QuarantinedInstancesTest {
   void aSuspectIsPreferredToAQuarantinedInstance() {
     view.set(Members.view(SELF, A, Members.suspected(B)));
     assertThat(preferred()).containsExactly("a");
-    quarantine.callFailed(A.identity());
+    quarantine.callFailed(A.identity(), "refused");
     assertThat(preferred()).containsExactly("b");
-    quarantine.callFailed(B.identity());
+    quarantine.callFailed(B.identity(), "refused");
     assertThat(preferred()).containsExactly("a");
   }
 
   @Test
   void theDiscoveryClientStillShowsAQuarantinedInstance() {
-    quarantine.callFailed(A.identity());
+    quarantine.callFailed(A.identity(), "refused");
     assertThat(instances.all("stock")).hasSize(3);
   }
 
   @Test
   void aRestartedMemberIsCalledAtOnce() {
-    quarantine.callFailed(A.identity());
+    quarantine.callFailed(A.identity(), "refused");
     assertThat(preferred()).containsExactly("b", "c");
     view.set(Members.view(SELF, Members.restarted(A), B, C));
     assertThat(preferred()).containsExactly("a", "b", "c");
@@ -65,10 +65,10 @@ class QuarantinedInstancesTest {
 
   @Test
   void theListIsTheSameObjectUntilSomethingChanges() {
-    quarantine.callFailed(A.identity());
+    quarantine.callFailed(A.identity(), "refused");
     List<ServiceInstance> once = instances.preferred("stock", true);
     assertThat(instances.preferred("stock", true)).isSameAs(once);
-    quarantine.callFailed(B.identity());
+    quarantine.callFailed(B.identity(), "refused");
     assertThat(instances.preferred("stock", true)).isNotSameAs(once);
   }
 

@@ -9,6 +9,8 @@ import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.diagnostics.InvalidServiceIdException;
 import io.gossip.spring.diagnostics.MetadataTooLargeException;
 import io.gossip.spring.service.ServiceStatus;
+import io.gossip.spring.service.StatusCause;
+import io.gossip.wire.Limits;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -50,6 +52,17 @@ class LocalServiceTest {
   }
 
   @Test
+  void statusIsAnnouncedWithoutItsCauseIfTheStateIsFull() {
+    LocalService service = up();
+    while (node.state().size() < Limits.STATE_KEYS) {
+      node.put("key-" + node.state().size(), "");
+    }
+    service.readiness(false);
+    assertThat(status()).isEqualTo("OUT_OF_SERVICE");
+    assertThat(node.state()).doesNotContainKey(StatusCause.KEY);
+  }
+
+  @Test
   void theActualPortOfTheGrpcServerIsAnnounced() {
     LocalService service = up();
     service.grpcServer(9090);
@@ -63,24 +76,24 @@ class LocalServiceTest {
   @Test
   void leavingWinsOverTheOperatorAndTheOperatorOverReadiness() {
     LocalService service = up();
-    service.override("OUT_OF_SERVICE");
+    service.override("OUT_OF_SERVICE", "a test");
     service.readiness(true);
     assertThat(status()).isEqualTo("OUT_OF_SERVICE");
     service.leave();
-    service.override("UP");
+    service.override("UP", "a test");
     assertThat(status()).isEqualTo("LEAVING");
   }
 
   @Test
   void anOverrideIsUsedUntilItIsCancelled() {
     LocalService service = up();
-    service.override("down");
+    service.override("down", "a test");
     assertThat(service.override()).isEqualTo(ServiceStatus.DOWN);
     assertThat(status()).isEqualTo("DOWN");
-    service.override("CANCEL_OVERRIDE");
+    service.override("CANCEL_OVERRIDE", "a test");
     assertThat(service.override()).isNull();
     assertThat(status()).isEqualTo("UP");
-    assertThatThrownBy(() -> service.override("SLEEPING"))
+    assertThatThrownBy(() -> service.override("SLEEPING", "a test"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("SLEEPING");
     assertThat(status()).isEqualTo("UP");
@@ -89,9 +102,9 @@ class LocalServiceTest {
   @Test
   void healthDecidesIfTheApplicationIsReady() {
     LocalService service = up();
-    service.health(ServiceStatus.DOWN);
+    service.health(ServiceStatus.DOWN, "a test");
     assertThat(status()).isEqualTo("DOWN");
-    service.health(ServiceStatus.UP);
+    service.health(ServiceStatus.UP, "a test");
     assertThat(status()).isEqualTo("UP");
   }
 

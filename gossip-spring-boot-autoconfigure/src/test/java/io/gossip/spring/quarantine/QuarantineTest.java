@@ -23,7 +23,7 @@ class QuarantineTest {
   @Test
   void onlyAnInstanceThatFailedIsQuarantinedAndOnlyForTheTime() {
     assertThat(quarantine.current().isEmpty()).isTrue();
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     assertThat(isQuarantined(A)).isTrue();
     assertThat(isQuarantined(B)).isFalse();
     assertThat(quarantine.rest(A)).isEqualTo(TIME);
@@ -36,7 +36,7 @@ class QuarantineTest {
 
   @Test
   void afterTheTimeOneCallTriesTheInstanceAndOtherCallsStillAvoidIt() {
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     pass(TIME);
     assertThat(isQuarantined(A)).isFalse();
     quarantine.callStarted(A);
@@ -49,7 +49,7 @@ class QuarantineTest {
   void eachFailedTrialDoublesTheTimeUpToALimit() {
     Duration expected = TIME;
     for (int failures = 0; failures < 8; failures++) {
-      quarantine.callFailed(A);
+      quarantine.callFailed(A, "refused");
       assertThat(quarantine.rest(A)).as("after %s failures", failures).isEqualTo(expected);
       pass(expected);
       assertThat(isQuarantined(A)).isFalse();
@@ -62,7 +62,7 @@ class QuarantineTest {
 
   @Test
   void aTrialThatNeverEndsIsFollowedByAnother() {
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     pass(TIME);
     quarantine.callStarted(A);
     pass(TIME);
@@ -71,51 +71,51 @@ class QuarantineTest {
 
   @Test
   void callsThatBeganBeforeTheFailureDoNotExtendTheTime() {
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     pass(Duration.ofSeconds(1));
     for (int i = 0; i < 100; i++) {
-      quarantine.callFailed(A);
+      quarantine.callFailed(A, "refused");
     }
     assertThat(quarantine.rest(A)).isEqualTo(Duration.ofSeconds(1));
   }
 
   @Test
   void aCallBeforeTheTimeIsOverIsNotATrial() {
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     quarantine.callStarted(A); // it was called because all others are quarantined, too
     assertThat(quarantine.rest(A)).isEqualTo(TIME);
   }
 
   @Test
   void anInstanceThatAnswersIsCalledAtOnceAndItsFailuresAreForgotten() {
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     pass(TIME);
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     quarantine.callSucceeded(A);
     assertThat(isQuarantined(A)).isFalse();
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     assertThat(quarantine.rest(A)).isEqualTo(TIME);
   }
 
   @Test
   void aRestartedInstanceIsNotQuarantined() {
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     assertThat(isQuarantined(identity("a", 2))).isFalse();
   }
 
   @Test
   void anInstanceThatIsNotTriedForAMinuteIsForgotten() {
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     pass(TIME.plusMinutes(1).plusMillis(1));
-    quarantine.callFailed(B); // removes old entries
-    quarantine.callFailed(A);
+    quarantine.callFailed(B, "refused"); // removes old entries
+    quarantine.callFailed(A, "refused");
     assertThat(quarantine.rest(A)).isEqualTo(TIME);
   }
 
   @Test
   void theSetOfQuarantinedInstancesIsTheSameObjectUntilItChanges() {
     assertThat(quarantine.current()).isEqualTo(AvoidedMembers.none());
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     AvoidedMembers<Identity> out = quarantine.current();
     pass(NEARLY);
     assertThat(quarantine.current()).isSameAs(out);
@@ -125,9 +125,9 @@ class QuarantineTest {
 
   @Test
   void theTableIsBoundedAndKeepsTheLatest() {
-    quarantine.callFailed(A);
+    quarantine.callFailed(A, "refused");
     for (int i = 0; i < Quarantine.MAX_MEMBERS; i++) {
-      quarantine.callFailed(identity("m" + i, 1));
+      quarantine.callFailed(identity("m" + i, 1), "refused");
     }
     assertThat(quarantine.current().size()).isEqualTo(Quarantine.MAX_MEMBERS);
     assertThat(isQuarantined(A)).isFalse();

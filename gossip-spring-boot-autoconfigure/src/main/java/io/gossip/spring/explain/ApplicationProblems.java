@@ -1,0 +1,164 @@
+package io.gossip.spring.explain;
+
+import io.gossip.GossipNode;
+import io.gossip.NodeReport;
+import io.gossip.membership.Problem;
+import io.gossip.netty.ProblemLog;
+import io.gossip.spring.batch.Background;
+import io.gossip.spring.event.GossipEventPublisher;
+import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.gossip.spring.lifecycle.LocalService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * The problems of the node together with those of the application. Once a second it looks for the
+ * latter, and logs them and the instances that are not called.
+ */
+public final class ApplicationProblems implements SmartLifecycle {
+  /** The most problems that are shown. The least serious ones are left out. */
+  private static final int MAX_PROBLEMS = 50;
+
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration LONGEST_START = Duration.ofMinutes(1);
+  private static final Logger log = LoggerFactory.getLogger(ApplicationProblems.class);
+
+  private final GossipNode node;
+  private final LocalService service;
+  private final CallReasons reasons;
+  private final Supplier<@Nullable NodeReport> reports;
+  private final @Nullable GossipEventPublisher publisher;
+  private final Background background = new Background("gossip-problems");
+  private final ProblemLog problemLog = new ProblemLog();
+  private final NotCalledLog notCalledLog = new NotCalledLog();
+  private final List<Runnable> observers = new CopyOnWriteArrayList<>();
+  private volatile List<Problem> own = List.of();
+  private @Nullable Long startingSince;
+  private long loggedVersion;
+  private boolean dependedOnTime;
+  private boolean hasFailed;
+
+  /**
+   * Creates the problems, and checks nothing before the start.
+   *
+   * @param publisher {@code null} if no application events are published
+   */
+  public ApplicationProblems(
+      GossipNode node,
+      LocalService service,
+      CallReasons reasons,
+      Supplier<@Nullable NodeReport> reports,
+      @Nullable GossipEventPublisher publisher) {
+    this.node = node;
+    this.service = service;
+    this.reasons = reasons;
+    this.reports = reports;
+    this.publisher = publisher;
+  }
+
+  /** Returns the present problems, the most serious first. */
+  public List<Problem> current() {
+    return Stream.of(node.problems(), own, reasons.problems())
+        .flatMap(List::stream)
+        .limit(MAX_PROBLEMS)
+        .toList();
+  }
+
+  /** Runs an action after each check. */
+  public void afterEachCheck(Runnable observer) {
+    observers.add(observer);
+  }
+
+  /** Checks once, as of this {@link System#nanoTime}. */
+  synchronized void check(long now) {
+    own =
+        Stream.of(publisher == null ? null : publisher.blockedBatchListener(now), lateStart(now))
+            .filter(Objects::nonNull)
+            .toList();
+    problemLog.update(now, node.id(), own);
+    logInstances();
+    observers.forEach(Runnable::run);
+  }
+
+  private @Nullable Problem lateStart(long now) {
+    if (!service.isStarting()) {
+      startingSince = null;
+      return null;
+    }
+    long since = Objects.requireNonNullElse(startingSince, now);
+    startingSince = since;
+    if (now - since < LONGEST_START.toNanos()) {
+      return null;
+    }
+    service.startIsLate();
+    return new Problem(
+        Problem.Kind.NOT_READY,
+        node.id(),
+        "Service "
+            + service.record().serviceId()
+            + " is still announced as "
+            + service.status()
+            + " and gets no calls: "
+            + service.statusCause(),
+        "Let it return, and use a separate thread for code that never ends");
+  }
+
+  private void logInstances() {
+    boolean dependsOnTime = reasons.dependOnTime();
+    boolean mayHaveChanged =
+        dependsOnTime
+            || dependedOnTime
+            || notCalledLog.isPending()
+            || node.members().version() != loggedVersion;
+    NodeReport report = mayHaveChanged ? reports.get() : null;
+    if (report != null) {
+      dependedOnTime = dependsOnTime;
+      loggedVersion = report.view().version();
+      notCalledLog.update(reasons.all(report.swim()), reasons::exists);
+    }
+  }
+
+  private void checkNow() {
+    try {
+      check(System.nanoTime());
+    } catch (RuntimeException e) { // otherwise no further check would run
+      log.atLevel(hasFailed ? Level.DEBUG : Level.ERROR)
+          .setCause(e)
+          .log(
+              "A check for gossip problems failed; the checks go on. Please report this stack"
+                  + " trace");
+      hasFailed = true;
+    }
+  }
+
+  @Override
+  public void start() {
+    if (background.start()) {
+      background.repeat(this::checkNow, PAUSE, PAUSE);
+    }
+  }
+
+  @Override
+  public void stop() {
+    background.stop();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return background.isRunning();
+  }
+
+  @Override
+  public int getPhase() {
+    return GossipLifecycle.PHASE + 1;
+  }
+}

@@ -1,0 +1,224 @@
+package io.gossip.spring.explain;
+
+import io.gossip.membership.Accusation;
+import io.gossip.membership.Identity;
+import io.gossip.membership.Member;
+import io.gossip.membership.MemberStatus;
+import io.gossip.membership.NodeId;
+import io.gossip.membership.Problem;
+import io.gossip.spring.damping.FlapScore;
+import io.gossip.spring.damping.FlapScores;
+import io.gossip.spring.quarantine.Quarantine;
+import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.CallerChoice;
+import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.ServiceStatus;
+import io.gossip.spring.service.StatusCause;
+import io.gossip.swim.SwimReport;
+import io.gossip.swim.SwimReport.MemberReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Puts into words why an instance is not called: for the endpoint, the dashboard and the log. */
+public final class CallReasons {
+  private final GossipServices services;
+  private final CallerChoice choice;
+  private final @Nullable FlapScores scores;
+  private final @Nullable Quarantine quarantine;
+
+  /** Creates the reasons. Flap damping and quarantine are {@code null} if they are off. */
+  public CallReasons(
+      GossipServices services,
+      CallerChoice choice,
+      @Nullable FlapScores scores,
+      @Nullable Quarantine quarantine) {
+    this.services = services;
+    this.choice = choice;
+    this.scores = scores;
+    this.quarantine = quarantine;
+  }
+
+  /** Returns the words that follow "not called because"; {@code null} if the member is called. */
+  public @Nullable String because(MemberReport report, List<String> unreachableZones) {
+    if (instance(report.member()) == null) {
+      return report.member().status().isActive() ? "it announces no service" : departure(report);
+    }
+    NotCalled found = of(report, unreachableZones);
+    return found == null ? null : found.because();
+  }
+
+  /** Returns the instances that are not called, without those whose member has left on purpose. */
+  public List<NotCalled> all(SwimReport report) {
+    List<NotCalled> all = new ArrayList<>();
+    for (MemberReport member : report.members()) {
+      NotCalled found =
+          member.member().status() == MemberStatus.LEFT
+              ? null
+              : of(member, report.unreachableZones());
+      if (found != null) {
+        all.add(found);
+      }
+    }
+    choice.avoidedOthers().forEach(other -> all.add(of(other)));
+    return all;
+  }
+
+  /** Returns whether a {@link NotCalled#member} still has an instance. */
+  boolean exists(String member) {
+    NodeId id = new NodeId(member);
+    return services.current().of(id) != null || choice.isListedElsewhere(id);
+  }
+
+  /** Returns whether a reason may begin or end without a change of the view. */
+  boolean dependOnTime() {
+    return (quarantine != null && !quarantine.current().isEmpty())
+        || (scores != null && !scores.damped().isEmpty())
+        || !choice.avoidedOthers().isEmpty();
+  }
+
+  /**
+   * Returns the members whose calls fail or that flap, even if they are called for lack of others.
+   */
+  List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>();
+    errors()
+        .forEach(
+            (identity, error) -> {
+              GossipInstance instance = services.current().of(identity.id());
+              if (instance != null
+                  && instance.isRoutable()
+                  && !instance.isSuspect()
+                  && instance.member().identity().equals(identity)) {
+                problems.add(
+                    new Problem(
+                        Problem.Kind.CALLS_FAIL,
+                        identity.id(),
+                        "Calls to "
+                            + identity.id()
+                            + " at "
+                            + instance.service().uri()
+                            + " fail, though its process is alive: "
+                            + error,
+                        "Make its web server answer at that address; it is then called again by"
+                            + " itself"));
+              }
+            });
+    for (NodeId id : scores == null ? Set.<NodeId>of() : scores.damped().until().keySet()) {
+      if (services.current().of(id) != null) {
+        problems.add(
+            new Problem(
+                Problem.Kind.FLAPPING,
+                id,
+                id + " is called last, because " + flapping(id),
+                "Keep it running; it is then called again by itself"));
+      }
+    }
+    return problems;
+  }
+
+  private @Nullable GossipInstance instance(Member member) {
+    GossipInstance known = services.current().of(member.id());
+    return known != null && known.member().equals(member) ? known : GossipInstance.of(member);
+  }
+
+  private @Nullable NotCalled of(MemberReport report, List<String> unreachableZones) {
+    Member member = report.member();
+    GossipInstance instance = instance(member);
+    Avoidance reason = instance == null ? null : choice.whyAvoided(instance);
+    if (instance == null || reason == null) {
+      return null;
+    }
+    ServiceRecord service = instance.service();
+    String because =
+        switch (reason) {
+          case DEPARTED -> departure(report);
+          case NOT_UP -> status(service.status(), StatusCause.of(member));
+          case NO_PORT -> "it announces no port: it needs a web server, or gossip.instance.port";
+          case NO_WEIGHT -> "its weight is 0 (gossip.instance.weight)";
+          case SELF -> "it is this application itself (gossip.discovery.include-self)";
+          case QUARANTINED, CLOSED -> failedCall(member.identity());
+          case SUSPECTED -> suspicion(report, unreachableZones);
+          case FLAPPING -> flapping(member.id());
+        };
+    return new NotCalled(
+        service.serviceId(),
+        member.id().value(),
+        service.port() > 0 ? service.uri().toString() : null,
+        reason,
+        because);
+  }
+
+  private NotCalled of(CallerChoice.OtherInstance other) {
+    String because =
+        switch (other.reason()) {
+          case NOT_UP -> "another registry lists it as out of service (instance_status)";
+          case DEPARTED -> "its member has left or failed, though another registry still lists it";
+          case QUARANTINED -> failedCall(other.identity());
+          case FLAPPING -> flapping(other.identity().id());
+          default -> "it accepts no connections, though another registry lists it";
+        };
+    return new NotCalled(
+        other.service(),
+        other.identity().id().value(),
+        other.uri().toString(),
+        other.reason(),
+        because);
+  }
+
+  private static String departure(MemberReport report) {
+    return report.member().status() == MemberStatus.LEFT
+        ? "it has left the cluster"
+        : "it was declared dead" + evidence(report);
+  }
+
+  static String status(ServiceStatus status, @Nullable String cause) {
+    return "its status is " + status + (cause == null ? "" : ": " + cause);
+  }
+
+  private static String suspicion(MemberReport report, List<String> unreachableZones) {
+    String zone = report.member().zone();
+    boolean isCutOff =
+        unreachableZones.stream().anyMatch(cut -> zone.equals(cut) || zone.startsWith(cut + "/"));
+    return isCutOff
+        ? "its zone " + StatusCause.plain(zone) + " is cut off"
+        : "it is suspected" + evidence(report);
+  }
+
+  /** Returns the strongest evidence against a member. */
+  private static String evidence(MemberReport report) {
+    return report.accusations().stream()
+        .max(Comparator.comparing(Accusation::evidence))
+        .map(found -> ": " + found.evidence().sentence() + ", as found by " + found.accuser())
+        .orElse("");
+  }
+
+  private String failedCall(Identity identity) {
+    return "a call to it failed: "
+        + errors().getOrDefault(identity, "no connection")
+        + avoidedFor(quarantine == null ? null : quarantine.rest(identity));
+  }
+
+  private Map<Identity, String> errors() {
+    return quarantine == null ? Map.of() : quarantine.errors();
+  }
+
+  private String flapping(NodeId id) {
+    FlapScore score = scores == null ? null : scores.of(id);
+    return scores == null || score == null
+        ? "it fails again and again"
+        : "it fails again and again: it returned from "
+            + String.join(", ", scores.returns(id))
+            + avoidedFor(score.dampedFor());
+  }
+
+  private static String avoidedFor(@Nullable Duration rest) {
+    return rest == null ? "" : "; avoided for " + rest.plusMillis(999).toSeconds() + " s";
+  }
+}

@@ -1,0 +1,31 @@
+package io.gossip.spring.service;
+
+import io.gossip.membership.Identity;
+import io.gossip.membership.NodeId;
+import java.net.URI;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Says which instances this application does not call: with its load balancer, or without one. */
+public interface CallerChoice {
+
+  /**
+   * An instance that only another registry knows, and that is not called.
+   *
+   * @param identity stands for its address
+   */
+  record OtherInstance(String service, Identity identity, URI uri, Avoidance reason) {}
+
+  /** Returns why the instance of a member is not called; {@code null} if it is. */
+  @Nullable Avoidance whyAvoided(GossipInstance instance);
+
+  /** Returns the instances of other registries that are not called. */
+  default List<OtherInstance> avoidedOthers() {
+    return List.of();
+  }
+
+  /** Returns whether another registry lists the address that this id stands for. */
+  default boolean isListedElsewhere(NodeId id) {
+    return false;
+  }
+}
