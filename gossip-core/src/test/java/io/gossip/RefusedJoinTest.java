@@ -20,8 +20,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class RefusedJoinTest {
   private static final Key KEY = Key.random(new SecureRandom());
-  private static final UnaryOperator<GossipNodeBuilder> WITH_KEY =
-      node -> node.encryption(Encryption.with(Keyring.of(KEY)));
 
   private final LoopbackNodes nodes = new LoopbackNodes();
 
@@ -45,7 +43,7 @@ class RefusedJoinTest {
   @Test
   void seedWithoutKeysSaysSo() {
     GossipNode seed = nodes.start("a");
-    GossipNode joiner = nodes.start("b", WITH_KEY);
+    GossipNode joiner = nodes.start("b", RefusedJoinTest::withKey);
     awaitProblem(joiner, "it has no keys, and this node has");
     awaitRefusal(seed, Refusals.Reason.NO_KEYS, "");
     joinsWith(joiner, node -> node);
@@ -53,20 +51,20 @@ class RefusedJoinTest {
 
   @Test
   void nodeWithoutAKeySaysSoAndPointsToTheSeed() {
-    GossipNode seed = nodes.start("a", WITH_KEY);
+    GossipNode seed = nodes.start("a", RefusedJoinTest::withKey);
     GossipNode joiner = nodes.start("b");
     awaitProblem(joiner, "This node has no key", "its own log");
     awaitRefusal(seed, Refusals.Reason.PLAIN, "");
-    joinsWith(joiner, WITH_KEY);
+    joinsWith(joiner, RefusedJoinTest::withKey);
   }
 
   @Test
   void nodeWithTheKeyOfAnotherClusterNamesItsKeyAndCluster() {
-    GossipNode seed = nodes.start("a", WITH_KEY);
-    GossipNode joiner = nodes.start("b", node -> WITH_KEY.apply(node).cluster("other"));
+    GossipNode seed = nodes.start("a", RefusedJoinTest::withKey);
+    GossipNode joiner = nodes.start("b", node -> withKey(node).cluster("other"));
     awaitProblem(joiner, "key " + KEY.idText(), "'other'");
     awaitRefusal(seed, Refusals.Reason.FORGED, "key " + KEY.idText());
-    joinsWith(joiner, WITH_KEY);
+    joinsWith(joiner, RefusedJoinTest::withKey);
   }
 
   @Test
@@ -108,5 +106,9 @@ class RefusedJoinTest {
                 assertThat(node.protection().refusals().recent())
                     .extracting(each -> each.reason() + " " + each.detail())
                     .containsExactly(reason + " " + detail));
+  }
+
+  private static GossipNodeBuilder withKey(GossipNodeBuilder node) {
+    return node.encryption(Encryption.with(Keyring.of(KEY)));
   }
 }
