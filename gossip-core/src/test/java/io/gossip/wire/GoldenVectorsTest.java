@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Packets have exactly the bytes that are shown at the end of docs/PROTOCOL.md. */
+/** Packets have exactly the bytes that are in docs/protocol-vectors.txt. */
 class GoldenVectorsTest {
 
   private static final List<String> STATEMENTS =
@@ -100,14 +100,12 @@ class GoldenVectorsTest {
 
   private static Map<String, String> vectors() {
     Map<String, String> vectors = new LinkedHashMap<>();
-    boolean inside = false;
+
     String name = "";
     for (String line : document()) {
-      if (line.startsWith("```")) {
-        inside = line.equals("```vectors");
-      } else if (inside && line.startsWith(" ")) {
+      if (line.startsWith(" ")) {
         vectors.merge(name, line.strip(), (first, next) -> first + " " + next);
-      } else if (inside) {
+      } else {
         name = line.split(" ", 2)[0];
       }
     }
@@ -117,7 +115,7 @@ class GoldenVectorsTest {
   /** Finds the document from any folder of the repository, and reads it. */
   private static List<String> document() {
     for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
-      Path document = at.resolve("docs").resolve("PROTOCOL.md");
+      Path document = at.resolve("docs").resolve("protocol-vectors.txt");
       if (Files.exists(document)) {
         try {
           return Files.readAllLines(document);
@@ -126,6 +124,7 @@ class GoldenVectorsTest {
         }
       }
     }
-    throw new AssertionError("docs/PROTOCOL.md is nowhere above " + Path.of("").toAbsolutePath());
+    throw new AssertionError(
+        "docs/protocol-vectors.txt is nowhere above " + Path.of("").toAbsolutePath());
   }
 }
