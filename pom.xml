@@ -355,6 +355,7 @@
                     <exclude>org.yaml:snakeyaml:(,2.0)</exclude>
                     <exclude>com.thoughtworks.xstream</exclude>
                     <exclude>com.esotericsoftware.kryo</exclude>
+                    <exclude>com.esotericsoftware:kryo*</exclude>
                   </excludes>
                   <includes>
                     <include>io.netty:netty-tcnative*</include> <!-- numbered by itself -->
