@@ -317,10 +317,10 @@ public final class Joining implements Streams.Owner {
 
   /** Handles a seed that has refused the stream itself, before it read the request. */
   public void declined(long now, long stream, String reason) {
-    Attempt attempt = attempts.get(stream);
+    Attempt attempt = attempts.remove(stream);
     if (attempt != null) {
-      end(now, stream);
       reportProblem(attempt, REFUSED + reason);
+      askWaiting(now);
     }
   }
 
