@@ -13,6 +13,7 @@ import io.gossip.swim.SwimStats;
 import java.security.SecureRandom;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,6 +69,7 @@ class RefusedJoinTest {
   }
 
   @Test
+  @DisplayName("T-K 138: a silent process names the other one with its id, and tells joiners")
   void silentProcessNamesTheOtherOneWithItsIdAndTellsJoiners() {
     GossipNode seed = nodes.start("a");
     GossipNode first = nodes.start("twin");

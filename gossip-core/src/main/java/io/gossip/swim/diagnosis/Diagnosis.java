@@ -227,8 +227,7 @@ public final class Diagnosis {
     return own(
         Kind.PAUSED,
         "This process stood still for " + (longestPause + SECOND - 1) / SECOND + " s",
-        "It runs again, and needs no restart. The log of the garbage collector (-Xlog:gc) shows"
-            + " whether that stopped it; if not, its host did");
+        "It runs again, and needs no restart");
   }
 
   /**

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -170,6 +171,7 @@ class DiagnosisTest {
   }
 
   @Test
+  @DisplayName("T-K 136: UDP that is blocked one way is reported at both ends")
   void udpThatIsBlockedOneWayIsReportedAtBothEndsAfterTheNextProbe() {
     Seeds.each(
         SEEDS,
@@ -216,6 +218,7 @@ class DiagnosisTest {
   }
 
   @Test
+  @DisplayName("T-K 137: TCP that is blocked between two members is reported")
   void tcpThatIsBlockedBetweenTwoMembersIsReportedWithTheOtherOne() {
     Seeds.each(
         SEEDS,

@@ -25,12 +25,12 @@ class NotCalledTest {
 
   private final Cluster cluster = new Cluster();
   private final Servers servers = new Servers();
+
+  @SuppressWarnings("NullAway.Init") // each test starts it
   private ConfigurableApplicationContext shop;
-  private Actuator caller;
 
   private void startShop(String... properties) {
     shop = cluster.web(Shops.Shop.class, "shop", Actuator.open(properties));
-    caller = new Actuator(shop);
   }
 
   @AfterEach
@@ -48,7 +48,8 @@ class NotCalledTest {
     awaitReason(cluster.plain("stock"), "no port", "gossip.instance.port");
     awaitReason(cluster.plain("job", "gossip.instance.register=false"), "it announces no service");
     awaitReason(shop, "this application itself");
-    assertThat(caller.get("/gossip").at("/notCalled/stock").findValuesAsString("reason"))
+    assertThat(
+            new Actuator(shop).get("/gossip").at("/notCalled/stock").findValuesAsString("reason"))
         .containsExactlyInAnyOrder("NO_WEIGHT", "NO_PORT");
   }
 
@@ -77,7 +78,7 @@ class NotCalledTest {
     await()
         .untilAsserted(
             () ->
-                assertThat(caller.get("/gossip/s1").toString())
+                assertThat(new Actuator(shop).get("/gossip/s1").toString())
                     .contains("it has left the cluster"));
   }
 
@@ -91,12 +92,12 @@ class NotCalledTest {
     assertThatThrownBy(Objects.requireNonNull(Shops.calls(shop).get("RestClient"))::get)
         .isInstanceOf(RuntimeException.class);
     assertThat(reason(stock)).isEmpty();
-    assertThat(caller.get("/health/gossip").at("/details/problems").toString())
+    assertThat(new Actuator(shop).get("/health/gossip").at("/details/problems").toString())
         .contains("Connection refused");
     await()
         .untilAsserted(
             () ->
-                assertThat(caller.text(HttpMethod.GET, "/prometheus", null))
+                assertThat(new Actuator(shop).text(HttpMethod.GET, "/prometheus", null))
                     .contains(
                         "kind=\"calls-fail\",member=\"" + Cluster.node(stock).id() + "\"} 1.0"));
 
@@ -127,7 +128,7 @@ class NotCalledTest {
         listed + "[1].uri=http://127.0.0.1:81",
         listed + "[1].metadata[instance_status]=DOWN");
     assertThat(Objects.requireNonNull(Shops.calls(shop).get("RestClient")).get()).isEqualTo("one");
-    assertThat(caller.get("/gossip").at("/notCalled/stock"))
+    assertThat(new Actuator(shop).get("/gossip").at("/notCalled/stock"))
         .singleElement()
         .asString()
         .contains("127.0.0.1:81", "another registry lists it as out of service");
@@ -139,12 +140,12 @@ class NotCalledTest {
     assertThat(healthReason()).contains("gossip.health.min-members is 2");
     cluster.plain("stock");
     await().until(() -> healthReason().isEmpty());
-    caller.send(HttpMethod.POST, "/gossip", Map.of("action", "leave"));
+    new Actuator(shop).send(HttpMethod.POST, "/gossip", Map.of("action", "leave"));
     await().until(() -> healthReason().contains("leaves"));
   }
 
   private String healthReason() {
-    return caller.get("/health/gossip").at("/details/reason").asString("");
+    return new Actuator(shop).get("/health/gossip").at("/details/reason").asString("");
   }
 
   private void awaitReason(ConfigurableApplicationContext instance, String... words) {
@@ -154,7 +155,7 @@ class NotCalledTest {
   }
 
   private String reason(ConfigurableApplicationContext instance) {
-    return caller
+    return new Actuator(shop)
         .get("/gossip/{id}", Cluster.node(instance).id().value())
         .path("notCalledBecause")
         .stringValue("");
