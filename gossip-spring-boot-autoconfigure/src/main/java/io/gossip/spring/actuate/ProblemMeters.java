@@ -1,7 +1,5 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.GossipNode;
-import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -13,16 +11,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A gauge for each kind of problem of this node, and one for each present problem with another
- * member.
+ * A gauge for each present problem. Each kind also has one for the member "none", which is 0, so
+ * that a healthy node has the meter but no id of a member in its tags.
  */
 public final class ProblemMeters implements MeterBinder {
-  private final GossipNode node;
+
   private final ApplicationProblems problems;
 
   /** Shows these problems. */
-  public ProblemMeters(GossipNode node, ApplicationProblems problems) {
-    this.node = node;
+  public ProblemMeters(ApplicationProblems problems) {
+
     this.problems = problems;
   }
 
@@ -39,11 +37,11 @@ public final class ProblemMeters implements MeterBinder {
 
   private void update(MultiGauge gauges, Set<Tags> present) {
     Set<Tags> rows = new HashSet<>();
-    problems.current().forEach(problem -> rows.add(tags(problem.kind(), problem.member())));
+    problems.current().forEach(problem -> rows.add(tags(problem.kind(), problem.member().value())));
     present.retainAll(rows);
     present.addAll(rows);
     for (Problem.Kind kind : Problem.Kind.values()) {
-      rows.add(tags(kind, node.id()));
+      rows.add(tags(kind, "none"));
     }
     gauges.register(
         rows.stream()
@@ -52,7 +50,7 @@ public final class ProblemMeters implements MeterBinder {
             .toList());
   }
 
-  private static Tags tags(Problem.Kind kind, NodeId member) {
-    return Tags.of("kind", TrafficMeters.tag(kind), "member", member.value());
+  private static Tags tags(Problem.Kind kind, String member) {
+    return Tags.of("kind", TrafficMeters.tag(kind), "member", member);
   }
 }

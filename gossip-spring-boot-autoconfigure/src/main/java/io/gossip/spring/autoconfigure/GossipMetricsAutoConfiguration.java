@@ -48,8 +48,8 @@ public final class GossipMetricsAutoConfiguration {
   }
 
   @Bean
-  ProblemMeters gossipProblemMeters(GossipNode node, ApplicationProblems problems) {
-    return new ProblemMeters(node, problems);
+  ProblemMeters gossipProblemMeters(ApplicationProblems problems) {
+    return new ProblemMeters(problems);
   }
 
   @Bean

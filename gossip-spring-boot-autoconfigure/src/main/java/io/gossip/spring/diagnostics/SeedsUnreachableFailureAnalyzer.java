@@ -26,10 +26,7 @@ final class SeedsUnreachableFailureAnalyzer
       description.append(System.lineSeparator()).append("  - ").append(refusal);
     }
     String action =
-        "Check \"gossip.seeds\". At least one seed must run and be reachable on UDP and TCP. It"
-            + " must have the same \"gossip.cluster-name\" and \"gossip.encryption.keys\", and must"
-            + " allow the address of this node (\"gossip.security.allowed-networks\"). Both must"
-            + " trust the certificate of the other (\"gossip.ssl.bundle\"). To wait longer, set"
+        "Correct what is said above about the members in \"gossip.seeds\". To wait longer, set"
             + " \"gossip.join.startup-timeout\". To start without other members, set"
             + " \"gossip.join.fail-fast=false\": the node then goes on trying.";
     return new FailureAnalysis(description.toString(), action, cause);

@@ -33,7 +33,11 @@ class CounterMetersTest {
             + 2 * io.gossip.wire.MessageType.values().length
             + io.gossip.swim.SwimStats.Drop.values().length
             + io.gossip.netty.Refusals.Reason.values().length
-            + io.gossip.netty.ShellStats.Counter.values().length;
+            + io.gossip.netty.ShellStats.Counter.values().length
+            + registry
+                .get("gossip.transport.events")
+                .meters()
+                .size(); // also under their former name
     assertThat(registry.getMeters()).extracting(Meter::getId).hasSize(expected);
   }
 }

@@ -112,7 +112,7 @@ final class MetersPage {
     values.remove(Observed.APPLICATION);
     values.remove("gossip.cluster"); // every meter has it
     values.remove("cluster");
-    values.computeIfPresent("member", (key, seen) -> Set.of("ids of members"));
+    values.computeIfPresent("member", (key, seen) -> Set.of("ids of members, none"));
     values.computeIfPresent("service", (key, seen) -> Set.of("names of services, _others"));
     values.computeIfPresent("status", (key, seen) -> statuses());
     return values.isEmpty()

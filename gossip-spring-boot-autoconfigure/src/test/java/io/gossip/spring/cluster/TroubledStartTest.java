@@ -86,7 +86,7 @@ class TroubledStartTest {
 
   @Test
   void anotherKeyIsNamedByItsIdAtBothEnds(CapturedOutput output) {
-    assertLine(output, "streams to 127.0.0.1 were closed by the other end", "other keys or none");
+    assertLine(output, "streams to 127.0.0.1 were closed by the other end", "its log says why");
     assertLine(output, "are encrypted with a key that this node does not hold (key ");
     assertTroubled(otherKey, "refused", "HANDSHAKE 127.0.0.1 (key ");
     assertThat(health(sealedSeed).getDetails()).containsKey("refused");
@@ -99,27 +99,28 @@ class TroubledStartTest {
   }
 
   @Test
-  void withoutKeysAnotherClusterNameIsNamedAsAPossibleReason(CapturedOutput output) {
+  void withoutKeysAnotherClusterNameIsNamedAtBothEnds(CapturedOutput output) {
     assertLine(
-        output, "Gossip node other-cluster-", ":" + plainPort + ": closed", "another cluster");
+        output, "NOT_JOINED at other-cluster-", ":" + plainPort + ": refused", "another cluster");
+    assertLine(output, "it is of cluster 'another', this is 'test-");
     assertTroubled(otherCluster, "seedProblem", "another cluster");
   }
 
   @Test
-  void theSeedNamesAnAddressThatIsNotAllowedAndTheOtherNodeAPossibleReason(CapturedOutput output) {
+  void theSeedNamesAnAddressThatIsNotAllowedAndTheOtherNodePointsToIt(CapturedOutput output) {
     assertLine(output, "from 127.0.0.1 come from an address that is not allowed");
     assertLine(
         output,
-        "Gossip node not-allowed-",
-        ":" + strictPort + ": closed",
-        "not allow this address");
-    assertTroubled(notAllowed, "seedProblem", "not allow this address");
+        "NOT_JOINED at not-allowed-",
+        ":" + strictPort + ": refused",
+        "says why only in its own log");
+    assertTroubled(notAllowed, "seedProblem", "says why only in its own log");
   }
 
   @Test
   void aSeedThatDoesNotRunIsNamed(CapturedOutput output) {
     assertLine(
-        output, "Gossip node seedless-", ":" + refusingPort.number() + ": connection refused");
+        output, "NOT_JOINED at seedless-", ":" + refusingPort.number() + ": connection refused");
     assertTroubled(seedless, "seedProblem", "connection refused");
   }
 
@@ -134,6 +135,7 @@ class TroubledStartTest {
       ConfigurableApplicationContext context, String detail, String content) {
     Health health = health(context);
     assertThat(health.getStatus()).isEqualTo(Status.UNKNOWN);
+    assertThat(health.getDetails().get("reason")).asString().contains("Seed 127.0.0.1:");
     assertThat(health.getDetails())
         .containsEntry("state", "JOINING")
         .extractingByKey(detail, InstanceOfAssertFactories.STRING)
