@@ -26,12 +26,12 @@ export class Problem extends Error {
 }
 
 export function readCluster() {
-  return read(`${place.gossip}?limit=${MEMBERS}`, "the members");
+  return read(`${place.gossip}?limit=${MEMBERS}`, "gossip", "the members");
 }
 
 /** One member with its trail; asked for beside the path, in which not every name gets through. */
 export async function readMember(id) {
-  const { members } = await read(`${place.gossip}?member=${encodeURIComponent(id)}`, "this member");
+  const { members } = await read(`${place.gossip}?member=${encodeURIComponent(id)}`, "gossip", "this member");
   if (members.length === 0) {
     throw new Problem(404, "The node does not know this member any more.");
   }
@@ -40,10 +40,15 @@ export async function readMember(id) {
 
 /** The latest events, of those later than a sequence number. */
 export function readEvents(after) {
-  return read(`${place.events}?limit=${EVENTS}&after=${after}`, "the timeline");
+  return read(`${place.events}?limit=${EVENTS}&after=${after}`, "gossipevents", "the timeline");
 }
 
-async function read(url, what) {
+/** The properties that make an endpoint readable, in a sentence. */
+export function howToOpen(endpoint) {
+  return `Add ${endpoint} to management.endpoints.web.exposure.include, and check that management.endpoint.${endpoint}.access is not none.`;
+}
+
+async function read(url, endpoint, what) {
   let response;
   try {
     response = await fetch(url, {
@@ -56,7 +61,7 @@ async function read(url, what) {
     throw silence();
   }
   if (!response.ok) {
-    throw new Problem(response.type === "opaqueredirect" ? 401 : response.status, sentence(response, what));
+    throw new Problem(response.type === "opaqueredirect" ? 401 : response.status, sentence(response, endpoint, what));
   }
   try {
     return await response.json();
@@ -69,7 +74,7 @@ function silence() {
   return new Problem(0, "The application does not answer.");
 }
 
-function sentence(response, what) {
+function sentence(response, endpoint, what) {
   if (response.type === "opaqueredirect" || response.status === 401) {
     return `Sign in to the application to read ${what}.`;
   }
@@ -77,7 +82,7 @@ function sentence(response, what) {
     case 403:
       return `You may not read ${what}: the access rules of the application say so (403).`;
     case 404:
-      return `There is nothing to read of ${what} (404): the node does not run, or the endpoint is not exposed.`;
+      return `There is nothing to read of ${what} (404): the node does not run, or the endpoint is not exposed. ${howToOpen(endpoint)}`;
     default:
       return `The application could not tell ${what} (${response.status}).`;
   }

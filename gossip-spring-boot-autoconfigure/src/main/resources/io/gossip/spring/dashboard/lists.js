@@ -1,17 +1,47 @@
-// Figures, services, seeds and this node.
+// Problems, figures, services, seeds and this node.
 
-import { byId, el, facts, keyed, setAttribute, setText } from "./dom.js";
+import { byId, el, facts, keyed, setAttribute, setHidden, setText } from "./dom.js";
 import { MARKS, statusOf } from "./map.js";
-import { clock } from "./words.js";
+import { clock, notCalledSentence } from "./words.js";
 
 /** Services are unfolded by themselves up to so many instances. */
 const UNFOLDED = 20;
 
-/** So many zones are named in a figure. */
+/** So many zones are named in a figure, and so many new problems are announced. */
 const FEW = 3;
 
 /** Lifeguard's score of this node, from good to the worst. */
 const gauge = el("meter", { min: "0", max: "7", low: "1", high: "4", optimum: "0", "aria-label": "local health score, 0 is good" });
+
+/**
+ * Shows the problems, and returns the descriptions of the first new ones. A screen reader is told
+ * only these, because a description can contain a time that changes with each reading.
+ */
+export function showProblems(problems) {
+  const begun = [];
+  setHidden(byId("problems"), problems.length === 0);
+  setText(byId("problems-title"), problems.length === 1 ? "1 problem" : `${problems.length} problems`);
+  keyed(
+    byId("problems").lastElementChild,
+    problems,
+    (problem) => problemKey(problem, problems),
+    ({ description }) => {
+      begun.push(description);
+      return el("li", {}, el("strong"), el("p"));
+    },
+    (item, { description, remedy }) => {
+      setText(item.firstElementChild, `${description}.`);
+      setText(item.lastElementChild, `${remedy}.`);
+    },
+  );
+  return begun.slice(0, FEW);
+}
+
+/** A member can have two problems of one kind, such as two blocked listeners. */
+function problemKey(problem, problems) {
+  const alike = problems.filter(({ kind, member }) => kind === problem.kind && member === problem.member);
+  return `${alike.indexOf(problem)} ${problem.kind} ${problem.member}`;
+}
 
 /** The figures at the top. */
 export function showTiles(cluster) {
@@ -57,27 +87,55 @@ const HEADS = ["instance", "status", "member is", "calls go to", "zone", "versio
 
 /** Each service with its instances; those of a folded one are not in the document. */
 export function showServices(cluster) {
-  const services = new Map();
-  for (const member of cluster.members.filter((each) => each.service != null)) {
-    if (!services.has(member.service.id)) {
-      services.set(member.service.id, []);
-    }
-    services.get(member.service.id).push(member);
-  }
-  const total = [...services.values()].reduce((sum, instances) => sum + instances.length, 0);
-  setText(byId("services-note"), cluster.omitted.members === 0 ? "" : "Of the members listed here only.");
+  const services = servicesOf(cluster);
+  const total = services.reduce((sum, { instances }) => sum + instances.length, 0);
+  setText(byId("services-note"), [
+    cluster.omitted.members === 0 ? "" : "Of the members listed here only.",
+    cluster.omitted.notCalled === 0 ? "" : `Further instances that are not called: ${cluster.omitted.notCalled}.`,
+  ].join(" ").trim());
   keyed(
     byId("services"),
-    [...services].sort(([a], [b]) => (a < b ? -1 : 1)),
-    ([id]) => id,
-    ([id]) => serviceElement(id, total <= UNFOLDED),
-    (details, [, instances]) => {
+    services,
+    ({ id }) => id,
+    ({ id }) => serviceElement(id, total <= UNFOLDED),
+    (details, { instances, notCalled }) => {
       details.instances = instances;
-      const up = instances.filter((each) => each.status === "UP" && each.state === "ALIVE").length;
-      setText(details.querySelector(".count"), `${up} of ${instances.length} up`);
-      setAttribute(details, "data-up", up === 0 ? "none" : up < instances.length ? "some" : "all");
+      const up = instances.filter((each) => each.status === "UP" && each.state === "ALIVE");
+      const called = up.filter((each) => each.notCalledBecause == null).length;
+      setText(details.querySelector(".count"), [
+        instances.length === 0 ? null : `${up.length} of ${instances.length} up`,
+        notCalled.length === 0 ? null : `${notCalled.length} not called`,
+      ].filter((part) => part != null).join(", "));
+      setAttribute(details, "data-up", called === 0 && instances.length > 0 ? "none" : called < instances.length || notCalled.length > 0 ? "some" : "all");
+      setHidden(details.querySelector(".scroll"), instances.length === 0);
       showInstances(details);
+      showNotCalled(details.querySelector(".not-called"), notCalled);
     },
+  );
+}
+
+/** The services in order, also those without a listed member. Another registry may write a name in upper case. */
+function servicesOf(cluster) {
+  const services = new Map();
+  const named = (id) => {
+    const key = id.toLowerCase();
+    if (!services.has(key)) {
+      services.set(key, { id, instances: [], notCalled: [] });
+    }
+    return services.get(key);
+  };
+  cluster.members.filter((each) => each.service != null).forEach((member) => named(member.service.id).instances.push(member));
+  Object.entries(cluster.notCalled).forEach(([id, entries]) => named(id).notCalled.push(...entries));
+  return [...services.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+function showNotCalled(list, entries) {
+  keyed(
+    list,
+    entries,
+    ({ member }) => member,
+    ({ member }) => el("li", { class: "note" }, el("strong", {}, member), el("span", { class: "reason" })),
+    (item, { because }) => setText(item.lastElementChild, notCalledSentence(because)),
   );
 }
 
@@ -87,6 +145,7 @@ function serviceElement(id, open) {
     { open: open ? "" : null },
     el("summary", {}, el("strong", {}, id), " ", el("span", { class: "count" })),
     el("div", { class: "scroll" }, el("table", {}, el("thead", {}, el("tr", {}, ...HEADS.map((head) => el("th", { scope: "col" }, head)))), el("tbody"))),
+    el("ul", { class: "not-called" }),
   );
   details.addEventListener("toggle", () => showInstances(details));
   return details;

@@ -3,13 +3,13 @@
 import { Problem, readCluster, Signals } from "./api.js";
 import { addToCharts } from "./charts.js";
 import { byId, el, setAttribute, setHidden, setText } from "./dom.js";
-import { showNode, showSeeds, showServices, showTiles } from "./lists.js";
+import { showNode, showProblems, showSeeds, showServices, showTiles } from "./lists.js";
 import { find, MARKS, showMap } from "./map.js";
 import { closeMember, openMember, refreshMember, shownMember } from "./member.js";
 import { compare, spoken, Timeline } from "./timeline.js";
 import { clock } from "./words.js";
 
-/** What changes without an event, as health and traffic, is read so often. */
+/** What changes without an event, as health, traffic, problems and why an instance is not called, is read so often. */
 const EVERY_MILLIS = 2000;
 
 /** Who has to sign in is not asked to every two seconds. */
@@ -81,6 +81,7 @@ function show(now) {
   setText(byId("self"), now.self);
   setText(byId("phase"), now.state.toLowerCase());
   document.title = `${now.counts.alive} of ${now.counts.alive + now.counts.suspect + now.counts.failed} alive – ${now.cluster}`;
+  const begun = showProblems(now.problems);
   showTiles(now);
   showMap(now.members, now.unreachableZones, now.self, now.omitted.members);
   showOmitted(now.members.length, now.omitted.members);
@@ -90,8 +91,9 @@ function show(now) {
   addToCharts(now);
   timeline.seen(changes);
   cluster = now;
-  if (changes.length > 0) {
-    byId("said").replaceChildren(el("p", {}, spoken(changes)));
+  const news = changes.length === 0 ? begun : [...begun, spoken(changes)];
+  if (news.length > 0) {
+    byId("said").replaceChildren(...news.map((text) => el("p", {}, text)));
   }
 }
 

@@ -133,11 +133,11 @@ function updateMember(button, member, self) {
     member.nodeId === self ? "this node" : null,
     zone === "" ? null : `zone ${zone}`,
     member.accusers.length > 0 ? `accused by ${member.accusers.join(" and ")}` : null,
-    member.quarantinedUntil == null ? null : "in quarantine",
-    member.dampedUntil == null ? null : "damped",
+    member.notCalledBecause == null ? null : `not called because ${member.notCalledBecause}`,
   ].filter((part) => part != null).join(", "));
   setAttribute(button, "data-state", member.state);
   setAttribute(button, "data-self", member.nodeId === self ? "" : null);
+  setAttribute(button, "data-not-called", member.notCalledBecause == null ? null : "");
   setAttribute(button, "aria-label", label);
   setAttribute(button, "title", label);
   setText(button.children[0], MARKS[member.state] ?? "·");

@@ -3,7 +3,7 @@
 import { byId, el, facts, keyed, setAttribute, setHidden, setText } from "./dom.js";
 import { readMember } from "./api.js";
 import { buttonOf, tabStop } from "./map.js";
-import { clock, moment, span } from "./words.js";
+import { clock, moment, notCalledSentence, span } from "./words.js";
 
 const STEPS = {
   PROBE_FAILED: "a probe failed",
@@ -25,6 +25,7 @@ const panel = byId("member");
 const title = el("h2", { id: "member-title", tabindex: "-1" });
 const close = el("button", { type: "button", id: "member-close" }, "Close");
 const problem = el("p", { class: "problem", hidden: "" });
+const notCalled = el("p", { class: "note not-called", hidden: "" });
 const record = el("dl", { class: "facts" });
 const service = el("dl", { class: "facts" });
 const metadata = el("dl", { class: "facts" });
@@ -34,6 +35,7 @@ const noTrail = el("p", { class: "quiet" });
 const scale = el("p", { class: "quiet scale" }, "Local health is how well a node itself keeps up; 0 is good.");
 
 const parts = {
+  notCalled,
   accusers: part("Accused by", accusers),
   trail: part("Evidence", noTrail, trail, scale),
   record: part("Record", record),
@@ -117,6 +119,8 @@ export async function refreshMember() {
 function show(member) {
   setText(title, member.nodeId);
   setAttribute(panel, "data-state", member.state);
+  setText(notCalled, notCalledSentence(member.notCalledBecause));
+  setHidden(notCalled, member.notCalledBecause == null);
   facts(record, [
     ["state", member.state.toLowerCase()],
     ["since", moment(member.since)],
@@ -129,8 +133,6 @@ function show(member) {
     ["incarnation", member.incarnation],
     ["keys", member.keys.join(", ")],
     ["flap score", member.flapScore],
-    ["damped until", moment(member.dampedUntil)],
-    ["in quarantine until", moment(member.quarantinedUntil)],
   ]);
   setHidden(parts.record, false);
   showService(member);

@@ -1,7 +1,7 @@
 // What has happened, newest first: told by the node, or else seen by this page.
 
 import { byId, el, keyed, setAttribute, setText } from "./dom.js";
-import { EVENTS, Problem, readEvents } from "./api.js";
+import { EVENTS, howToOpen, Problem, readEvents } from "./api.js";
 import { clock, day, moment } from "./words.js";
 
 const ASK_AGAIN_MILLIS = 30000;
@@ -51,7 +51,7 @@ export class Timeline {
       setText(
         byId("timeline-source"),
         problem.status === 404
-          ? "What this page has seen since it was opened; expose the endpoint gossipevents for what the node has seen."
+          ? `This is what the page has seen since it was opened. The events of the node need the endpoint gossipevents. ${howToOpen("gossipevents")} Also, gossip.events.history must not be 0.`
           : `${problem.message} This is what the page has seen by itself.`,
       );
     }

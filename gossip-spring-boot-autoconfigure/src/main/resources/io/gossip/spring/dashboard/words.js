@@ -21,6 +21,11 @@ export function span(value) {
   return value == null ? null : value < 10 ? `${value.toFixed(2)} ms` : value < 10000 ? `${Math.round(value)} ms` : `${(value / 1000).toFixed(1)} s`;
 }
 
+/** The endpoint's reason why an instance is not called, as a sentence; empty for null. */
+export function notCalledSentence(because) {
+  return because == null ? "" : `Not called because ${because}.`;
+}
+
 function digits(number, count) {
   return String(number).padStart(count, "0");
 }

@@ -86,7 +86,7 @@ class DashboardAccessibilityTest {
     browser.run("location.hash = 'map-title'");
     browser.until("scrollY > 0");
     String top = "return %s.getBoundingClientRect().%s";
-    assertThat(browser.run(top.formatted("document.querySelector('h2')", "top")).asInt())
+    assertThat(browser.run(top.formatted("document.querySelector(':target')", "top")).asInt())
         .isGreaterThanOrEqualTo(
             browser.run(top.formatted("document.querySelector('header')", "bottom")).asInt());
   }

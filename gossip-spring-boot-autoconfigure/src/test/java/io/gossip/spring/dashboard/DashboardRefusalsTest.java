@@ -53,6 +53,19 @@ class DashboardRefusalsTest {
     browser.until("document.getElementById('problem').hidden");
   }
 
+  @ParameterizedTest
+  @CsvSource({"gossip, 404, problem", "gossipevents, 200, timeline-source"})
+  void aMissingEndpointIsNamedWithThePropertiesThatOpenIt(
+      String endpoint, int status, String place, Browser browser, Stub stub) {
+    stub.removeEventsEndpoint();
+    stub.status(status);
+    browser.open(stub.page());
+    browser.until("document.getElementById(arguments[0]).innerText !== ''", place);
+    assertThat(browser.text("return document.getElementById(arguments[0]).innerText", place))
+        .contains("Add " + endpoint + " to management.endpoints.web.exposure.include")
+        .contains("management.endpoint." + endpoint + ".access");
+  }
+
   @Test
   void aUserWithoutAccessSeesTheReasonAndNoMembers(Browser browser, Stub stub) throws IOException {
     stub.status(403);

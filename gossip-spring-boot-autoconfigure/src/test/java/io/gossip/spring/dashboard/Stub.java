@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.gossip.spring.actuate.GossipDescriptor;
+import io.gossip.spring.explain.NotCalled;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
@@ -63,6 +65,10 @@ final class Stub implements AutoCloseable {
               2000d,
               "its port refuses connections"));
   private List<String> cut = List.of();
+  private List<GossipDescriptor.Problem> problems = List.of();
+  private List<NotCalled> notCalled = List.of();
+  private int omittedNotCalled;
+  private long viewVersion;
   private Instant started = THEN;
   private int omitted;
   private @Nullable String replacement;
@@ -83,6 +89,7 @@ final class Stub implements AutoCloseable {
   /** Adds or changes members, and signals this to the pages. */
   void set(GossipDescriptor.Member... changed) {
     synchronized (this) {
+      viewVersion++;
       for (GossipDescriptor.Member member : changed) {
         members.put(member.nodeId(), member);
       }
@@ -114,6 +121,24 @@ final class Stub implements AutoCloseable {
                         entry.timerMillis(),
                         entry.detail()))
             .toList();
+  }
+
+  /** Sets the problems, without a signal or a new version of the view. */
+  synchronized void problems(GossipDescriptor.Problem... present) {
+    problems = List.of(present);
+  }
+
+  /** Sets the instances that are not called, without a signal or a new version of the view. */
+  synchronized void notCalled(NotCalled... instances) {
+    notCalled = List.of(instances);
+    Map<String, String> reasons =
+        notCalled.stream().collect(Collectors.toMap(NotCalled::member, NotCalled::because));
+    members.replaceAll((id, m) -> with(m, reasons.get(id), m.trail(), m.service()));
+  }
+
+  /** Sets the number of instances that are not called and not listed. */
+  synchronized void omitNotCalled(int count) {
+    omittedNotCalled = count;
   }
 
   /** Sets the unreachable zones. */
@@ -276,16 +301,17 @@ final class Stub implements AutoCloseable {
   }
 
   private GossipDescriptor.Member withTrail(GossipDescriptor.Member m) {
-    return with(m, trail, m.service());
+    return with(m, m.notCalledBecause(), trail, m.service());
   }
 
   /** Returns a member without a service. */
   static GossipDescriptor.Member watcher(String id, String zone) {
-    return with(member(id, "", zone), null, null);
+    return with(member(id, "", zone), null, null, null);
   }
 
   private static GossipDescriptor.Member with(
       GossipDescriptor.Member m,
+      @Nullable String notCalledBecause,
       @Nullable List<GossipDescriptor.Trail> trail,
       GossipDescriptor.@Nullable Service service) {
     return new GossipDescriptor.Member(
@@ -294,7 +320,7 @@ final class Stub implements AutoCloseable {
         m.zone(),
         m.state(),
         m.status(),
-        m.notCalledBecause(),
+        notCalledBecause,
         m.generation(),
         m.incarnation(),
         m.since(),
@@ -320,9 +346,9 @@ final class Stub implements AutoCloseable {
         "shop",
         all.isEmpty() ? "nobody" : all.get(0).nodeId(),
         "JOINED",
-        List.of(),
+        problems,
         1,
-        System.nanoTime(),
+        viewVersion,
         1,
         new GossipDescriptor.Local(
             "10.0.0.1:7946", "0.0.0.0:7946", "chosen", 0, 0, "3/3", "UP", null, "epoll", true),
@@ -336,8 +362,8 @@ final class Stub implements AutoCloseable {
         cut,
         all,
         Map.of(),
-        Map.of(),
-        new GossipDescriptor.Omitted(omitted, 0, 0, 0),
+        notCalled.stream().collect(Collectors.groupingBy(NotCalled::service)),
+        new GossipDescriptor.Omitted(omitted, 0, 0, omittedNotCalled),
         new GossipDescriptor.Convergence(
             all.size(),
             all.size() - (wave > 0.5 ? 1 : 0),
