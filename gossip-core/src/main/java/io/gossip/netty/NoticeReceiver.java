@@ -1,6 +1,7 @@
 package io.gossip.netty;
 
 import io.gossip.crypto.Keyring;
+import io.gossip.swim.Phrases;
 import io.gossip.wire.Notice;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -43,12 +44,15 @@ final class NoticeReceiver extends ChannelDuplexHandler {
       return;
     }
     if (notice.kind() == Notice.Kind.NO_KEYS) {
-      decline("it has no keys, and this node has: set the same gossip.encryption.keys at both");
+      decline(
+          Phrases.REFUSED
+              + "it has no keys, and this node has: set the same gossip.encryption.keys at both");
     } else if (notice.kind() == Notice.Kind.OTHER_CLUSTER && !protection.seals()) {
       ctx.writeAndFlush(
           Unpooled.wrappedBuffer(new Notice(Notice.Kind.CLUSTER_NAME, cluster).frame()));
       decline(
-          "it is of another cluster than '"
+          Phrases.REFUSED
+              + "it is of another cluster than '"
               + cluster
               + "', and logs both names: set the same gossip.cluster-name at both");
     }
@@ -73,7 +77,10 @@ final class NoticeReceiver extends ChannelDuplexHandler {
     if (!isOver) {
       TlsVerifier tls = ctx.pipeline().get(TlsVerifier.class);
       String problem = tls == null ? null : tls.refusal();
-      decline(problem == null ? withoutReason() : "TLS failed: " + problem);
+      decline(
+          problem == null
+              ? withoutReason()
+              : Phrases.REFUSED + "TLS failed: " + problem + " (gossip.ssl.bundle)");
     }
     ctx.fireChannelInactive();
   }
@@ -81,7 +88,8 @@ final class NoticeReceiver extends ChannelDuplexHandler {
   private String withoutReason() {
     Keyring ring = protection.keyring();
     String key = ring == null || !protection.seals() ? "no key" : "key " + ring.primary().idText();
-    return "it closed the connection, and says why only in its own log and health. This node has "
+    return Phrases.CLOSED
+        + "; if it refuses this node, it says why only in its own log and health. This node has "
         + key
         + " and the cluster name '"
         + cluster

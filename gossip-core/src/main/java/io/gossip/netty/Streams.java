@@ -4,7 +4,7 @@ import io.gossip.crypto.FrameCipher;
 import io.gossip.crypto.Keyring;
 import io.gossip.membership.AddressText;
 import io.gossip.membership.NodeId;
-import io.gossip.swim.Remedies;
+import io.gossip.swim.Phrases;
 import io.gossip.swim.StreamEnd;
 import io.gossip.wire.Limits;
 import io.netty.bootstrap.Bootstrap;
@@ -45,7 +45,7 @@ final class Streams {
   /** Explains why a stream may come from this machine where only other networks are allowed. */
   private static final String FROM_SIDECAR =
       "as happens behind a service mesh, which forwards the streams of all members. "
-          + Remedies.EXCLUDE_FROM_MESH;
+          + Phrases.EXCLUDE_FROM_MESH;
 
   private final EventLoop loop;
   private final Transport transport;

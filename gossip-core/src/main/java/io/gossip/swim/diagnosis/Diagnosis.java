@@ -4,11 +4,11 @@ import io.gossip.membership.AddressText;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Problem;
 import io.gossip.membership.Problem.Kind;
+import io.gossip.swim.Phrases;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimSetting;
 import io.gossip.swim.SwimStats;
-import io.gossip.swim.join.Joining;
 import io.gossip.swim.join.SeedList;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Isolation;
@@ -159,10 +159,7 @@ public final class Diagnosis {
   private @Nullable Problem notJoined(long now) {
     List<SwimReport.SeedReport> missing =
         seeds.report(now).stream().filter(seed -> !Boolean.TRUE.equals(seed.reachable())).toList();
-    boolean isRefused =
-        missing.stream()
-            .map(SwimReport.SeedReport::problem)
-            .anyMatch(problem -> problem != null && problem.startsWith(Joining.REFUSED));
+    boolean isRefused = anyProblemBegins(missing, Phrases.REFUSED);
     if (missing.isEmpty() || now - startedAt < JOIN_NANOS || (hasJoined && !isRefused)) {
       return null;
     }
@@ -181,12 +178,32 @@ public final class Diagnosis {
             + String.join("; ", sentences),
         isRefused
             ? "It joins when the reason for the refusal is gone"
-            : "Set gossip.seeds to members that run, and that this host reaches over TCP");
+            : anyProblemBegins(missing, Phrases.CLOSED)
+                ? "Ask the seed"
+                : "Set gossip.seeds to members that run, and that this host reaches over TCP");
   }
 
-  private Problem lastMember() {
+  private static boolean anyProblemBegins(List<SwimReport.SeedReport> seeds, String words) {
+    return seeds.stream()
+        .map(SwimReport.SeedReport::problem)
+        .anyMatch(problem -> problem != null && problem.startsWith(words));
+  }
+
+  /** Deaths before the last member left are not the reason why this node is alone. */
+  private @Nullable Problem lastMember() {
+    long lastLeave =
+        list.all().stream()
+            .filter(peer -> peer.status() == MemberStatus.LEFT)
+            .mapToLong(peer -> peer.since)
+            .max()
+            .orElse(LONG_AGO);
     List<Peer> dead =
-        list.all().stream().filter(peer -> peer.status() == MemberStatus.DEAD).toList();
+        list.all().stream()
+            .filter(peer -> peer.status() == MemberStatus.DEAD && peer.since > lastLeave)
+            .toList();
+    if (dead.isEmpty()) {
+      return null;
+    }
     boolean haveCrashed =
         dead.stream()
             .allMatch(

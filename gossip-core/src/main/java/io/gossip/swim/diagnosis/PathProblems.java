@@ -4,7 +4,7 @@ import io.gossip.membership.AddressText;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Problem;
 import io.gossip.membership.Problem.Kind;
-import io.gossip.swim.Remedies;
+import io.gossip.swim.Phrases;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
@@ -143,6 +143,6 @@ public final class PathProblems {
             + sidecar.getHostAddress()
             + ": the sidecar of a service mesh forwards them, so a killed process is noticed after"
             + " seconds instead of at once",
-        Remedies.EXCLUDE_FROM_MESH);
+        Phrases.EXCLUDE_FROM_MESH);
   }
 }

@@ -35,13 +35,16 @@ final class SilentMembers {
   /** When the first member of the present cut went silent; {@link Peer#NEVER} without a cut. */
   private long cutSince = Peer.NEVER;
 
+  /** The largest number of members that the present cut has had. */
+  private int largest;
+
   SilentMembers(EngineContext context) {
     this.list = context.list();
     this.period = context.config().probeInterval().toNanos();
   }
 
   /**
-   * Returns the cut; {@code null} if there is none. It lasts until its members are back or gone.
+   * Returns the cut; {@code null} if there is none. It lasts until most members are back or gone.
    */
   @Nullable Problem check(long now) {
     Map<Peer, Long> silent = new LinkedHashMap<>();
@@ -54,16 +57,19 @@ final class SilentMembers {
 
     boolean isKnown = cutSince != Peer.NEVER;
     Map<Peer, Long> cut = new LinkedHashMap<>(silent);
-    cut.values().removeIf(since -> since < (isKnown ? cutSince : now - PERIODS * period));
+    long from = isKnown ? cutSince : now - PERIODS * period;
+    cut.values().removeIf(since -> since < from || since > from + PERIODS * period);
     long members =
         list.activeCount() + cut.keySet().stream().filter(peer -> !peer.isActive()).count();
     List<String> zones = list.zones().unreachable();
-    boolean areMany = isKnown || !zones.isEmpty() || (long) ONE_IN * cut.size() >= members;
+    largest = isKnown ? Math.max(largest, cut.size()) : cut.size();
+    boolean areMany =
+        !zones.isEmpty() || (long) ONE_IN * cut.size() >= (isKnown ? largest : members);
     if (cut.size() < AT_LEAST || !areMany) {
       cutSince = Peer.NEVER;
       return null;
     }
-    cutSince = Collections.min(cut.values());
+    cutSince = isKnown ? cutSince : Collections.min(cut.values());
     long seconds = Duration.ofNanos(Collections.max(cut.values()) - cutSince).toSeconds() + 1;
     return new Problem(
         Problem.Kind.NETWORK_CUT,

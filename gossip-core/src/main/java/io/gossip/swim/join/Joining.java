@@ -1,6 +1,7 @@
 package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
+import io.gossip.swim.Phrases;
 import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
@@ -36,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  * the others when an attempt has ended.
  */
 public final class Joining implements Streams.Owner {
-
-  /** The beginning of a problem with a seed that runs, but does not accept this node. */
-  public static final String REFUSED = "refused: ";
 
   /** The most attempts that are answered, or may still be answered soon. */
   private static final int MAX_AT_ONCE = 16;
@@ -272,7 +270,7 @@ public final class Joining implements Streams.Owner {
       return;
     }
     end(now, stream);
-    reportProblem(attempt, REFUSED + refusal.detail());
+    reportProblem(attempt, Phrases.REFUSED + refusal.detail());
     if (refusal.reason() == RefusalReason.FUTURE_GENERATION) {
       self.refusedAsFuture();
     }
@@ -319,7 +317,7 @@ public final class Joining implements Streams.Owner {
   public void declined(long now, long stream, String reason) {
     Attempt attempt = attempts.remove(stream);
     if (attempt != null) {
-      reportProblem(attempt, REFUSED + reason);
+      reportProblem(attempt, reason);
       askWaiting(now);
     }
   }
@@ -331,7 +329,7 @@ public final class Joining implements Streams.Owner {
       if (end == StreamEnd.REFUSED) {
         reportProblem(attempt, "connection refused");
       } else if (attempt.connected || end == StreamEnd.CLOSED) {
-        reportProblem(attempt, "closed the connection before the join was complete");
+        reportProblem(attempt, Phrases.CLOSED + " before the join was complete");
       } else {
         reportProblem(attempt, "no connection");
       }

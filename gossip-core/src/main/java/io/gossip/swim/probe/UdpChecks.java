@@ -74,8 +74,11 @@ public final class UdpChecks {
   }
 
   void answeredDirectly(long now, Peer member) {
-    if (!checks.isEmpty() && isBlockedForAll()) { // one cause, which is gone
-      List.copyOf(checks.values()).forEach(check -> end(check.member));
+    if (!checks.isEmpty() && isBlockedForAll()) { // the cause may be gone for all: check each again
+      for (Check check : checks.values()) {
+        check.isBlocked = false;
+        check.steps = 0;
+      }
     }
     lastAnswer = now;
     end(member);
@@ -107,7 +110,11 @@ public final class UdpChecks {
   /** Returns whether no member at all answers over UDP, so that the cause is at this node. */
   public boolean isBlockedForAll() {
     return checks.values().stream().filter(check -> check.since > lastAnswer).count() > 1
-        && checks.values().stream().anyMatch(check -> check.isBlocked && check.since > lastAnswer);
+        && checks.values().stream()
+            .filter(check -> check.isBlocked)
+            .findFirst()
+            .filter(oldest -> oldest.since > lastAnswer)
+            .isPresent();
   }
 
   private void planStep(long now, Check check) {

@@ -9,6 +9,7 @@ import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.Clusters;
+import io.gossip.swim.ZonedClusters;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -299,5 +300,59 @@ class DiagnosisTest {
         .doesNotContain(AddressText.of(Simulation.address(0)));
     sim.add();
     cluster.healsWithin(5);
+  }
+
+  @Test
+  void earlierCrashIsNotBlamedWhenTheOthersLeave() {
+    Watched cluster = new Watched(1, 3);
+    cluster.sim.crash(cluster.sim.node(2));
+    cluster.run(60);
+    cluster.sim.node(1).leave();
+    cluster.run(60);
+    cluster.neverHadAny(cluster.sim.running());
+  }
+
+  @Test
+  void cutIsOverThoughTwoOfItsHostsStayAway() {
+    Watched cluster = new Watched(1, 40);
+    List<SimNode> nodes = cluster.sim.nodes();
+    cluster.sim.partition(nodes.subList(0, 20), nodes.subList(20, 40));
+    cluster.run(60);
+    nodes.subList(38, 40).forEach(cluster.sim::silence);
+    cluster.healsWithin(40);
+  }
+
+  @Test
+  void cutOfASmallZoneIsReportedEvenAfterItsMembersAreDeclaredDead() {
+    Seeds.each(
+        SEEDS,
+        seed -> {
+          Watched cluster =
+              new Watched(
+                  ZonedClusters.zones(seed, ZonedClusters.each(4, "a", "b", "c", "d", "e")));
+          SimNode outside = cluster.sim.node(0);
+          ZonedClusters.cut(cluster.sim, "e");
+          cluster.run(20);
+          assertThat(text(outside)).contains("zone e is cut off");
+          cluster.run(400);
+          cluster.hasOnly(outside, Kind.NETWORK_CUT, outside);
+          cluster.healsWithin(40);
+        });
+  }
+
+  @Test
+  void nodeWhoseUdpStillReachesOneMemberKeepsNamingTheOthers() {
+    Watched cluster = new Watched(1, 10);
+    SimNode node = cluster.sim.node(0);
+    cluster
+        .sim
+        .nodes()
+        .subList(2, 10)
+        .forEach(other -> cluster.sim.paths().blockDatagrams(node.address(), other.address()));
+    cluster.run(40);
+    for (int second = 0; second < 60; second++) {
+      cluster.run(1);
+      assertThat(node.problems()).hasSize(8).noneMatch(each -> each.member().equals(node.id()));
+    }
   }
 }

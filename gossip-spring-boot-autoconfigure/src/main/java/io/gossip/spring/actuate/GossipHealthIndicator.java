@@ -103,7 +103,11 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
               view.departed().isEmpty()
                   ? "No seed has accepted this node yet"
                   : "All other members have left; this node asks its seeds");
-      case ISOLATED -> cause.orElse("This node hears no other member, or only a few");
+      case ISOLATED ->
+          cause.orElse(
+              view.members().size() == 1
+                  ? "All other members have left or failed"
+                  : "This node hears no other member, or only a few");
       case ALONE, JOINED ->
           "This node knows "
               + view.members().size()

@@ -190,6 +190,10 @@ public final class ServiceInstances {
       made.remove(serviceId); // a caller may ask for any name, so nothing is kept for it
       return InstanceLists.NOTHING;
     }
+    if (former == null) { // a new service: forget those that are gone
+      made.keySet().removeIf(id -> services.instances(id).isEmpty());
+      chosen.keySet().retainAll(made.keySet());
+    }
     InstanceLists latest = make(now, former);
     made.put(serviceId, latest);
     return latest;

@@ -28,6 +28,9 @@ public final class ApplicationProblems implements SmartLifecycle {
   /** The most problems that are shown. The least serious ones are left out. */
   private static final int MAX_PROBLEMS = 50;
 
+  /** A report costs the node time for each member, so larger clusters are logged less often. */
+  private static final int MEMBERS_PER_SECOND = 500;
+
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_START = Duration.ofMinutes(1);
   private static final Logger log = LoggerFactory.getLogger(ApplicationProblems.class);
@@ -43,6 +46,7 @@ public final class ApplicationProblems implements SmartLifecycle {
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private volatile List<Problem> own = List.of();
   private @Nullable Long startingSince;
+  private long checks;
   private long loggedVersion;
   private boolean dependedOnTime;
   private boolean hasFailed;
@@ -84,7 +88,8 @@ public final class ApplicationProblems implements SmartLifecycle {
         Stream.of(publisher == null ? null : publisher.blockedBatchListener(now), lateStart(now))
             .filter(Objects::nonNull)
             .toList();
-    problemLog.update(now, node.id(), own);
+    problemLog.update(
+        now, node.id(), Stream.concat(own.stream(), reasons.problems().stream()).toList());
     logInstances();
     observers.forEach(Runnable::run);
   }
@@ -105,7 +110,7 @@ public final class ApplicationProblems implements SmartLifecycle {
         node.id(),
         "Service "
             + service.record().serviceId()
-            + " is still announced as "
+            + (service.isAnnounced() ? " is still announced as " : " is still ")
             + service.status()
             + " and gets no calls: "
             + service.statusCause(),
@@ -113,6 +118,9 @@ public final class ApplicationProblems implements SmartLifecycle {
   }
 
   private void logInstances() {
+    if (++checks % (1 + node.members().members().size() / MEMBERS_PER_SECOND) != 0) {
+      return;
+    }
     boolean dependsOnTime = reasons.dependOnTime();
     boolean mayHaveChanged =
         dependsOnTime

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts into words why an instance is not called: for the endpoint, the dashboard and the log. */
 public final class CallReasons {
+  /** The most members that are named in problems. The meters of the load balancer count all. */
+  private static final int MAX_PROBLEMS = 10;
+
   private final GossipServices services;
   private final CallerChoice choice;
   private final @Nullable FlapScores scores;
@@ -95,6 +98,8 @@ public final class CallReasons {
               if (instance != null
                   && instance.isRoutable()
                   && !instance.isSuspect()
+                  && quarantine != null
+                  && quarantine.isLasting(identity)
                   && instance.member().identity().equals(identity)) {
                 problems.add(
                     new Problem(
@@ -116,11 +121,14 @@ public final class CallReasons {
             new Problem(
                 Problem.Kind.FLAPPING,
                 id,
-                id + " is called last, because " + flapping(id),
-                "Keep it running; it is then called again by itself"));
+                id + " " + returns(id),
+                "Keep it running; this then ends by itself"));
       }
     }
-    return problems;
+    return problems.stream()
+        .sorted(Comparator.comparing(Problem::kind).thenComparing(Problem::member))
+        .limit(MAX_PROBLEMS)
+        .toList();
   }
 
   private @Nullable GossipInstance instance(Member member) {
@@ -211,11 +219,13 @@ public final class CallReasons {
 
   private String flapping(NodeId id) {
     FlapScore score = scores == null ? null : scores.of(id);
-    return scores == null || score == null
-        ? "it fails again and again"
-        : "it fails again and again: it returned from "
-            + String.join(", ", scores.returns(id))
-            + avoidedFor(score.dampedFor());
+    return "it " + returns(id) + avoidedFor(score == null ? null : score.dampedFor());
+  }
+
+  private String returns(NodeId id) {
+    List<String> returns = scores == null ? List.of() : scores.returns(id);
+    return "fails again and again"
+        + (returns.isEmpty() ? "" : ": it returned from " + String.join(", ", returns));
   }
 
   private static String avoidedFor(@Nullable Duration rest) {

@@ -76,7 +76,7 @@ public final class OtherInstances {
 
   /** Returns the same as {@link #of(String)}, but the registries are not asked because of it. */
   public Found peek(String serviceId) {
-    return of(serviceId, registries.answers().getOrDefault(serviceId, List.of()));
+    return of(serviceId, registries.answer(serviceId));
   }
 
   /** Returns all that the registries list and no member offers, for each service that is called. */

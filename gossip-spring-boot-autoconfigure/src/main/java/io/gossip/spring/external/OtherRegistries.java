@@ -100,6 +100,16 @@ public final class OtherRegistries implements DisposableBean {
     return answers;
   }
 
+  /** Returns the same for one service, in upper or lower case. */
+  List<ServiceInstance> answer(String serviceId) {
+    for (Map.Entry<String, Service> each : services.entrySet()) {
+      if (each.getKey().equalsIgnoreCase(serviceId)) {
+        return each.getValue().found;
+      }
+    }
+    return List.of();
+  }
+
   /** Adds a service for which the registries are asked regularly from now on. */
   private Service add(String serviceId) {
     Service added = new Service(registries().size());

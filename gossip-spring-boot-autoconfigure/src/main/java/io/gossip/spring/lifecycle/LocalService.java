@@ -304,10 +304,10 @@ public final class LocalService {
         : StatusCause.plain(healthCause);
   }
 
-  /** Returns whether the service is announced, and gets no calls only because it still starts. */
+  /** Returns whether the service gets no calls only because it still starts. */
   public synchronized boolean isStarting() {
     return isOffered()
-        && announced
+        && (announced || (serving && record().hasPort()))
         && !leaving
         && override == null
         && status() != ServiceStatus.UP

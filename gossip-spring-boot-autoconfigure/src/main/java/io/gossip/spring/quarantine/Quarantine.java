@@ -101,6 +101,14 @@ public final class Quarantine {
     return errors;
   }
 
+  /**
+   * Returns whether a later call has not ended the quarantine either, unlike after one slow call.
+   */
+  public synchronized boolean isLasting(Identity member) {
+    QuarantineEntry entry = entries.get(member);
+    return entry != null && (entry.failures > 1 || entry.tried);
+  }
+
   /** Puts a member into quarantine, because a call could not reach it with this error. */
   public synchronized void callFailed(Identity member, String error) {
     long now = nanoTime.getAsLong();

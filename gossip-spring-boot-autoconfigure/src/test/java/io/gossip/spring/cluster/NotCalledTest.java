@@ -84,16 +84,21 @@ class NotCalledTest {
 
   @Test
   void quarantineNamesTheErrorButTheLastInstanceIsStillCalled() {
-    startShop("gossip.loadbalancer.feedback.quarantine=1m");
+    startShop("gossip.loadbalancer.feedback.quarantine=1s");
     DisposableServer closed = servers.start("one");
     ConfigurableApplicationContext stock = cluster.plain("stock", Servers.offering(closed));
     Cluster.awaitInstances(shop, "stock", 1);
     Servers.stop(closed);
-    assertThatThrownBy(Objects.requireNonNull(Shops.calls(shop).get("RestClient"))::get)
-        .isInstanceOf(RuntimeException.class);
+    await()
+        .atMost(Cluster.PATIENCE)
+        .untilAsserted(
+            () -> {
+              callFails();
+              assertThat(
+                      new Actuator(shop).get("/health/gossip").at("/details/problems").toString())
+                  .contains("Connection refused");
+            });
     assertThat(reason(stock)).isEmpty();
-    assertThat(new Actuator(shop).get("/health/gossip").at("/details/problems").toString())
-        .contains("Connection refused");
     await()
         .untilAsserted(
             () ->
@@ -102,7 +107,14 @@ class NotCalledTest {
                         "kind=\"calls-fail\",member=\"" + Cluster.node(stock).id() + "\"} 1.0"));
 
     cluster.plain("stock", Servers.offering(servers.start("two")));
-    awaitReason(stock, "a call to it failed", "Connection refused", "avoided for");
+    await()
+        .atMost(Cluster.PATIENCE)
+        .untilAsserted(
+            () -> {
+              callFails();
+              assertThat(reason(stock))
+                  .contains("a call to it failed", "Connection refused", "avoided for");
+            });
   }
 
   @Test
@@ -142,6 +154,11 @@ class NotCalledTest {
     await().until(() -> healthReason().isEmpty());
     new Actuator(shop).send(HttpMethod.POST, "/gossip", Map.of("action", "leave"));
     await().until(() -> healthReason().contains("leaves"));
+  }
+
+  private void callFails() {
+    assertThatThrownBy(Objects.requireNonNull(Shops.calls(shop).get("RestClient"))::get)
+        .isInstanceOf(RuntimeException.class);
   }
 
   private String healthReason() {

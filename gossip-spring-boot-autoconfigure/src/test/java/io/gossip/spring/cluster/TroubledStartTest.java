@@ -112,7 +112,7 @@ class TroubledStartTest {
     assertLine(
         output,
         "NOT_JOINED at not-allowed-",
-        ":" + strictPort + ": refused",
+        ":" + strictPort + ": closed",
         "says why only in its own log");
     assertTroubled(notAllowed, "seedProblem", "says why only in its own log");
   }

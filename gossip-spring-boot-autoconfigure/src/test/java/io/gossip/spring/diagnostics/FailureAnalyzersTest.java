@@ -67,8 +67,9 @@ class FailureAnalyzersTest {
         .contains("has not answered yet")
         .contains("10.0.0.1 has other keys");
     assertThat(analysis.getAction())
-        .contains("gossip.seeds", "gossip.cluster-name", "gossip.encryption.keys")
-        .contains("gossip.ssl.bundle", "gossip.security.allowed-networks")
+        .contains("gossip.seeds", "gossip.join.startup-timeout", "gossip.join.fail-fast")
+        .doesNotContain("gossip.cluster-name", "gossip.encryption.keys")
+        .doesNotContain("gossip.ssl.bundle", "gossip.security.allowed-networks")
         .contains("gossip.join.fail-fast");
   }
 
