@@ -1,23 +1,26 @@
 package io.gossip.netty;
 
-import io.netty.handler.ipfilter.IpFilterRuleType;
-import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** An IP network, such as {@code 10.0.0.0/8}. Reading it never asks a name server. */
+/**
+ * An IP network, such as {@code 10.0.0.0/8}: all IPv4 addresses, or all IPv6 addresses, that begin
+ * with the same bits.
+ *
+ * <p>Netty's {@code IpSubnetFilterRule} is not used, because applications choose the version of
+ * Netty: in 4.2.7, {@code 2000::/3} contains {@code fd00::1}.
+ */
 final class Cidr {
-  private static final Pattern FORM = Pattern.compile("([0-9a-fA-F.:]+)(?:/([0-9]{1,3}))?");
 
   private final String text;
-  private final IpSubnetFilterRule rule;
+  private final byte[] network;
+  private final int prefix;
 
-  private Cidr(String text, IpSubnetFilterRule rule) {
+  private Cidr(String text, byte[] network, int prefix) {
     this.text = text;
-    this.rule = rule;
+    this.network = network;
+    this.prefix = prefix;
   }
 
   /**
@@ -27,24 +30,57 @@ final class Cidr {
    * @throws IllegalArgumentException if the text has none of these forms
    */
   static Cidr parse(String text) {
-    Matcher parts = FORM.matcher(text);
-    if (parts.matches()) {
-      String host = parts.group(1);
-      boolean isIpv6 = NetUtil.isValidIpV6Address(host);
-      InetAddress network =
-          isIpv6 ? NetUtil.getByName(host) : NetUtil.createInetAddressFromIpAddressString(host);
-      int bits = isIpv6 ? 128 : 32;
-      int prefix = parts.group(2) == null ? bits : Integer.parseInt(parts.group(2));
-      if (network != null && prefix <= bits) {
-        return new Cidr(text, new IpSubnetFilterRule(network, prefix, IpFilterRuleType.ACCEPT));
-      }
+    int slash = text.indexOf('/');
+    byte @Nullable [] network =
+        NetUtil.createByteArrayFromIpAddressString(slash < 0 ? text : text.substring(0, slash));
+    if (network == null || text.indexOf('%') >= 0 || text.indexOf('[') >= 0) {
+      throw malformed(text);
     }
-    throw new IllegalArgumentException(
+    int bits = network.length * Byte.SIZE;
+    return new Cidr(text, network, slash < 0 ? bits : prefix(text, slash, bits));
+  }
+
+  private static int prefix(String text, int slash, int bits) {
+    String digits = text.substring(slash + 1);
+    if (digits.isEmpty() || digits.length() > 3) {
+      throw malformed(text);
+    }
+    int prefix = 0;
+    for (int i = 0; i < digits.length(); i++) {
+      char digit = digits.charAt(i);
+      if (digit < '0' || digit > '9') {
+        throw malformed(text);
+      }
+      prefix = prefix * 10 + (digit - '0');
+    }
+    if (prefix > bits) {
+      throw malformed(text);
+    }
+    return prefix;
+  }
+
+  private static IllegalArgumentException malformed(String text) {
+    return new IllegalArgumentException(
         "'" + text + "' is not a network such as 10.0.0.0/8 or fd00::/8");
   }
 
   boolean contains(InetAddress address) {
-    return rule.matches(new InetSocketAddress(address, 0));
+    byte[] candidate = address.getAddress();
+    if (candidate.length != network.length) {
+      return false;
+    }
+    int whole = prefix / Byte.SIZE;
+    for (int i = 0; i < whole; i++) {
+      if (candidate[i] != network[i]) {
+        return false;
+      }
+    }
+    int rest = prefix % Byte.SIZE;
+    if (rest == 0) {
+      return true;
+    }
+    int mask = 0xff << (Byte.SIZE - rest);
+    return ((candidate[whole] ^ network[whole]) & mask) == 0;
   }
 
   @Override
