@@ -135,4 +135,15 @@ class LagTest {
     }
     assertThat(after(Duration.ofSeconds(200)).lag99()).isNull();
   }
+
+  @Test
+  void memberThatJoinsLongAfterAChangeIsNoLateSample() {
+    usualChanges(20);
+    member.since = changedAt + 40_000 * MILLI;
+    for (int i = 0; i < 5; i++) {
+      sample(40_000 + i, false);
+    }
+    assertThat(found().lag99()).isEqualTo(Duration.ofMillis(64));
+    assertThat(found().sampled()).isEqualTo(found().holding());
+  }
 }

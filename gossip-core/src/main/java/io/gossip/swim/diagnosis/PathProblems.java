@@ -127,7 +127,8 @@ public final class PathProblems {
             + Names.of(members)
             + ", but none of "
             + config.maxPacketSize()
-            + " bytes; values of more than about 300 bytes may not arrive there",
+            + " bytes; values of more than about 300 bytes may not arrive there. The limit can be"
+            + " at either end, and this node tests few members",
         "Set the MTU of this host's network interface to that of the path. If the path carries "
             + (smallestPacketSize + headers)
             + " bytes or more, you can instead set gossip.transport.max-packet-size to its MTU"

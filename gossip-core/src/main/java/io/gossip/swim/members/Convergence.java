@@ -100,7 +100,7 @@ public final class Convergence {
    * @param bare whether the ping carried no news
    */
   public void answered(long now, Peer peer, long held, boolean bare) {
-    if (changedAt != Peer.NEVER) {
+    if (wasThereAtChange(peer)) {
       boolean holds = held >= version;
       peer.setAnswer(holds ? Answer.HOLDS : Answer.LACKS);
       if (bare || !isBeingSpread()) {
@@ -116,13 +116,18 @@ public final class Convergence {
    * @param asks whether the packet is a ping
    */
   public void heard(long now, Peer peer, long hash, boolean asks) {
-    if (changedAt != Peer.NEVER && (hash == list.viewHash() || hash == hashBefore)) {
+    if (wasThereAtChange(peer) && (hash == list.viewHash() || hash == hashBefore)) {
       boolean holds = hash == list.viewHash();
       peer.setAnswer(holds ? Answer.HOLDS : Answer.LACKS);
       if (asks) {
         sample(now, holds);
       }
     }
+  }
+
+  /** A member that came later lacks the change at first, however fast changes spread. */
+  private boolean wasThereAtChange(Peer peer) {
+    return changedAt != Peer.NEVER && peer.since <= changedAt;
   }
 
   private void sample(long now, boolean holds) {

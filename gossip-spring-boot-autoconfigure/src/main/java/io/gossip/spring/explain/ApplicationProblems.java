@@ -131,7 +131,7 @@ public final class ApplicationProblems implements SmartLifecycle {
     if (report != null) {
       dependedOnTime = dependsOnTime;
       loggedVersion = report.view().version();
-      notCalledLog.update(reasons.all(report.swim()), reasons::exists);
+      notCalledLog.update(reasons.all(report.swim()), reasons.unanswered(), reasons::exists);
     }
   }
 

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Puts into words why an instance is not called: for the endpoint, the dashboard and the log. */
@@ -77,6 +78,11 @@ public final class CallReasons {
   boolean exists(String member) {
     NodeId id = new NodeId(member);
     return services.current().of(id) != null || choice.isListedElsewhere(id);
+  }
+
+  /** Returns the members that no call has reached since their quarantine. */
+  Set<String> unanswered() {
+    return errors().keySet().stream().map(each -> each.id().value()).collect(Collectors.toSet());
   }
 
   /** Returns whether a reason may begin or end without a change of the view. */
@@ -142,6 +148,9 @@ public final class CallReasons {
     Avoidance reason = instance == null ? null : choice.whyAvoided(instance);
     if (instance == null || reason == null) {
       return null;
+    }
+    if (reason == Avoidance.QUARANTINED && instance.isSuspect()) {
+      reason = Avoidance.SUSPECTED; // which is why the call failed
     }
     ServiceRecord service = instance.service();
     String because =

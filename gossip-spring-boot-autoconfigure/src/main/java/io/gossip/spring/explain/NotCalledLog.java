@@ -19,7 +19,7 @@ final class NotCalledLog {
   /** The most lines in one update. The others are counted. */
   static final int MAX_LINES = 10;
 
-  /** Updates without a reason after which it is over. A trial call interrupts a quarantine. */
+  /** Updates without a reason after which it is over. */
   static final int UPDATES_UNTIL_OVER = 3;
 
   private static final Set<String> ORDINARY =
@@ -45,14 +45,18 @@ final class NotCalledLog {
   /**
    * Logs what has changed since the last update.
    *
+   * @param unanswered members whose quarantine only waits for the next trial call
    * @param isThere whether the instance of this member still exists
    */
-  void update(List<NotCalled> instances, Predicate<String> isThere) {
+  void update(List<NotCalled> instances, Set<String> unanswered, Predicate<String> isThere) {
     lines = 0;
     entries.values().forEach(entry -> entry.updatesWithout++);
     instances.forEach(this::note);
     for (Entry entry : List.copyOf(entries.values())) {
-      if (entry.updatesWithout >= UPDATES_UNTIL_OVER) {
+      boolean awaitsTrial =
+          entry.instance.reason() == Avoidance.QUARANTINED
+              && unanswered.contains(entry.instance.member());
+      if (entry.updatesWithout >= UPDATES_UNTIL_OVER && !awaitsTrial) {
         entries.remove(entry.instance.member());
         if (isThere.test(entry.instance.member())) {
           write(entry.endLevel, entry.instance, "is called again");

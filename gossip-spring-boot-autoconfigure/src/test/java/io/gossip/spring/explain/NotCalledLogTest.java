@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gossip.spring.service.Avoidance;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +20,7 @@ class NotCalledLogTest {
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
   private final NotCalledLog log = new NotCalledLog();
   private boolean exists = true;
+  private Set<String> unanswered = Set.of("a");
 
   @BeforeEach
   void listen() {
@@ -37,9 +39,10 @@ class NotCalledLogTest {
   void quarantineWithTrialCallsInBetweenIsLoggedAtItsBeginningAndItsEnd() {
     for (int i = 0; i < 5; i++) {
       pass(2, instance("a", Avoidance.QUARANTINED, "call " + i + " failed"));
-      pass(1);
+      pass(20);
     }
-    pass(10);
+    unanswered = Set.of();
+    pass(1);
     assertThat(texts())
         .containsExactly(
             "a (books) is not called because call 0 failed", "a (books) is called again");
@@ -77,7 +80,7 @@ class NotCalledLogTest {
 
   private void pass(int seconds, NotCalled... instances) {
     for (int i = 0; i < seconds; i++) {
-      log.update(List.of(instances), member -> exists);
+      log.update(List.of(instances), unanswered, member -> exists);
     }
   }
 
