@@ -52,7 +52,7 @@ final class NoticeReceiver extends ChannelDuplexHandler {
           Unpooled.wrappedBuffer(new Notice(Notice.Kind.CLUSTER_NAME, cluster).frame()));
       decline(
           Phrases.REFUSED
-              + "it is of another cluster than '"
+              + "the seed is of another cluster than '"
               + cluster
               + "', and logs both names: set the same gossip.cluster-name at both");
     }

@@ -144,7 +144,7 @@ public final class Diagnosis {
     if (separatedBy == Kind.NETWORK_CUT && cut != null && hasUnsuspectedMember()) {
       return cut; // a node with few members on its side hears them rarely
     }
-    if (silence > SILENT_PERIODS * period && !paths.isUdpBlocked()) {
+    if (silence > SILENT_PERIODS * period && !paths.hasAnswerSince(now - SILENT_PERIODS * period)) {
       return hearsNoMember();
     }
 
@@ -179,7 +179,7 @@ public final class Diagnosis {
         isRefused
             ? "It joins when the reason for the refusal is gone"
             : anyProblemBegins(missing, Phrases.CLOSED)
-                ? "Ask the seed"
+                ? "Read the log of the seed"
                 : "Set gossip.seeds to members that run, and that this host reaches over TCP");
   }
 

@@ -1,7 +1,6 @@
 package io.gossip.swim.diagnosis;
 
 import io.gossip.membership.AddressText;
-import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Problem;
 import io.gossip.membership.Problem.Kind;
 import io.gossip.swim.Phrases;
@@ -48,9 +47,9 @@ public final class PathProblems {
             + (signs ? PacketWriter.SIGNATURE_OVERHEAD : 0);
   }
 
-  /** Returns whether members that this node does not hear over UDP are known to be alive. */
-  boolean isUdpBlocked() {
-    return udp.blocked().stream().anyMatch(path -> path.member().status() == MemberStatus.ALIVE);
+  /** Returns whether a member has answered since then, though perhaps not over UDP. */
+  boolean hasAnswerSince(long time) {
+    return udp.lastIndirectAnswer() > time;
   }
 
   /**
@@ -129,7 +128,8 @@ public final class PathProblems {
             + config.maxPacketSize()
             + " bytes; values of more than about 300 bytes may not arrive there. The limit can be"
             + " at either end, and this node tests few members",
-        "Set the MTU of this host's network interface to that of the path. If the path carries "
+        "Set the MTU of the network interfaces at both ends to that of the path. If the path"
+            + " carries "
             + (smallestPacketSize + headers)
             + " bytes or more, you can instead set gossip.transport.max-packet-size to its MTU"
             + " minus "

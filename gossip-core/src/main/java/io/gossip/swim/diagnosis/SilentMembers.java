@@ -74,7 +74,8 @@ final class SilentMembers {
     return new Problem(
         Problem.Kind.NETWORK_CUT,
         list.self().member.id(),
-        cut.size()
+        "At least "
+            + cut.size()
             + " of "
             + members
             + " members went silent within "

@@ -220,7 +220,9 @@ public record CompactTrailEntry(
       case RAISED -> "it refuted the suspicion itself" + afterSuspicion();
       case RAN_OUT -> "nothing refuted the suspicion, and a final probe got no answer";
       case PROVEN ->
-          count == 1 ? "its process is proven gone" : "its process is gone, as " + count + " found";
+          count == 1
+              ? "its process is proven gone"
+              : "its process is gone, as " + count + " members found";
       case REPLACED -> "another process answers at its address";
       case TOLD -> by + " declared it dead";
       case RETURNED -> "it answers again, " + time() + " after it had been declared dead";

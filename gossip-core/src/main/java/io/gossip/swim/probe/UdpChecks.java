@@ -62,6 +62,7 @@ public final class UdpChecks {
   private final Map<Long, Check> checks = new LinkedHashMap<>(); // by handle, the oldest first
   private ObjLongConsumer<Peer> prober = (member, now) -> {};
   private long lastAnswer = Peer.NEVER;
+  private long lastIndirectAnswer = Peer.NEVER;
 
   public UdpChecks(EngineContext context, Outbox outbox) {
     this.context = context;
@@ -86,6 +87,7 @@ public final class UdpChecks {
 
   /** Handles an answer that came through a relay or over TCP. */
   void answeredIndirectly(long now, Peer member) {
+    lastIndirectAnswer = now;
     Check check = checks.get(member.handle);
     if (check != null) {
       check.isBlocked |= check.steps > PINGS;
@@ -97,6 +99,11 @@ public final class UdpChecks {
       context.pings().add(begun.nonce, begun);
       planStep(now, begun);
     }
+  }
+
+  /** Returns when a member last answered through a relay or over TCP. */
+  public long lastIndirectAnswer() {
+    return lastIndirectAnswer;
   }
 
   /** Returns the members whose path is blocked. */

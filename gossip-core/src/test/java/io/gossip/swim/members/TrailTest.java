@@ -174,7 +174,8 @@ class TrailTest {
 
     Failed failed = events(harness, Failed.class).get(0);
     assertThat(failed.reason())
-        .isEqualTo("connection refused, as found by c and d; its process is gone, as 2 found");
+        .isEqualTo(
+            "connection refused, as found by c and d; its process is gone, as 2 members found");
     assertThat(harness.swim.stats().count(SwimStats.Counter.DEATHS_PROVEN)).isEqualTo(1);
     assertThat(harness.swim.report(harness.now()).lastMinute().deaths()).isEqualTo(1);
     assertThat(steps(failed.trail())).endsWith(Step.ACCUSED, Step.ACCUSED, Step.DEAD);
@@ -319,8 +320,8 @@ class TrailTest {
             node ->
                 assertThat(last(watcher.trail(node)).detail())
                     .isEqualTo(
-                        "its zone is cut off: for 5 min 0 s no member of it is declared dead for being"
-                            + " silent"));
+                        "its zone is cut off: for 5 min 0 s no member of it is declared dead for"
+                            + " being silent"));
     sim.heal();
     sim.runUntil(
         "back", () -> watcher.report().unreachableZones().isEmpty(), Duration.ofSeconds(60));

@@ -131,6 +131,7 @@ public final class ApplicationProblems implements SmartLifecycle {
     if (report != null) {
       dependedOnTime = dependsOnTime;
       loggedVersion = report.view().version();
+      reasons.findHeardMembers(report.swim());
       notCalledLog.update(reasons.all(report.swim()), reasons.unanswered(), reasons::exists);
     }
   }

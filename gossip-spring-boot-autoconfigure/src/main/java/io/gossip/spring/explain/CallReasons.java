@@ -36,6 +36,7 @@ public final class CallReasons {
   private final CallerChoice choice;
   private final @Nullable FlapScores scores;
   private final @Nullable Quarantine quarantine;
+  private volatile Set<Identity> heardSinceFailure = Set.of();
 
   /** Creates the reasons. Flap damping and quarantine are {@code null} if they are off. */
   public CallReasons(
@@ -85,9 +86,18 @@ public final class CallReasons {
     return errors().keySet().stream().map(each -> each.id().value()).collect(Collectors.toSet());
   }
 
+  /** Finds the members that gossip has heard since their calls fail. The others may be cut off. */
+  void findHeardMembers(SwimReport report) {
+    heardSinceFailure =
+        report.members().stream()
+            .filter(this::isHeardSinceFailure)
+            .map(each -> each.member().identity())
+            .collect(Collectors.toSet());
+  }
+
   /** Returns whether a reason may begin or end without a change of the view. */
   boolean dependOnTime() {
-    return (quarantine != null && !quarantine.current().isEmpty())
+    return !errors().isEmpty()
         || (scores != null && !scores.damped().isEmpty())
         || !choice.avoidedOthers().isEmpty();
   }
@@ -104,8 +114,7 @@ public final class CallReasons {
               if (instance != null
                   && instance.isRoutable()
                   && !instance.isSuspect()
-                  && quarantine != null
-                  && quarantine.isLasting(identity)
+                  && heardSinceFailure.contains(identity)
                   && instance.member().identity().equals(identity)) {
                 problems.add(
                     new Problem(
@@ -135,6 +144,13 @@ public final class CallReasons {
         .sorted(Comparator.comparing(Problem::kind).thenComparing(Problem::member))
         .limit(MAX_PROBLEMS)
         .toList();
+  }
+
+  private boolean isHeardSinceFailure(MemberReport report) {
+    Duration failingFor =
+        quarantine == null ? null : quarantine.failingFor(report.member().identity());
+    Duration silence = report.lastHeard();
+    return failingFor != null && silence != null && silence.compareTo(failingFor) < 0;
   }
 
   private @Nullable GossipInstance instance(Member member) {

@@ -246,7 +246,7 @@ public final class LocalService {
                   + through
                   + " at "
                   + Instant.now().truncatedTo(ChronoUnit.SECONDS)
-                  + "; the status CANCEL_OVERRIDE there ends this";
+                  + "; to end this, post the status CANCEL_OVERRIDE there";
         });
   }
 

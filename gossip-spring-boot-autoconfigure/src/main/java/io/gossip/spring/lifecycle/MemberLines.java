@@ -7,6 +7,7 @@ import io.gossip.membership.TrailEntry;
 import io.gossip.spring.history.Transition;
 import io.gossip.spring.history.TransitionType;
 import io.gossip.spring.history.Transitions;
+import java.net.InetSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -82,7 +83,12 @@ final class MemberLines {
     String now = "; " + members + " members";
     return switch (transition.type()) {
       case JOINED -> id + joined(event) + " from " + AddressText.of(event.member().address()) + now;
-      case RESTARTED -> id + " restarted at " + AddressText.of(event.member().address()) + now;
+      case RESTARTED ->
+          id
+              + " restarted at "
+              + AddressText.of(event.member().address())
+              + now
+              + replaced((MembershipEvent.Restarted) event);
       case LEFT -> id + " left" + now;
       case FAILED -> id + " failed: " + transition.reason() + now;
       case SUSPECTED -> id + " is suspected: " + transition.reason();
@@ -94,6 +100,16 @@ final class MemberLines {
       case CONNECTED -> "Connected to the cluster" + now;
       case ISOLATED, CONFLICT, RESYNC -> id + ": " + transition.reason();
     };
+  }
+
+  /** At another address, a restart cannot be told from a second process with the same id. */
+  private static String replaced(MembershipEvent.Restarted event) {
+    InetSocketAddress before = event.previous().address();
+    return before.equals(event.member().address())
+        ? ""
+        : ". If its process at "
+            + AddressText.of(before)
+            + " still runs, two have the same gossip.node-id";
   }
 
   private static String joined(MembershipEvent event) {

@@ -36,6 +36,7 @@ public final class Quarantine {
 
   private static final class QuarantineEntry {
     int failures;
+    long since;
     String error = "";
     long until;
 
@@ -102,11 +103,14 @@ public final class Quarantine {
   }
 
   /**
-   * Returns whether a later call has not ended the quarantine either, unlike after one slow call.
+   * Returns the time since the first failed call; {@code null} unless a later call has tried the
+   * member as well, because one slow call means little.
    */
-  public synchronized boolean isLasting(Identity member) {
+  public synchronized @Nullable Duration failingFor(Identity member) {
     QuarantineEntry entry = entries.get(member);
-    return entry != null && (entry.failures > 1 || entry.tried);
+    return entry != null && (entry.failures > 1 || entry.tried)
+        ? Duration.ofNanos(nanoTime.getAsLong() - entry.since)
+        : null;
   }
 
   /** Puts a member into quarantine, because a call could not reach it with this error. */
@@ -115,6 +119,7 @@ public final class Quarantine {
     QuarantineEntry entry = entries.remove(member);
     if (entry == null) {
       entry = new QuarantineEntry();
+      entry.since = now;
       if (entries.size() >= MAX_MEMBERS) {
         entries.remove(entries.keySet().iterator().next());
       }
