@@ -25,7 +25,7 @@ groups:
           description: >-
             It hears no other member, or suspects most of them, and keeps its last view. Check its host and the gossip port (UDP and TCP). If many
             instances have this alert, a network is cut.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipisolated
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipisolated
       - alert: GossipNotJoined
         expr: max by (gossip_cluster, application, instance) (gossip_phase{phase="joining"}) == 1
         for: 2m
@@ -35,7 +35,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} cannot join the cluster'
           description: >-
             None of its seeds has accepted it for two minutes. Its log and /actuator/gossip give the reason for each seed.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipnotjoined
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnotjoined
       - alert: GossipNameConflict
         expr: max by (gossip_cluster, application, instance) (gossip_phase{phase="conflict"}) == 1
         labels:
@@ -45,7 +45,7 @@ groups:
           description: >-
             This instance takes no part in the cluster and is not called. Its log has the address of the other process. Stop one of them, or give
             each an id of its own.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipnameconflict
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnameconflict
       - alert: GossipNoSeedReachable
         expr: >-
           sum by (gossip_cluster, application, instance) (gossip_seeds{state="reachable"}) == 0
@@ -57,7 +57,7 @@ groups:
           summary: 'No seed of {{ $labels.instance }} of {{ $labels.application }} answers'
           description: >-
             The cluster still works, but new instances cannot join through these seeds. Check whether gossip.seeds names members that run.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipnoseedreachable
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnoseedreachable
       - alert: GossipMembersSuspectForLong
         expr: >-
           max by (gossip_cluster, application, instance) (gossip_members{state="suspect"}) > 0
@@ -70,7 +70,7 @@ groups:
           description: >-
             A suspicion normally ends within a minute. /actuator/gossip?state=suspect lists the members and their accusers. Check the hosts of
             these members.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipmemberssuspectforlong
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipmemberssuspectforlong
       - alert: GossipZoneUnreachable
         expr: max by (gossip_cluster, application, instance) (gossip_zones_unreachable) > 0
         for: 1m
@@ -81,7 +81,7 @@ groups:
           description: >-
             The members there are kept as suspects for gossip.swim.partition-hold (5 min). Those that are still silent are then declared dead.
             Check the network between the zones.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipzoneunreachable
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipzoneunreachable
       - alert: GossipMembersLost
         expr: >-
           max by (gossip_cluster, application, instance) (gossip_members{state="alive"})
@@ -94,7 +94,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} sees a quarter fewer members than before'
           description: >-
             {{ $value }} members are alive. /actuator/gossipevents?type=LEFT,FAILED shows whether the others were stopped on purpose or failed.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipmemberslost
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipmemberslost
       - alert: GossipServiceWithoutInstances
         expr: >-
           max by (gossip_cluster, service) (
@@ -110,7 +110,7 @@ groups:
           description: >-
             There was one within the last hour. Its instances are gone, not ready, or out of service. If that is on purpose, the alert ends within
             an hour.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipservicewithoutinstances
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipservicewithoutinstances
 
   - name: gossip-detection
     rules:
@@ -123,7 +123,7 @@ groups:
           description: >-
             {{ $value | humanize }} came back as the same process within 15 minutes. Meanwhile they were not called. Look for paused processes and
             for a cut network.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipfalsedeaths
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipfalsedeaths
       - alert: GossipFalseSuspicions
         expr: 60 * cluster_application_kind:gossip_false_positives:rate10m{kind="suspicion"} > 1
         for: 10m
@@ -133,7 +133,7 @@ groups:
           summary: 'More than one wrong suspicion a minute among members seen by {{ $labels.application }}'
           description: >-
             {{ $value | humanize }} a minute are refuted. No member was removed, but the network loses packets, or hosts do not run all the time.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipfalsesuspicions
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipfalsesuspicions
       - alert: GossipLocalHealthDegraded
         expr: max by (gossip_cluster, application, instance) (gossip_local_health) >= 4
         for: 5m
@@ -144,7 +144,7 @@ groups:
           description: >-
             Its local health score is {{ $value }}; 0 is healthy, 7 is the worst. Check its host: CPU, garbage collection, network. It detects
             failures later than others.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossiplocalhealthdegraded
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplocalhealthdegraded
       - alert: GossipProcessPauses
         expr: increase(gossip_pauses_total[15m]) > 3
         labels:
@@ -153,7 +153,7 @@ groups:
           summary: 'The process of {{ $labels.instance }} of {{ $labels.application }} pauses again and again'
           description: >-
             {{ $value | humanize }} pauses within 15 minutes. Look for garbage collection, swapping, CPU limits, or a suspended virtual machine.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipprocesspauses
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipprocesspauses
       - alert: GossipLargeDatagramsLost
         expr: max by (gossip_cluster, application, instance) (gossip_paths_narrow) > 0
         for: 10m
@@ -164,7 +164,7 @@ groups:
           description: >-
             {{ $value }} members get small datagrams only. Lower gossip.transport.max-packet-size on all members, or correct the MTU of the
             network.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossiplargedatagramslost
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplargedatagramslost
 
   - name: gossip-convergence
     rules:
@@ -178,7 +178,7 @@ groups:
           description: >-
             On average, only {{ $value | humanizePercentage }} of the recently heard members have the same view. This is normal only if members
             change all the time.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipviewsdiverge
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipviewsdiverge
       - alert: GossipConvergenceSlow
         expr: max by (gossip_cluster, application, instance) (gossip_convergence_lag_seconds{quantile="0.99"}) > 5
         for: 10m
@@ -188,7 +188,7 @@ groups:
           summary: 'Changes of {{ $labels.instance }} of {{ $labels.application }} take {{ $value | humanizeDuration }} to reach the other members'
           description: >-
             One or two seconds are normal. There are too many changes at once, the bandwidth is too small, or packets are lost.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipconvergenceslow
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipconvergenceslow
       - alert: GossipUpdateNotEverywhere
         expr: min by (gossip_cluster, application, instance) (gossip_convergence_holding) < 0.9
         for: 5m
@@ -198,7 +198,7 @@ groups:
           summary: 'Only {{ $value | humanizePercentage }} of the sampled members have the last change of {{ $labels.instance }} of {{ $labels.application }}'
           description: >-
             The others still use its old status, weight or port. It changes its state too often, or its packets are lost or refused.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipupdatenoteverywhere
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipupdatenoteverywhere
       - alert: GossipBandwidthTooSmall
         expr: >-
           sum by (gossip_cluster, application, instance) (rate(gossip_rounds_capped_total[10m])) > 1
@@ -210,7 +210,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} has more news than it may send'
           description: >-
             It skips gossip rounds because of gossip.swim.bandwidth, or drops rumors. This is normal right after many instances have started.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipbandwidthtoosmall
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipbandwidthtoosmall
 
   - name: gossip-security
     rules:
@@ -226,7 +226,7 @@ groups:
           description: >-
             {{ $value | humanize }} refusals within ten minutes, reason {{ $labels.reason }}. /actuator/gossip lists the sources under
             security.offenders.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipkeysrefused
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipkeysrefused
       - alert: GossipForged
         expr: >-
           sum by (gossip_cluster, application, instance, reason)
@@ -238,7 +238,7 @@ groups:
           description: >-
             {{ $value | humanize }} refusals within ten minutes, reason {{ $labels.reason }}. A member has wrong settings, or this is an attack.
             /actuator/gossip lists the sources.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipforged
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipforged
       - alert: GossipFlooded
         expr: >-
           sum by (gossip_cluster, application, instance)
@@ -251,7 +251,7 @@ groups:
           description: >-
             A process that is not a member sends to the gossip port, or a source sends more than a member would. /actuator/gossip lists the
             sources.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipflooded
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipflooded
 
   - name: gossip-application
     rules:
@@ -263,7 +263,7 @@ groups:
           summary: 'A listener of {{ $labels.instance }} of {{ $labels.application }} is too slow for its events'
           description: >-
             {{ $value | humanize }} events were dropped within ten minutes and replaced by a GossipResyncEvent. Mark slow listeners @Async.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipeventsdropped
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipeventsdropped
       - alert: GossipListenersFail
         expr: >-
           sum by (gossip_cluster, application, instance) (increase(gossip_listeners_failed_total[15m]))
@@ -275,7 +275,7 @@ groups:
           description: >-
             {{ $value | humanize }} exceptions within 15 minutes. The log has the stack trace. Other listeners of the same event may not have been
             called.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossiplistenersfail
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplistenersfail
       - alert: GossipEngineFault
         expr: increase(gossip_engine_faults_total[15m]) > 0
         labels:
@@ -284,4 +284,4 @@ groups:
           summary: 'The gossip node of {{ $labels.instance }} of {{ $labels.application }} has a bug'
           description: >-
             Its state machine threw an exception. The node goes on. Please report the stack trace in the log.
-          runbook_url: https://gossip.io/docs/observability/README.md#gossipenginefault
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipenginefault
