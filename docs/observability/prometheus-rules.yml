@@ -1,7 +1,9 @@
-# Recording and alert rules for the meters of a gossip node, see METERS.md. For Prometheus 2.31 and later.
+# Recording and alert rules for the meters of a gossip node, see ALERTS.md. For Prometheus 2.31 and later.
 #
-# They group by `gossip_cluster` (gossip.cluster-name, a tag of each meter), by `application` (management.metrics.tags.application) and by
-# `instance`, a label of Prometheus. A meter without a value is NaN, which causes no alert. The runbook_url of an alert says what to do.
+# They group by `gossip_cluster` (gossip.cluster-name, a tag of each meter), by `application` (management.metrics.tags.application), by `member`
+# (a node id) and by `instance`, a label of Prometheus. A meter without a value is NaN, which causes no alert.
+#
+# Many members report the same trouble of the network. It gives one alert for the cluster, whose summary looks up the members.
 groups:
   - name: gossip-records
     rules:
@@ -12,220 +14,356 @@ groups:
         expr: max by (gossip_cluster, application, kind) (rate(gossip_false_positives_total[10m]))
       - record: cluster_application:gossip_view_agreement:avg
         expr: avg by (gossip_cluster, application) (gossip_view_agreement)
+      - record: cluster:gossip_known_cause:max2m
+        # Exists while a problem with an alert of its own explains suspicions and slow gossip. The alerts for these symptoms then wait.
+        expr: >-
+          max by (gossip_cluster) (max_over_time(
+          gossip_problems{kind=~"id-conflict|address-unreachable|isolated|network-cut|udp-blocked|declared-dead"}[2m]
+          )) == 1
 
   - name: gossip-membership
     rules:
       - alert: GossipIsolated
-        expr: max by (gossip_cluster, application, instance) (gossip_phase{phase="isolated"}) == 1
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="isolated"}) == 1
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.application }} is isolated from the cluster'
+          summary: '{{ $labels.member }} at {{ $labels.instance }} is isolated from the cluster'
           description: >-
-            It hears no other member, or suspects most of them, and keeps its last view. Check its host and the gossip port (UDP and TCP). If many
-            instances have this alert, a network is cut.
+            It hears no other member. Its log (ISOLATED) says whether their processes have ended. If they run, restore the network of its host.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipisolated
       - alert: GossipNotJoined
-        expr: max by (gossip_cluster, application, instance) (gossip_phase{phase="joining"}) == 1
-        for: 2m
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="not-joined"}) == 1
+        for: 1m
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.application }} cannot join the cluster'
+          summary: '{{ $labels.member }} at {{ $labels.instance }} cannot join the cluster'
           description: >-
-            None of its seeds has accepted it for two minutes. Its log and /actuator/gossip give the reason for each seed.
+            None of its seeds has accepted it since its start. Its log (NOT_JOINED) gives the reason for each seed.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnotjoined
       - alert: GossipNameConflict
-        expr: max by (gossip_cluster, application, instance) (gossip_phase{phase="conflict"}) == 1
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="id-conflict"}) == 1
+        for: 30s
         labels:
           severity: critical
         annotations:
-          summary: 'Another process has the node id of {{ $labels.instance }} of {{ $labels.application }}'
+          summary: 'Two processes have the node id {{ $labels.member }}; the one at {{ $labels.instance }} is silent'
           description: >-
-            This instance takes no part in the cluster and is not called. Its log has the address of the other process. Stop one of them, or give
-            each an id of its own.
+            The silent one is not called. Its log (ID_CONFLICT) has the address of the other. Stop one of the two, and give it a gossip.node-id of its
+            own.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnameconflict
+      - alert: GossipAddressUnreachable
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="address-unreachable"}) == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.member }} at {{ $labels.instance }} cannot be reached at the address that it announces'
+          description: >-
+            The other members have declared it dead. Its log (ADDRESS_UNREACHABLE) has the address, which they must reach over UDP and TCP.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipaddressunreachable
       - alert: GossipNoSeedReachable
         expr: >-
-          sum by (gossip_cluster, application, instance) (gossip_seeds{state="reachable"}) == 0
-          and sum by (gossip_cluster, application, instance) (gossip_seeds{state="unreachable"}) > 0
+          sum by (gossip_cluster, application) (
+          gossip_phase{phase="joined"} == 1
+          and on (gossip_cluster, application, instance) gossip_seeds{state="reachable"} == 0
+          and on (gossip_cluster, application, instance) gossip_seeds{state="unreachable"} > 0
+          )
+          unless on (gossip_cluster) cluster:gossip_known_cause:max2m
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: 'No seed of {{ $labels.instance }} of {{ $labels.application }} answers'
+          summary: 'No seed of {{ $labels.application }} answers'
           description: >-
-            The cluster still works, but new instances cannot join through these seeds. Check whether gossip.seeds names members that run.
+            The cluster still works, but new instances cannot join through these seeds. Set gossip.seeds to members that run.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnoseedreachable
       - alert: GossipMembersSuspectForLong
         expr: >-
-          max by (gossip_cluster, application, instance) (gossip_members{state="suspect"}) > 0
-          unless max by (gossip_cluster, application, instance) (gossip_zones_unreachable) > 0
-        for: 3m
+          max by (gossip_cluster) (min_over_time(gossip_members{state="suspect"}[1m])) > 0
+          unless on (gossip_cluster) cluster:gossip_known_cause:max2m
+          unless on (gossip_cluster) gossip_zones_unreachable > 0
+        for: 2m
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.application }} has suspected members for minutes'
+          summary: >-
+            Members of cluster {{ $labels.gossip_cluster }} are suspected for minutes; ask
+            {{- range printf `topk(1, gossip_members{gossip_cluster=%q, state="suspect"})` $labels.gossip_cluster
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
-            A suspicion normally ends within a minute. /actuator/gossip?state=suspect lists the members and their accusers. Check the hosts of
-            these members.
+            A suspicion normally ends within a minute. /actuator/gossip?state=suspect (management.endpoints.web.exposure.include=gossip) lists the
+            members and their accusers.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipmemberssuspectforlong
-      - alert: GossipZoneUnreachable
-        expr: max by (gossip_cluster, application, instance) (gossip_zones_unreachable) > 0
-        for: 1m
-        labels:
-          severity: critical
-        annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.application }} cannot reach {{ $value }} zone(s)'
-          description: >-
-            The members there are kept as suspects for gossip.swim.partition-hold (5 min). Those that are still silent are then declared dead.
-            Check the network between the zones.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipzoneunreachable
       - alert: GossipMembersLost
         expr: >-
-          max by (gossip_cluster, application, instance) (gossip_members{state="alive"})
-          < 0.75 * max by (gossip_cluster, application, instance) (max_over_time(gossip_members{state="alive"}[15m]))
-          and max by (gossip_cluster, application, instance) (max_over_time(gossip_members{state="alive"}[15m])) >= 8
+          max by (gossip_cluster) (
+          gossip_members{state="failed"} - min_over_time(gossip_members{state="failed"}[15m])
+          > on (gossip_cluster, application, instance) 0.25 * (max_over_time(gossip_members{state="alive"}[15m]) >= 8)
+          and on (gossip_cluster, application, instance) gossip_members{state="alive"} < 0.75 * max_over_time(gossip_members{state="alive"}[15m])
+          unless on (gossip_cluster, application, instance) gossip_problems{kind=~"isolated|address-unreachable"} == 1
+          )
+          unless on (gossip_cluster) max_over_time(gossip_problems{kind="network-cut"}[2m]) == 1
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.application }} sees a quarter fewer members than before'
+          summary: '{{ $value }} members of cluster {{ $labels.gossip_cluster }} have failed'
           description: >-
-            {{ $value }} members are alive. /actuator/gossipevents?type=LEFT,FAILED shows whether the others were stopped on purpose or failed.
+            More than a quarter of the members failed within 15 minutes, and were not replaced. The log of each remaining member names them, with the
+            evidence.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipmemberslost
       - alert: GossipServiceWithoutInstances
+        # A service whose instances have left on purpose causes no alert. ALERTS keeps the alert when the failure is no longer recent.
         expr: >-
           max by (gossip_cluster, service) (
           gossip_service_instances{status="up"}
           unless on (gossip_cluster, application, instance) gossip_phase{phase=~"isolated|left"} == 1
           ) == 0
-          and max by (gossip_cluster, service) (max_over_time(gossip_service_instances{status="up"}[1h])) > 0
-        for: 2m
+          and on (gossip_cluster, service) (
+          gossip_service_instances{status="down"} > 0
+          or max_over_time(gossip_service_instances{status="up"}[1h]) > 0 and on (gossip_cluster, service) (
+          gossip_service_instances{status="out-of-service"} > 0
+          or max_over_time(gossip_service_instances{status="up"}[2m]) > 0
+          and on (gossip_cluster, application, instance) increase(gossip_member_events_total{type="failed"}[2m]) > 0
+          or ALERTS{alertname="GossipServiceWithoutInstances"}
+          ))
+        for: 1m
         labels:
           severity: warning
         annotations:
           summary: 'No instance of {{ $labels.service }} in cluster {{ $labels.gossip_cluster }} is UP'
           description: >-
-            There was one within the last hour. Its instances are gone, not ready, or out of service. If that is on purpose, the alert ends within
-            an hour.
+            Its instances have failed, are DOWN or are out of service. /actuator/gossip (management.endpoints.web.exposure.include=gossip) of any
+            member gives the reason for each under notCalled.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipservicewithoutinstances
+
+  - name: gossip-network
+    rules:
+      - alert: GossipNetworkCut
+        expr: >-
+          sum by (gossip_cluster) (gossip_problems{kind="network-cut"}) > 0
+          unless on (gossip_cluster) (gossip_zones_unreachable > 0 unless on (gossip_cluster, application, instance) gossip_problems{kind="isolated"} == 1)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The network of cluster {{ $labels.gossip_cluster }} may be cut; ask
+            {{- range printf `topk(1, gossip_problems{gossip_cluster=%q, kind="network-cut"})` $labels.gossip_cluster
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
+          description: >-
+            {{ $value }} members report that many others went silent at the same time. Their logs (NETWORK_CUT) name these. Restore the network to
+            their hosts, and they return by themselves.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnetworkcut
+      - alert: GossipZoneUnreachable
+        expr: >-
+          max by (gossip_cluster)
+          (gossip_zones_unreachable > 0 unless on (gossip_cluster, application, instance) gossip_problems{kind="isolated"} == 1)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            A zone of cluster {{ $labels.gossip_cluster }} is cut off; ask
+            {{- range printf `topk(1, gossip_zones_unreachable{gossip_cluster=%q})` $labels.gossip_cluster
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
+          description: >-
+            The log of that instance names the zone. Restore the network between the zones, and the members return by themselves.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipzoneunreachable
+      - alert: GossipUdpBlocked
+        expr: sum by (gossip_cluster) (gossip_problems{kind="udp-blocked"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            UDP is blocked for
+            {{- range printf `topk(5, sum by (member) (gossip_problems{gossip_cluster=%q, kind="udp-blocked"}) > 0)` $labels.gossip_cluster
+            | query | sortByLabel "member" }} {{ .Labels.member }}{{ end }}
+          description: >-
+            These members are alive, but datagrams to or from them do not arrive. The log (UDP_BLOCKED) has the addresses. Allow UDP between them in
+            both directions.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipudpblocked
+      - alert: GossipTcpBlocked
+        expr: sum by (gossip_cluster) (gossip_problems{kind="tcp-blocked"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            TCP is blocked from
+            {{- range printf `topk(5, sum by (instance) (gossip_problems{gossip_cluster=%q, kind="tcp-blocked"}) > 0)` $labels.gossip_cluster
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }} to
+            {{- range printf `topk(5, sum by (member) (gossip_problems{gossip_cluster=%q, kind="tcp-blocked"}) > 0)` $labels.gossip_cluster
+            | query | sortByLabel "member" }} {{ .Labels.member }}{{ end }}
+          description: >-
+            UDP works, but a killed process is noticed later. The log (TCP_BLOCKED) has the addresses. Allow TCP between them.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiptcpblocked
+      - alert: GossipLargeDatagramsLost
+        expr: sum by (gossip_cluster) (gossip_problems{kind="large-datagrams-lost"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The network drops large datagrams, on most paths at
+            {{- range printf `topk(1, gossip_paths_narrow{gossip_cluster=%q})` $labels.gossip_cluster
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
+          description: >-
+            {{ $value }} members reach others with small datagrams only. Their logs (LARGE_DATAGRAMS_LOST) name these. Set the MTU of their network
+            interfaces to that of the path.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplargedatagramslost
+      - alert: GossipServiceMesh
+        expr: sum by (gossip_cluster) (gossip_problems{kind="service-mesh"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            A service mesh forwards the gossip port of
+            {{- range printf `topk(5, sum by (member) (gossip_problems{gossip_cluster=%q, kind="service-mesh"}) > 0)` $labels.gossip_cluster
+            | query | sortByLabel "member" }} {{ .Labels.member }}{{ end }}
+          description: >-
+            A killed process is noticed after seconds instead of at once. Exclude the gossip port from the mesh, as the log (SERVICE_MESH) says.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipservicemesh
 
   - name: gossip-detection
     rules:
       - alert: GossipFalseDeaths
-        expr: increase(gossip_false_positives_total{kind="death"}[15m]) > 0
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="declared-dead"}) == 1
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.application }} took living members for dead'
+          summary: '{{ $labels.member }} at {{ $labels.instance }} was declared dead although it runs'
           description: >-
-            {{ $value | humanize }} came back as the same process within 15 minutes. Meanwhile they were not called. Look for paused processes and
-            for a cut network.
+            It was not called meanwhile, and has returned by itself. Its log (DECLARED_DEAD) says whether it stood still or its answers were lost.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipfalsedeaths
+      - alert: GossipProcessPauses
+        expr: >-
+          max by (gossip_cluster, application, instance, member) (gossip_problems{kind="paused"}) == 1
+          unless on (gossip_cluster, application, instance) max_over_time(gossip_problems{kind="declared-dead"}[1m]) == 1
+        for: 15s
+        labels:
+          severity: info
+        annotations:
+          summary: 'The process of {{ $labels.member }} at {{ $labels.instance }} stood still'
+          description: >-
+            The pause was at least gossip.swim.pause-warning (2 s). Its log (PAUSED) says how long. It runs again, and needs no restart.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipprocesspauses
+      - alert: GossipFlapping
+        # The problem is absent while the member is dead.
+        expr: max by (gossip_cluster, member) (max_over_time(gossip_problems{kind="flapping"}[1m])) == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.member }} fails and returns again and again'
+          description: >-
+            Callers avoid it, and their logs list its failures. Keep it running; it is then called again by itself within 20 minutes.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipflapping
       - alert: GossipFalseSuspicions
-        expr: 60 * cluster_application_kind:gossip_false_positives:rate10m{kind="suspicion"} > 1
+        expr: >-
+          60 * max by (gossip_cluster) (cluster_application_kind:gossip_false_positives:rate10m{kind="suspicion"}) > 1
+          unless on (gossip_cluster) cluster:gossip_known_cause:max2m
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: 'More than one wrong suspicion a minute among members seen by {{ $labels.application }}'
+          summary: >-
+            Members of cluster {{ $labels.gossip_cluster }} are suspected wrongly, most often
+            {{- range printf `topk(1, rate(gossip_refutations_total{gossip_cluster=%q}[10m]))` $labels.gossip_cluster
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
-            {{ $value | humanize }} a minute are refuted. No member was removed, but the network loses packets, or hosts do not run all the time.
+            {{ $value | humanize }} suspicions a minute are refuted. Callers avoid a member while it is suspected.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipfalsesuspicions
       - alert: GossipLocalHealthDegraded
-        expr: max by (gossip_cluster, application, instance) (gossip_local_health) >= 4
+        expr: >-
+          max by (gossip_cluster, application, instance) (gossip_local_health) >= 4
+          and on (gossip_cluster, application, instance) gossip_phase{phase="joined"} == 1
+          unless on (gossip_cluster) cluster:gossip_known_cause:max2m
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: '{{ $labels.instance }} of {{ $labels.application }} misses answers that others get'
           description: >-
-            Its local health score is {{ $value }}; 0 is healthy, 7 is the worst. Check its host: CPU, garbage collection, network. It detects
-            failures later than others.
+            Its local health score is {{ $value }}; 0 is healthy, 7 is the worst. It detects failures later than others.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplocalhealthdegraded
-      - alert: GossipProcessPauses
-        expr: increase(gossip_pauses_total[15m]) > 3
-        labels:
-          severity: info
-        annotations:
-          summary: 'The process of {{ $labels.instance }} of {{ $labels.application }} pauses again and again'
-          description: >-
-            {{ $value | humanize }} pauses within 15 minutes. Look for garbage collection, swapping, CPU limits, or a suspended virtual machine.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipprocesspauses
-      - alert: GossipLargeDatagramsLost
-        expr: max by (gossip_cluster, application, instance) (gossip_paths_narrow) > 0
-        for: 10m
-        labels:
-          severity: warning
-        annotations:
-          summary: 'Large datagrams of {{ $labels.instance }} of {{ $labels.application }} do not arrive'
-          description: >-
-            {{ $value }} members get small datagrams only. Lower gossip.transport.max-packet-size on all members, or correct the MTU of the
-            network.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplargedatagramslost
 
   - name: gossip-convergence
     rules:
       - alert: GossipViewsDiverge
-        expr: cluster_application:gossip_view_agreement:avg < 0.8
+        expr: >-
+          avg by (gossip_cluster) (gossip_view_agreement >= 0) < 0.8
+          unless on (gossip_cluster) cluster:gossip_known_cause:max2m
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: 'Members seen by {{ $labels.application }} do not have the same view'
+          summary: 'The members of cluster {{ $labels.gossip_cluster }} do not have the same view'
           description: >-
-            On average, only {{ $value | humanizePercentage }} of the recently heard members have the same view. This is normal only if members
-            change all the time.
+            On average, only {{ $value | humanizePercentage }} of the recently heard members have the same view. This is normal only if members change
+            all the time.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipviewsdiverge
       - alert: GossipConvergenceSlow
-        expr: max by (gossip_cluster, application, instance) (gossip_convergence_lag_seconds{quantile="0.99"}) > 5
+        expr: >-
+          max by (gossip_cluster) (gossip_convergence_lag_seconds{quantile="0.99"}) > 5
+          unless on (gossip_cluster) cluster:gossip_known_cause:max2m
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: 'Changes of {{ $labels.instance }} of {{ $labels.application }} take {{ $value | humanizeDuration }} to reach the other members'
+          summary: >-
+            Changes spread slowly in cluster {{ $labels.gossip_cluster }}, most slowly those of
+            {{- range printf `topk(1, gossip_convergence_lag_seconds{gossip_cluster=%q, quantile="0.99"})` $labels.gossip_cluster
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
-            One or two seconds are normal. There are too many changes at once, the bandwidth is too small, or packets are lost.
+            They take {{ $value | humanizeDuration }} to reach 99 of 100 members. One or two seconds are normal.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipconvergenceslow
       - alert: GossipUpdateNotEverywhere
-        expr: min by (gossip_cluster, application, instance) (gossip_convergence_holding) < 0.9
+        expr: >-
+          min by (gossip_cluster, application, instance) (gossip_convergence_holding) < 0.9
+          unless on (gossip_cluster) cluster:gossip_known_cause:max2m
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: 'Only {{ $value | humanizePercentage }} of the sampled members have the last change of {{ $labels.instance }} of {{ $labels.application }}'
+          summary: 'Some members lack the last change of {{ $labels.instance }} of {{ $labels.application }}'
           description: >-
-            The others still use its old status, weight or port. It changes its state too often, or its packets are lost or refused.
+            Only {{ $value | humanizePercentage }} of the sampled members have it. The others still use its old status, weight or port.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipupdatenoteverywhere
       - alert: GossipBandwidthTooSmall
         expr: >-
-          sum by (gossip_cluster, application, instance) (rate(gossip_rounds_capped_total[10m])) > 1
-          or sum by (gossip_cluster, application, instance) (increase(gossip_broadcasts_dropped_total[10m])) > 0
+          (sum by (gossip_cluster, application, instance) (rate(gossip_rounds_capped_total[5m])) > 1)
+          or (sum by (gossip_cluster, application, instance) (increase(gossip_broadcasts_dropped_total[5m])) > 0)
         for: 10m
         labels:
           severity: info
         annotations:
           summary: '{{ $labels.instance }} of {{ $labels.application }} has more news than it may send'
           description: >-
-            It skips gossip rounds because of gossip.swim.bandwidth, or drops rumors. This is normal right after many instances have started.
+            For ten minutes it has skipped gossip rounds because of gossip.swim.bandwidth, or dropped rumors. Repair brings these changes later.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipbandwidthtoosmall
 
   - name: gossip-security
     rules:
       - alert: GossipKeysRefused
         expr: >-
-          sum by (gossip_cluster, application, instance, reason)
-          (increase(gossip_refused_total{reason=~"unknown-key|no-keys|plain|handshake|tls"}[10m])) > 0
-        for: 5m
+          sum by (gossip_cluster, reason) (increase(gossip_refused_total{reason=~"unknown-key|no-keys|plain|handshake|tls"}[2m])) > 0
+          unless on (gossip_cluster) max_over_time(gossip_problems{kind="not-joined"}[2m]) == 1
+        for: 3m
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} of {{ $labels.application }} and others do not have the same keys or certificates'
+          summary: >-
+            Keys or certificates differ in cluster {{ $labels.gossip_cluster }}; ask
+            {{- range printf `topk(1, rate(gossip_refused_total{reason=%q, gossip_cluster=%q}[2m]))` $labels.reason $labels.gossip_cluster
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
-            {{ $value | humanize }} refusals within ten minutes, reason {{ $labels.reason }}. /actuator/gossip lists the sources under
-            security.offenders.
+            {{ $value | humanize }} refusals within two minutes, reason {{ $labels.reason }}. The log of that instance has the source. Give both ends
+            the same keys, or certificates that both trust.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipkeysrefused
       - alert: GossipForged
         expr: >-
@@ -236,8 +374,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} of {{ $labels.application }} refuses packets that are not genuine'
           description: >-
-            {{ $value | humanize }} refusals within ten minutes, reason {{ $labels.reason }}. A member has wrong settings, or this is an attack.
-            /actuator/gossip lists the sources.
+            {{ $value | humanize }} refusals within ten minutes, reason {{ $labels.reason }}. Its log has the source.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipforged
       - alert: GossipFlooded
         expr: >-
@@ -249,20 +386,67 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} of {{ $labels.application }} refuses {{ $value | humanize }} packets a second'
           description: >-
-            A process that is not a member sends to the gossip port, or a source sends more than a member would. /actuator/gossip lists the
-            sources.
+            A process that is not a member sends to the gossip port, or a source sends more than a member would. The log has the source.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipflooded
 
   - name: gossip-application
     rules:
+      - alert: GossipCallsFail
+        expr: sum by (gossip_cluster, member) (gossip_problems{kind="calls-fail"}) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Calls to {{ $labels.member }} fail, though its process is alive; ask
+            {{- range printf `topk(1, gossip_problems{gossip_cluster=%q, kind="calls-fail", member=%q})` $labels.gossip_cluster $labels.member
+            | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
+          description: >-
+            The log of that caller has the error. Make the web server of {{ $labels.member }} answer; it is then called again by itself.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipcallsfail
+      - alert: GossipNotReady
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="not-ready"}) == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.member }} at {{ $labels.instance }} does not become ready'
+          description: >-
+            It is still STARTING and gets no calls. Its log (NOT_READY) says what the start waits for.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnotready
+      - alert: GossipInstancesDown
+        expr: >-
+          max by (gossip_cluster, service) (gossip_service_instances{status="down"}) > 0
+          and on (gossip_cluster, service) gossip_service_instances{status="up"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $value }} instance(s) of {{ $labels.service }} in cluster {{ $labels.gossip_cluster }} are DOWN'
+          description: >-
+            They get no calls. /actuator/gossip (management.endpoints.web.exposure.include=gossip) of any member names them under notCalled, and says
+            who has set the status.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipinstancesdown
+      - alert: GossipListenerBlocked
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="listener-blocked"}) == 1
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A listener of {{ $labels.member }} at {{ $labels.instance }} does not return'
+          description: >-
+            Further events wait for it. The log (LISTENER_BLOCKED) names its method. Let it return, and do slow work on another thread.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplistenerblocked
       - alert: GossipEventsDropped
-        expr: increase(gossip_events_dropped_total[10m]) > 0
+        expr: >-
+          sum by (gossip_cluster, application, instance) (increase(gossip_events_dropped_total[10m])) > 0
+          unless on (gossip_cluster, application, instance) max_over_time(gossip_problems{kind="listener-blocked"}[11m]) == 1
         labels:
           severity: warning
         annotations:
           summary: 'A listener of {{ $labels.instance }} of {{ $labels.application }} is too slow for its events'
           description: >-
-            {{ $value | humanize }} events were dropped within ten minutes and replaced by a GossipResyncEvent. Mark slow listeners @Async.
+            {{ $value | humanize }} events were dropped within ten minutes and replaced by a GossipResyncEvent.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipeventsdropped
       - alert: GossipListenersFail
         expr: >-

@@ -75,7 +75,7 @@ class ObservabilityFilesTest {
     SCRAPED.clear();
   }
 
-  private static List<JsonNode> rules(String text) {
+  static List<JsonNode> rules(String text) {
     Object file = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
     List<JsonNode> all = new ArrayList<>();
     for (JsonNode group : JsonMapper.shared().valueToTree(file).path("groups")) {

@@ -1,0 +1,308 @@
+# Run by AlertRulesTest, or with `promtool test rules`. Each test lists all alerts that fire at that time. There is one value a minute.
+rule_files: [../../../../docs/observability/prometheus-rules.yml]
+evaluation_interval: 15s
+group_eval_order: [gossip-records, gossip-membership, gossip-network, gossip-detection, gossip-convergence, gossip-security, gossip-application]
+tests:
+  - name: a problem of a member names it within a minute, and ends with it
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="isolated", member="a"}', values: '1 1 0'}
+      - {series: 'gossip_problems{instance="b", kind="not-joined", member="b"}', values: '1 1 0'}
+      - {series: 'gossip_problems{instance="c", kind="id-conflict", member="c"}', values: '1 1 0'}
+      - {series: 'gossip_problems{instance="d", kind="address-unreachable", member="d"}', values: '1 1 0'}
+      - {series: 'gossip_problems{instance="e", kind="not-ready", member="e"}', values: '1 1 0'}
+      - {series: 'gossip_problems{instance="f", kind="listener-blocked", member="f"}', values: '1 1 0'}
+      - {series: 'gossip_problems{instance="g", kind="paused", member="g"}', values: '1 1 0'}
+    promql_expr_test:
+      - expr: &firing count by (alertname, member) (ALERTS{alertstate="firing"})
+        eval_time: 0m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="GossipIsolated", member="a"}', value: 1}
+          - {labels: '{alertname="GossipNotJoined", member="b"}', value: 1}
+          - {labels: '{alertname="GossipNameConflict", member="c"}', value: 1}
+          - {labels: '{alertname="GossipAddressUnreachable", member="d"}', value: 1}
+          - {labels: '{alertname="GossipNotReady", member="e"}', value: 1}
+          - {labels: '{alertname="GossipListenerBlocked", member="f"}', value: 1}
+          - {labels: '{alertname="GossipProcessPauses", member="g"}', value: 1}
+      - expr: *firing
+        eval_time: 2m
+        exp_samples: []
+
+  - name: a trouble of the network gives one alert for all who report it
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="network-cut", member="a"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="b", kind="network-cut", member="b"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="a", kind="udp-blocked", member="a"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="b", kind="udp-blocked", member="b"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="a", kind="tcp-blocked", member="a"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="b", kind="tcp-blocked", member="b"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="a", kind="large-datagrams-lost", member="a"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="b", kind="large-datagrams-lost", member="b"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="a", kind="service-mesh", member="a"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="b", kind="service-mesh", member="b"}', values: '1x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="GossipNetworkCut"}', value: 1}
+          - {labels: '{alertname="GossipUdpBlocked"}', value: 1}
+          - {labels: '{alertname="GossipTcpBlocked"}', value: 1}
+          - {labels: '{alertname="GossipLargeDatagramsLost"}', value: 1}
+          - {labels: '{alertname="GossipServiceMesh"}', value: 1}
+
+  - name: all callers together give one alert for the member that they avoid
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="calls-fail", member="c"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="b", kind="calls-fail", member="c"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="a", kind="flapping", member="d"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="b", kind="flapping", member="d"}', values: '1x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GossipCallsFail", member="c"}', value: 1}
+          - {labels: '{alertname="GossipFlapping", member="d"}', value: 1}
+
+  - name: a long pause gives one alert, for the member that stood still
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="paused", member="a"}', values: '0 1 0'}
+      - {series: 'gossip_problems{instance="a", kind="declared-dead", member="a"}', values: '0 1 0'}
+      - {series: 'gossip_false_positives_total{instance="b", kind="death"}', values: '0 1x5'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="GossipFalseDeaths", member="a"}', value: 1}
+      - expr: *firing
+        eval_time: 2m
+        exp_samples: []
+
+  - name: a cut between zones still has an alert after the hold
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="network-cut", member="a"}', values: '1x20'}
+      - {series: 'gossip_zones_unreachable{instance="a"}', values: '1x4 0x10'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GossipZoneUnreachable"}', value: 1}
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="GossipNetworkCut"}', value: 1}
+
+  - name: an isolated member does not blame zones
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="isolated", member="a"}', values: '1x20'}
+      - {series: 'gossip_zones_unreachable{instance="a"}', values: '1x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GossipIsolated", member="a"}', value: 1}
+
+  - name: symptoms alert only without a known cause in their own cluster
+    interval: 1m
+    input_series:
+      - {series: 'gossip_seeds{instance="a", state="reachable"}', values: '0x40'}
+      - {series: 'gossip_seeds{instance="a", state="unreachable"}', values: '1x40'}
+      - {series: 'gossip_phase{instance="a", phase="joined"}', values: '1x40'}
+      - {series: 'gossip_members{instance="a", state="suspect"}', values: '1x40'}
+      - {series: 'gossip_false_positives_total{instance="a", kind="suspicion"}', values: '0+5x40'}
+      - {series: 'gossip_local_health{instance="a"}', values: '5x40'}
+      - {series: 'gossip_view_agreement{instance="a"}', values: '0.5x40'}
+      - {series: 'gossip_convergence_lag_seconds{instance="a", quantile="0.99"}', values: '8x40'}
+      - {series: 'gossip_convergence_holding{instance="a"}', values: '0.5x40'}
+      - {series: 'gossip_problems{instance="b", kind="udp-blocked", member="b"}', values: '1x15 0x25'}
+      - {series: 'gossip_problems{instance="z", kind="isolated", member="z", gossip_cluster="other"}', values: '0x20 1x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="GossipUdpBlocked"}', value: 1}
+      - expr: *firing
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="GossipIsolated", member="z"}', value: 1}
+          - {labels: '{alertname="GossipNoSeedReachable"}', value: 1}
+          - {labels: '{alertname="GossipMembersSuspectForLong"}', value: 1}
+          - {labels: '{alertname="GossipFalseSuspicions"}', value: 1}
+          - {labels: '{alertname="GossipLocalHealthDegraded"}', value: 1}
+          - {labels: '{alertname="GossipViewsDiverge"}', value: 1}
+          - {labels: '{alertname="GossipConvergenceSlow"}', value: 1}
+          - {labels: '{alertname="GossipUpdateNotEverywhere"}', value: 1}
+
+  - name: scaling down to the last instance is no trouble
+    interval: 1m
+    input_series:
+      - {series: 'gossip_seeds{instance="a", state="reachable"}', values: '0x20'}
+      - {series: 'gossip_seeds{instance="a", state="unreachable"}', values: '1x20'}
+      - {series: 'gossip_phase{instance="a", phase="joining"}', values: '1x20'}
+      - {series: 'gossip_phase{instance="a", phase="joined"}', values: '0x20'}
+      - {series: 'gossip_problems{instance="a", kind="not-joined", member="a"}', values: '0x20'}
+      - {series: 'gossip_members{instance="a", state="alive"}', values: '10 1x20'}
+      - {series: 'gossip_members{instance="a", state="failed"}', values: '0x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 10m
+        exp_samples: []
+
+  - name: many failures alert until the members are replaced
+    interval: 1m
+    input_series:
+      - {series: 'gossip_members{instance="a", state="alive"}', values: '10 6x4 10'}
+      - {series: 'gossip_members{instance="a", state="failed"}', values: '0 4x9'}
+      - {series: 'gossip_members{instance="b", state="alive"}', values: '10 6x4 10'}
+      - {series: 'gossip_members{instance="b", state="failed"}', values: '0 4x9'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="GossipMembersLost"}', value: 1}
+      - expr: *firing
+        eval_time: 7m
+        exp_samples: []
+
+  - name: a job that has left is no trouble, even if a member fails later
+    interval: 1m
+    input_series:
+      - {series: 'gossip_service_instances{instance="a", service="job", status="up"}', values: '1 0x20'}
+      - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0x5 1x9'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 7m
+        exp_samples: []
+
+  - name: a service that has crashed alerts until it is back
+    interval: 1m
+    input_series:
+      - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '2 0x30 1'}
+      - {series: 'gossip_member_events_total{instance="a", type="failed"}', values: '0 2x40'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
+      - expr: *firing
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
+      - expr: *firing
+        eval_time: 33m
+        exp_samples: []
+
+  - name: instances out of service alert only if none is left
+    interval: 1m
+    input_series:
+      - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '1x4 0x5'}
+      - {series: 'gossip_service_instances{instance="a", service="books", status="out-of-service"}', values: '1x4 2x5'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 4m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
+
+  - name: instances that are down give one alert
+    interval: 1m
+    input_series:
+      - {series: 'gossip_service_instances{instance="a", service="books", status="up"}', values: '1x4 0x5'}
+      - {series: 'gossip_service_instances{instance="a", service="books", status="down"}', values: '1x4 2x5'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="GossipInstancesDown"}', value: 1}
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
+
+  - name: one refused packet is no trouble
+    interval: 1m
+    input_series:
+      - {series: 'gossip_refused_total{instance="a", reason="plain"}', values: '0 1x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 7m
+        exp_samples: []
+
+  - name: refused keys alert unless the joining member does
+    interval: 1m
+    input_series:
+      - {series: 'gossip_refused_total{instance="a", reason="plain"}', values: '0+2x20'}
+      - {series: 'gossip_problems{instance="b", kind="not-joined", member="b"}', values: '1x8 0x12'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="GossipNotJoined", member="b"}', value: 1}
+      - expr: *firing
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="GossipKeysRefused"}', value: 1}
+
+  - name: a blocked listener explains dropped events
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="listener-blocked", member="a"}', values: '1x20'}
+      - {series: 'gossip_events_dropped_total{instance="a"}', values: '0+1x9'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="GossipListenerBlocked", member="a"}', value: 1}
+
+  - name: counters of faults alert when they rise
+    interval: 1m
+    input_series:
+      - {series: 'gossip_refused_total{instance="a", reason="forged"}', values: '0+900x20'}
+      - {series: 'gossip_refused_total{instance="a", reason="rate"}', values: '0+900x20'}
+      - {series: 'gossip_rounds_capped_total{instance="a"}', values: '0+900x20'}
+      - {series: 'gossip_events_dropped_total{instance="a"}', values: '0+900x20'}
+      - {series: 'gossip_listeners_failed_total{instance="a"}', values: '0+900x20'}
+      - {series: 'gossip_engine_faults_total{instance="a"}', values: '0+900x20'}
+      - {series: 'gossip_events_dispatch_seconds_count{instance="a", outcome="failure"}', values: '0x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="GossipForged"}', value: 1}
+          - {labels: '{alertname="GossipFlooded"}', value: 1}
+          - {labels: '{alertname="GossipBandwidthTooSmall"}', value: 1}
+          - {labels: '{alertname="GossipEventsDropped"}', value: 1}
+          - {labels: '{alertname="GossipListenersFail"}', value: 1}
+          - {labels: '{alertname="GossipEngineFault"}', value: 1}
+
+  - name: a summary names the members concerned, once
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="tcp-blocked", member="c", gossip_cluster="shop"}', values: '1x5'}
+      - {series: 'gossip_problems{instance="b", kind="tcp-blocked", member="c", gossip_cluster="shop"}', values: '1x5'}
+      - {series: 'gossip_problems{instance="d", kind="tcp-blocked", member="d", gossip_cluster="shop"}', values: '0x5'}
+      - {series: 'gossip_problems{instance="y", kind="tcp-blocked", member="z", gossip_cluster="other"}', values: '0 0 1'}
+    alert_rule_test:
+      - alertname: GossipTcpBlocked
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {gossip_cluster: shop, severity: warning}
+            exp_annotations:
+              summary: TCP is blocked from a b to c
+              description: UDP works, but a killed process is noticed later. The log (TCP_BLOCKED) has the addresses. Allow TCP between them.
+              runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiptcpblocked
