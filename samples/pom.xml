@@ -18,6 +18,7 @@
     <module>admin</module>
     <module>chaos</module>
     <module>console</module>
+    <module>drill</module>
     <module>eureka</module>
     <module>quickstart</module>
   </modules>

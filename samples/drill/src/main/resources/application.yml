@@ -1,0 +1,26 @@
+# What all instances share. lib/instances.sh adds name, id, seeds and addresses.
+spring:
+  main.banner-mode: "off"
+  http.clients:
+    connect-timeout: 1s
+    read-timeout: 2s
+
+gossip:
+  cluster-name: drill
+  status.health-group: serving
+
+management:
+  endpoints.web.exposure.include: health, gossip, gossipevents, prometheus
+  endpoint:
+    gossip.access: unrestricted # only the drill's own namespaces reach it
+    health:
+      show-details: always
+      group.serving.include: database
+  metrics.tags.application: ${spring.application.name}
+
+logging:
+  level:
+    root: warn
+    org.springframework.cloud.loadbalancer.config: error # wants a better cache; none is used here
+    io.gossip: info
+  pattern.console: "%d{HH:mm:ss.SSS} %-5p %m%n"
