@@ -308,8 +308,10 @@ groups:
             all the time.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipviewsdiverge
       - alert: GossipConvergenceSlow
+        # The meter keeps its value while nothing changes.
         expr: >-
           max by (gossip_cluster) (gossip_convergence_lag_seconds{quantile="0.99"}) > 5
+          and on (gossip_cluster) increase(gossip_member_events_total{type="updated"}[3m]) > 0
           unless on (gossip_cluster) cluster:gossip_known_cause:max2m
         for: 10m
         labels:

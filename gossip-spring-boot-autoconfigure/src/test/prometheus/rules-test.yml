@@ -109,11 +109,22 @@ tests:
         exp_samples:
           - {labels: '{alertname="GossipIsolated", member="a"}', value: 1}
 
+  - name: an old lag is no trouble in a cluster at rest
+    interval: 1m
+    input_series:
+      - {series: 'gossip_convergence_lag_seconds{instance="a", quantile="0.99"}', values: '131x20'}
+      - {series: 'gossip_member_events_total{instance="a", type="updated"}', values: '0 5x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 12m
+        exp_samples: []
+
   - name: symptoms alert only without a known cause in their own cluster
     interval: 1m
     input_series:
       - {series: 'gossip_seeds{instance="a", state="reachable"}', values: '0x40'}
       - {series: 'gossip_seeds{instance="a", state="unreachable"}', values: '1x40'}
+      - {series: 'gossip_member_events_total{instance="a", type="updated"}', values: '0+1x40'}
       - {series: 'gossip_phase{instance="a", phase="joined"}', values: '1x40'}
       - {series: 'gossip_members{instance="a", state="suspect"}', values: '1x40'}
       - {series: 'gossip_false_positives_total{instance="a", kind="suspicion"}', values: '0+5x40'}
