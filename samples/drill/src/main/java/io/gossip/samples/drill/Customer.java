@@ -29,7 +29,8 @@ class Customer {
 
   private String whoAnswers() {
     try {
-      return Objects.requireNonNullElse(books.get().uri("/book").retrieve().body(String.class), NOBODY);
+      return Objects.requireNonNullElse(
+          books.get().uri("/book").retrieve().body(String.class), NOBODY);
     } catch (RuntimeException e) {
       return NOBODY; // not logged: the player has to learn the cause from the starter
     }

@@ -8,7 +8,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.web.client.RestClient;
 
-/** An instance of the drill: {@code books} answers calls, {@code shop} and {@code job} make them. */
+/**
+ * An instance of the drill: {@code books} answers calls, {@code shop} and {@code job} make them.
+ */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableScheduling
 public class DrillApplication {
