@@ -394,8 +394,9 @@ groups:
   - name: gossip-application
     rules:
       - alert: GossipCallsFail
+        # A caller that makes no further call reports its last failure for up to 92 s.
         expr: sum by (gossip_cluster, member) (gossip_problems{kind="calls-fail"}) > 0
-        for: 1m
+        for: 100s
         labels:
           severity: warning
         annotations:
@@ -419,7 +420,7 @@ groups:
       - alert: GossipInstancesDown
         expr: >-
           max by (gossip_cluster, service) (gossip_service_instances{status="down"}) > 0
-          and on (gossip_cluster, service) gossip_service_instances{status="up"} > 0
+          unless max by (gossip_cluster, service) (gossip_service_instances{status="up"}) == 0
         for: 1m
         labels:
           severity: warning

@@ -242,6 +242,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="GossipServiceWithoutInstances"}', value: 1}
 
+  - name: a service that was never up alerts when it is down
+    interval: 1m
+    input_series:
+      - {series: 'gossip_service_instances{instance="a", service="books", status="down"}', values: '1x5'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="GossipInstancesDown"}', value: 1}
+
   - name: one refused packet is no trouble
     interval: 1m
     input_series:

@@ -39,18 +39,22 @@ class AlertRulesTest {
 
   @Test
   void everyKindOfProblemHasAnAlert() throws IOException {
-    String expressions = alerts().stream().map(alert -> alert.path("expr").asString()).toList().toString();
+    String expressions =
+        alerts().stream().map(alert -> alert.path("expr").asString()).toList().toString();
     for (Problem.Kind kind : Problem.Kind.values()) {
-      assertThat(found("kind=\"([\\w-]+)\"", expressions)).contains(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      assertThat(found("kind=\"([\\w-]+)\"", expressions))
+          .contains(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
     }
   }
 
   @Test
   void everyAlertLinksToItsParagraph() throws IOException {
-    assertThat(found("(?m)^### (.+)\\R\\w", Files.readString(FOLDER.resolve("ALERTS.md")))).containsExactlyInAnyOrderElementsOf(names());
+    assertThat(found("(?m)^### (.+)\\R\\w", Files.readString(FOLDER.resolve("ALERTS.md"))))
+        .containsExactlyInAnyOrderElementsOf(names());
     for (JsonNode alert : alerts()) {
       String anchor = alert.path("alert").asString().toLowerCase(Locale.ROOT);
-      assertThat(alert.at("/annotations/runbook_url").asString()).isEqualTo("https://gossip.io/docs/observability/ALERTS.md#" + anchor);
+      assertThat(alert.at("/annotations/runbook_url").asString())
+          .isEqualTo("https://gossip.io/docs/observability/ALERTS.md#" + anchor);
     }
   }
 
@@ -58,13 +62,18 @@ class AlertRulesTest {
   void everyEndpointComesWithThePropertyThatExposesIt() throws IOException {
     for (JsonNode alert : alerts()) {
       String text = alert.path("annotations").toString();
-      assertThat(found("management.endpoints.web.exposure.include=(\\w+)", text)).as(text).isEqualTo(found("/actuator/(\\w+)", text));
+      assertThat(found("management.endpoints.web.exposure.include=(\\w+)", text))
+          .as(text)
+          .isEqualTo(found("/actuator/(\\w+)", text));
     }
   }
 
   private static Process startPromtool(Path output) {
     try {
-      return new ProcessBuilder("promtool", "test", "rules", CASES.toString()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+      return new ProcessBuilder("promtool", "test", "rules", CASES.toString())
+          .redirectErrorStream(true)
+          .redirectOutput(output.toFile())
+          .start();
     } catch (IOException e) {
       return abort("promtool is not installed: " + e.getMessage());
     }
@@ -75,7 +84,10 @@ class AlertRulesTest {
   }
 
   private static List<JsonNode> alerts() throws IOException {
-    return ObservabilityFilesTest.rules(Files.readString(FOLDER.resolve("prometheus-rules.yml"))).stream().filter(rule -> rule.has("alert")).toList();
+    return ObservabilityFilesTest.rules(Files.readString(FOLDER.resolve("prometheus-rules.yml")))
+        .stream()
+        .filter(rule -> rule.has("alert"))
+        .toList();
   }
 
   private static List<String> found(String pattern, String text) {

@@ -55,6 +55,8 @@ class ObservabilityFilesTest {
         JsonMapper.shared().readTree(Files.readAllBytes(FOLDER.resolve("grafana-dashboard.json")));
     rules = rules(Files.readString(FOLDER.resolve("prometheus-rules.yml")));
     try (Observed application = new Observed()) {
+      application.announce("DOWN", "down");
+      application.announce("OUT_OF_SERVICE", "out-of-service");
       List<Observed.Sample> samples = application.scrape();
       for (Observed.Sample sample : samples) {
         Map<String, Set<String>> labels =

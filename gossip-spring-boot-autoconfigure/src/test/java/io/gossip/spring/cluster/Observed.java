@@ -3,6 +3,7 @@ package io.gossip.spring.cluster;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
+import io.gossip.spring.lifecycle.LocalService;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.ArrayList;
@@ -49,6 +50,15 @@ final class Observed implements AutoCloseable {
 
   private PrometheusMeterRegistry registry() {
     return application.getBean(PrometheusMeterRegistry.class);
+  }
+
+  /** Announces a status, and waits for its gauge, which exists only from then on. */
+  void announce(String status, String tag) {
+    application.getBean(LocalService.class).override(status, "a test");
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(
+            () -> registry().find("gossip.service.instances").tag("status", tag).gauge() != null);
   }
 
   /** The name of the cluster. */
