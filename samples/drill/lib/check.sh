@@ -30,7 +30,7 @@ check_trouble() { # NAME
   await 180 grep -E "$SENTENCE" "$LIVE"/$WITNESS/log
   logged=$((SECONDS - caused_at))
   if [[ $ALERT ]]; then
-    await 150 fires "$ALERT" "$NAMED"
+    await "$ALERT_SECONDS" fires "$ALERT" "$NAMED"
     fired=$((SECONDS - caused_at))
   fi
   while ((SECONDS - caused_at < HOLD_SECONDS)); do sleep 1; done

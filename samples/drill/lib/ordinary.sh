@@ -1,4 +1,4 @@
-# Life without troubles, in which no alert may fire. The last third is rest.
+# Life without troubles, in which no alert may fire. No new step begins in the last third.
 
 ordinary() { # MINUTES
   [[ $1 =~ ^[1-9][0-9]*$ ]] || usage

@@ -17,7 +17,7 @@ trouble_file() { # NAME
 load_trouble() {
   local name
   read -r name VICTIM PARTNER <"$LIVE/trouble"
-  WITNESS=$VICTIM NAMED=$VICTIM ALERT='' RECOVERY_SECONDS=150
+  WITNESS=$VICTIM NAMED=$VICTIM ALERT='' ALERT_SECONDS=150 RECOVERY_SECONDS=150
   prepare() { :; }
   cause() { :; }
   source "$(trouble_file "$name")"
