@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.Problem;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
@@ -128,6 +129,9 @@ class AddressChangeTest {
 
     for (int i = 0; i < 10; i++) {
       assertThat(harness.swim.isUnreachable(harness.now())).isEqualTo(i > 5);
+      assertThat(harness.swim.problems(harness.now()))
+          .filteredOn(problem -> problem.kind() == Problem.Kind.ADDRESS_UNREACHABLE)
+          .hasSize(i > 5 ? 1 : 0);
       b.says(new Update.Dead(harness.self(), i, List.of()));
       harness.advanceTime(Duration.ofSeconds(1));
     }

@@ -82,7 +82,7 @@ public final class PathProblems {
         (hearsMembers
                 ? "The UDP datagrams of this node reach no member"
                 : "No UDP datagram arrives at this node")
-            + ", though TCP works",
+            + ", though members answer it over TCP",
         "Allow UDP to and from " + AddressText.of(list.self().address()));
   }
 
