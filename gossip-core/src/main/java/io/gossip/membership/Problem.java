@@ -26,7 +26,9 @@ public record Problem(Kind kind, NodeId member, String description, String remed
     UDP_BLOCKED,
     /** Another member answers over UDP, but no TCP connection reaches it. */
     TCP_BLOCKED,
-    /** The network delivers small datagrams and drops large ones. */
+    /**
+     * Only small datagrams reach another member; or several, if this node is the member concerned.
+     */
     LARGE_DATAGRAMS_LOST,
     /** The sidecar of a service mesh forwards the TCP connections of members. */
     SERVICE_MESH,

@@ -42,7 +42,9 @@ public final class ProblemLog {
   /** Logs what has changed since the last call. */
   public void update(long now, NodeId node, List<Problem> problems) {
     for (Problem problem : problems) {
-      Key key = new Key(problem.kind(), problem.member());
+      // Lost large datagrams stay one problem while further paths are found.
+      boolean isOnePerNode = problem.kind() == Problem.Kind.LARGE_DATAGRAMS_LOST;
+      Key key = new Key(problem.kind(), isOnePerNode ? node : problem.member());
       Entry entry = entries.computeIfAbsent(key, absent -> new Entry(now));
       entry.seenAt = now;
       if (entry.logged.isEmpty() || hasNewReason(now, problem, entry)) {

@@ -121,7 +121,7 @@ public final class PathProblems {
     int headers = list.self().address().getAddress() instanceof Inet6Address ? 48 : 28;
     return new Problem(
         Kind.LARGE_DATAGRAMS_LOST,
-        list.self().member.id(),
+        (members.size() == 1 ? members.get(0) : list.self()).member.id(),
         "Small datagrams reach "
             + Names.of(members)
             + ", but none of "

@@ -277,8 +277,24 @@ class DiagnosisTest {
     sim.faults().narrow(sim.nodes(), 1_252);
     Watched cluster = new Watched(sim);
     cluster.run(60);
-    sim.nodes().forEach(node -> cluster.hasOnly(node, Kind.LARGE_DATAGRAMS_LOST, node));
+    sim.nodes()
+        .forEach(
+            node ->
+                assertThat(cluster.everAt(node))
+                    .isNotEmpty()
+                    .allMatch(each -> each.startsWith("LARGE_DATAGRAMS_LOST")));
     assertThat(text(sim.node(0))).contains("none of 1400 bytes", "carries 1308 bytes or more");
+  }
+
+  @Test
+  void allReportsNameTheMemberBehindANarrowPath() {
+    Simulation sim = new Simulation(1).nodes(4);
+    SimNode behind = sim.node(3);
+    sim.faults().narrow(List.of(behind), 1_252);
+    new Watched(sim).run(60);
+    assertThat(sim.nodes().stream().flatMap(node -> node.problems().stream()))
+        .hasSizeGreaterThan(1)
+        .allMatch(each -> each.member().equals(behind.id()));
   }
 
   @Test
