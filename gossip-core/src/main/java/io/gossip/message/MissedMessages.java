@@ -1,0 +1,41 @@
+package io.gossip.message;
+
+import io.gossip.membership.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The news that a listener has missed messages, or may have. Whatever it keeps up to date by
+ * messages has to be loaded again.
+ *
+ * @param reason why they were missed
+ * @param publisher their publisher; {@code null} if it is not known, or if there may be several
+ * @param count how many were missed at most; 0 if that is not known
+ */
+public record MissedMessages(Reason reason, @Nullable NodeId publisher, long count) {
+
+  /** Why messages were missed. Later versions may have more reasons. */
+  public enum Reason {
+    /** They did not arrive within the 60 seconds for which members keep them. */
+    EXPIRED,
+    /** Their publisher is gone or unknown, and no member has supplied them. */
+    PUBLISHER_GONE,
+    /** This node was paused, stopped or out of contact, and cannot tell what was published. */
+    AWAY,
+    /** The queue of this listener was full. */
+    SLOW_LISTENER
+  }
+
+  /** Returns what has happened, as a sentence without a full stop. */
+  public String description() {
+    String what =
+        (count == 0 ? "Messages" : count == 1 ? "1 message" : "Up to " + count + " messages")
+            + (publisher == null ? "" : " of " + publisher);
+    return switch (reason) {
+      case EXPIRED -> what + " did not arrive within 60 s";
+      case PUBLISHER_GONE -> what + " did not arrive, and the publisher is gone or unknown";
+      case AWAY ->
+          "Messages may have been missed while this node was paused, stopped or out of contact";
+      case SLOW_LISTENER -> what + " did not fit into the queue of a slow listener";
+    };
+  }
+}
