@@ -197,6 +197,11 @@ public final class GossipNode implements AutoCloseable {
     return () -> dispatcher.unsubscribe(mailbox);
   }
 
+  /** Returns where this node publishes messages to all members, and receives theirs. */
+  public Messages messages() {
+    return new NodeMessages(dispatcher.messages());
+  }
+
   /** Returns how many events wait for the slowest listener; at most the capacity of its queue. */
   public int eventsWaiting() {
     return dispatcher.waiting();
@@ -354,11 +359,11 @@ public final class GossipNode implements AutoCloseable {
   }
 
   /**
-   * Sends this node's state directly to the others, and reports how many have confirmed it. The
-   * state also spreads without this call, which is for callers that need the result.
+   * Sends this node's state to the others, and reports how many have confirmed it. The state also
+   * spreads without this call, which is for callers that need the result.
    *
-   * @return completes when all that can be reached have it (in clusters of more than 128 others:
-   *     128 of them), or after the leave time-out; at once when alone or not running
+   * @return completes when all that can be reached have it, or after the leave time-out; at once
+   *     when alone or not running
    */
   public CompletionStage<SpreadResult> spread() {
     return broadcast(Shell::spread);

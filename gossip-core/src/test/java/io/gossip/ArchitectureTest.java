@@ -38,6 +38,7 @@ class ArchitectureTest {
           "probe",
           "sync",
           "spread",
+          "journal",
           "diagnosis",
           "engine");
 
@@ -62,18 +63,20 @@ class ArchitectureTest {
           .dependOnClassesThat(oursOutside("io.gossip.wire", "io.gossip.membership"));
 
   @ArchTest
-  static final ArchRule swimImportsOnlyWireAndMembership =
+  static final ArchRule swimImportsOnlyWireAndValues =
       noClasses()
           .that()
           .resideInAPackage("io.gossip.swim")
           .should()
           .dependOnClassesThat(
-              oursOutside("io.gossip.swim", "io.gossip.wire", "io.gossip.membership"));
+              oursOutside(
+                  "io.gossip.swim", "io.gossip.wire", "io.gossip.membership", "io.gossip.message"));
 
   @ArchTest
   static void packagesOfTheEngineUseOnlyEarlierOnes(JavaClasses classes) {
     List<String> allowed = new ArrayList<>();
-    allowed.addAll(List.of("io.gossip.swim", "io.gossip.wire", "io.gossip.membership"));
+    allowed.addAll(
+        List.of("io.gossip.swim", "io.gossip.wire", "io.gossip.membership", "io.gossip.message"));
     for (String name : ENGINE) {
       allowed.add("io.gossip.swim." + name);
       noClasses()
@@ -122,6 +125,7 @@ class ArchitectureTest {
                   "io.gossip.netty",
                   "io.gossip.swim",
                   "io.gossip.swim.engine",
+                  "io.gossip.message",
                   "io.gossip.wire",
                   "io.gossip.membership",
                   "io.gossip.crypto"));

@@ -5,13 +5,17 @@ import io.gossip.membership.Identity;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
+import io.gossip.wire.Payload;
+import io.gossip.wire.RangeStatus;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,7 +101,35 @@ final class PlausibleMessages {
       case BUSY -> new Message.Busy(nonce(choices), List.of(address(choices), address(choices)));
       case PAGE_REQUEST -> new Message.PageRequest(choices.below(3) == 0 ? 0 : anyHandle(choices));
       case PAGE -> new Message.Page(choices.below(3) == 0 ? 0 : anyHandle(choices));
+      case RANGE ->
+          new Message.Range(
+              nonce(choices), 0, anyHandle(choices), choices.below(3), 100 * choices.below(3));
+      case RANGE_ACK ->
+          new Message.RangeAck(nonce(choices), choices.of(RangeStatus.values()), choices.next());
+      case JOURNAL_ROOT ->
+          new Message.JournalRoot(
+              Collections.nCopies(
+                  choices.below(2) == 0 ? 1 : Limits.JOURNAL_BUCKETS, choices.nextLong()));
+      case JOURNAL_ENTRY ->
+          new JournalEntry(
+              anyHandle(choices),
+              Math.max(1, version(choices)),
+              age(choices),
+              choices.of(ZONES),
+              Payload.EMPTY,
+              null);
+      case JOURNAL_DIGEST ->
+          new Message.JournalDigest(
+              0,
+              -1,
+              age(choices),
+              choices.below(2) == 0,
+              List.of(new Message.JournalVersion(anyHandle(choices), version(choices))));
     };
+  }
+
+  private static long age(Choices choices) {
+    return Limits.MAX_AGE_MILLIS >>> choices.below(64);
   }
 
   private long nonce(Choices choices) {
@@ -151,7 +183,9 @@ final class PlausibleMessages {
         incarnation(choices),
         address(choices),
         choices.of(ZONES),
-        choices.below(8) == 0 ? new ProtocolRange(2, 3) : new ProtocolRange(1, 1),
+        choices.below(8) == 0
+            ? new ProtocolRange(3, 4)
+            : new ProtocolRange(1, 1 + choices.below(2)),
         version(choices));
   }
 

@@ -2,6 +2,7 @@ package io.gossip.bench;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.gossip.GossipNode;
+import io.gossip.membership.NodeId;
 import io.gossip.swim.SwimStats.Counter;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Measures how long it takes until all nodes of a cluster know of a change, with real nodes in one
@@ -36,13 +38,13 @@ public final class ClusterBenchmark {
   }
 
   /**
-   * Arguments: {@code --members 64 --rounds 5 --only changes,rest,deaths,pauses,silent --encrypted
-   * true --signed true --tls true}.
+   * Arguments: {@code --members 64 --rounds 5 --only changes,rest,messages,deaths,pauses,silent
+   * --encrypted true --signed true --tls true}.
    */
   public static void main(String[] args) {
     int members = 64;
     int rounds = 5;
-    List<String> parts = List.of("changes", "rest", "deaths", "pauses", "silent");
+    List<String> parts = List.of("changes", "rest", "messages", "deaths", "pauses", "silent");
     for (int i = 0; i < args.length; i += 2) {
       String value = i + 1 < args.length ? args[i + 1] : "";
       switch (args[i]) {
@@ -79,6 +81,9 @@ public final class ClusterBenchmark {
       }
       if (parts.contains("rest")) {
         rest();
+      }
+      if (parts.contains("messages")) {
+        messages();
       }
       if (parts.contains("deaths")) {
         stopped();
@@ -140,9 +145,27 @@ public final class ClusterBenchmark {
       cluster.settle(members);
       say("newcomer " + newcomers + " s, change " + changes + " s, leave " + leaves + " s");
     }
-    table.times("newcomer known to all", newcomers, 0.15);
-    table.times("metadata change known to all", changes, 0.1);
+    table.times("newcomer known to all", newcomers, 0.015);
+    table.times("metadata change known to all", changes, 0.015);
     table.times("graceful leave known to all", leaves, 0.1);
+  }
+
+  private void messages() {
+    Map<NodeId, String> latest = new ConcurrentHashMap<>();
+    cluster
+        .nodes()
+        .forEach(
+            node -> node.messages().subscribe(message -> latest.put(node.id(), message.name())));
+    List<Double> times = new ArrayList<>();
+    for (int round = 0; round < rounds; round++) {
+      String name = "round-" + round;
+      long begin = System.nanoTime();
+      cluster.nodes().get(round * 7 % members).messages().publish(name, new byte[240]);
+      times.add(cluster.await(begin, SHORT, node -> name.equals(latest.get(node.id()))));
+      Cluster.pause(200);
+    }
+    say("message " + times + " s");
+    table.times("message at the listeners of all", times, 0.015);
   }
 
   private double change(int round) {
@@ -198,7 +221,7 @@ public final class ClusterBenchmark {
       }
       cluster.settle(members);
     }
-    table.times("killed process (kill -9) removed by all", times, 0.5);
+    table.times("killed process (kill -9) removed by all", times, 0.075);
   }
 
   private void paused(int seconds) {

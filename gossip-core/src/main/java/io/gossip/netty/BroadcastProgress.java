@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The progress of an announcement that a node sends directly to the other members. It begins at
- * most once, and ends at most once.
+ * The progress of an announcement that a node sends to the other members. It begins at most once,
+ * and ends at most once.
  */
 public final class BroadcastProgress {
 

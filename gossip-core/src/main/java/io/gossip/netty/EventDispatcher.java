@@ -2,6 +2,7 @@ package io.gossip.netty;
 
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,7 @@ public final class EventDispatcher {
   private volatile @Nullable ThreadPoolExecutor executor;
   private volatile Membership view;
   private int runs;
+  private final MessageExchange messages;
 
   /**
    * Whether the last delivery found no thread for some listener. Written by the event loop only.
@@ -58,6 +61,12 @@ public final class EventDispatcher {
     this.capacity = capacity;
     this.stats = stats;
     this.view = view;
+    this.messages = new MessageExchange(this, capacity, stats);
+  }
+
+  /** Returns the messages, which are delivered on the same threads. */
+  public MessageExchange messages() {
+    return messages;
   }
 
   /** Returns the latest view. */
@@ -76,8 +85,11 @@ public final class EventDispatcher {
 
   /** Returns the listeners that do not return, as of this {@link System#nanoTime}. */
   List<Problem> blockedListeners(long now) {
-    return mailboxes.stream()
-        .map(mailbox -> mailbox.watch.check(now, view.self().id(), mailbox.waiting()))
+    NodeId id = view.self().id();
+    return Stream.concat(
+            mailboxes.stream().map(mailbox -> mailbox.watch.check(now, id, mailbox.waiting())),
+            messages.mailboxes.stream()
+                .map(mailbox -> mailbox.watch.check(now, id, mailbox.waiting())))
         .filter(Objects::nonNull)
         .toList();
   }
@@ -192,21 +204,19 @@ public final class EventDispatcher {
     if (current == null) {
       return;
     }
-    boolean stuck = false;
-    for (Mailbox mailbox : mailboxes) {
-      try {
-        mailbox.deliverOn(current);
-      } catch (OutOfMemoryError e) {
-        if (!stuck && !isStuck) {
-          log.error(
-              "Cannot create a thread for a membership listener; its events wait. Check the limit"
-                  + " on threads and the memory of this process",
-              e);
-        }
-        stuck = true;
+    try {
+      mailboxes.forEach(mailbox -> mailbox.deliverOn(current));
+      messages.mailboxes.forEach(mailbox -> mailbox.deliverOn(current));
+      isStuck = false;
+    } catch (OutOfMemoryError e) {
+      if (!isStuck) {
+        log.error(
+            "Cannot create a thread for a membership listener; its events wait. Check the limit on"
+                + " threads and the memory of this process",
+            e);
       }
+      isStuck = true;
     }
-    isStuck = stuck;
   }
 
   /** Returns whether the last delivery found no thread for some listener. */

@@ -22,6 +22,7 @@ public final class ListenerWatch {
           "kotlin.",
           "org.springframework.",
           "io.gossip.netty.Mailbox",
+          "io.gossip.netty.Message",
           "io.gossip.spring.batch.",
           "io.gossip.spring.event.GossipEventPublisher");
 

@@ -3,6 +3,8 @@ package io.gossip.netty;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
+import io.gossip.message.MissedMessages;
+import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
@@ -27,6 +29,7 @@ final class NettyOutput implements Output {
   private final Streams streams;
   private final SeedResolver resolver;
   private final Protection protection;
+  private final MessageExchange messages;
   private final BiConsumer<Seed, List<InetSocketAddress>> resolved;
   private final Consumer<InetSocketAddress> joiners;
   private final List<MembershipEvent> events = new ArrayList<>();
@@ -43,6 +46,7 @@ final class NettyOutput implements Output {
       Streams streams,
       SeedResolver resolver,
       Protection protection,
+      MessageExchange messages,
       BiConsumer<Seed, List<InetSocketAddress>> resolved,
       Consumer<InetSocketAddress> joiners) {
 
@@ -50,6 +54,7 @@ final class NettyOutput implements Output {
     this.streams = streams;
     this.resolver = resolver;
     this.protection = protection;
+    this.messages = messages;
     this.resolved = resolved;
     this.joiners = joiners;
   }
@@ -145,5 +150,20 @@ final class NettyOutput implements Output {
   @Override
   public void publish(MembershipEvent event) {
     events.add(event);
+  }
+
+  @Override
+  public void received(ReceivedMessage message) {
+    messages.received(message);
+  }
+
+  @Override
+  public void missed(MissedMessages missed) {
+    messages.missed(missed);
+  }
+
+  @Override
+  public void held(long ticket, boolean isHeld) {
+    messages.held(ticket, isHeld);
   }
 }

@@ -109,7 +109,13 @@ final class NodeDriver {
     this.streams = new Streams(loop, transport, limits, stats, this, protection, cluster, secure);
     this.output =
         new NettyOutput(
-            datagrams, streams, resolver, protection, this::resolved, this::joinRequested);
+            datagrams,
+            streams,
+            resolver,
+            protection,
+            dispatcher.messages(),
+            this::resolved,
+            this::joinRequested);
     this.swim =
         new Swim(
             settings.self(address.address()),
@@ -191,6 +197,7 @@ final class NodeDriver {
   /** Closes the sockets. After this, no input is handled and nothing is sent. */
   void end() {
     stopped = true;
+    dispatcher.messages().end();
     departure.end(now(), swim.leaveConfirmed());
     spreading.end(now(), swim.spreadConfirmed());
     if (timer != null) {
@@ -253,7 +260,7 @@ final class NodeDriver {
         });
   }
 
-  /** Sends the node's state directly to the others. An earlier such announcement ends. */
+  /** Sends the node's state to the others. An earlier such announcement ends. */
   void spread(BroadcastProgress progress) {
     input(
         now -> {

@@ -32,6 +32,7 @@ public final class Shell {
   private final Protection protection;
   private final RunSettings settings;
   private final Transport transport;
+  private final MessageExchange messages;
   final EventLoop loop;
   final Sockets sockets;
   private final SeedResolver resolver;
@@ -52,6 +53,7 @@ public final class Shell {
     this.protection = protection;
     this.settings = settings;
     this.transport = transport;
+    this.messages = dispatcher.messages();
     this.loop = loop;
     this.resolver = resolver;
     AddressChooser chooser = new AddressChooser(settings.address(), resolver);
@@ -108,7 +110,7 @@ public final class Shell {
     try {
       Shell shell =
           new Shell(settings, transport, loop, resolver, dispatcher, limits, protection, stats);
-      loop.submit(shell.driver::begin).syncUninterruptibly();
+      loop.submit(shell::begin).syncUninterruptibly();
       shell.logStart();
       started = true;
       return shell;
@@ -118,6 +120,11 @@ public final class Shell {
         end(loop, TimeUnit.SECONDS.toNanos(5));
       }
     }
+  }
+
+  private void begin() {
+    driver.begin();
+    messages.begin(driver, settings.swim());
   }
 
   private void logStart() {
@@ -238,7 +245,7 @@ public final class Shell {
   }
 
   /**
-   * Sends this node's state directly to the other members.
+   * Sends this node's state to the other members.
    *
    * @return completes on the I/O thread when all members that can be reached have the state, after
    *     the leave time-out, or when the node is stopped
@@ -258,6 +265,7 @@ public final class Shell {
    *     leave time-out, or when the node is stopped
    */
   public CompletableFuture<BroadcastProgress.Result> leave() {
+    messages.refuseFurther();
     driver.execute(driver::leave);
     return driver.left();
   }
@@ -265,6 +273,7 @@ public final class Shell {
   /** Closes sockets and threads. Waits for at most this time, and not at all on the I/O thread. */
   public void stop(long nanos) {
     long deadline = System.nanoTime() + nanos;
+    messages.refuseFurther();
     if (loop.inEventLoop()) {
       driver.end();
     } else {

@@ -3,6 +3,8 @@ package io.gossip.swim;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
+import io.gossip.message.MissedMessages;
+import io.gossip.message.ReceivedMessage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -101,4 +103,13 @@ public interface Output {
    * been published.
    */
   void publish(MembershipEvent event);
+
+  /** Passes a message to the listeners. */
+  default void received(ReceivedMessage message) {}
+
+  /** Tells the listeners that they have missed messages. */
+  default void missed(MissedMessages missed) {}
+
+  /** Reports, once for each {@code Swim.publish}, whether enough other members hold the message. */
+  default void held(long ticket, boolean isHeld) {}
 }

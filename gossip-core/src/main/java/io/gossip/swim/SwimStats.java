@@ -153,7 +153,13 @@ public final class SwimStats {
     /** Joining nodes that were told only a few members, because many joined at once. */
     JOINERS_SAMPLED,
     /** Tombstones dropped early, because there were too many. */
-    TOMBSTONES_DROPPED
+    TOMBSTONES_DROPPED,
+    /** Range broadcasts that this node has begun. */
+    BROADCASTS,
+    /** Packets of broadcasts that were sent again for lack of an answer. */
+    BROADCASTS_REPEATED,
+    /** Broadcasts that a limit kept this node from beginning or passing on. */
+    BROADCASTS_CAPPED
   }
 
   private static final VarHandle COUNTS = MethodHandles.arrayElementVarHandle(long[].class);

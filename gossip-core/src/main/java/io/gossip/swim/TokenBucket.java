@@ -38,6 +38,12 @@ public final class TokenBucket {
     return bucket;
   }
 
+  /** Returns the tokens that are there; negative while there is a debt. */
+  public double level(long now) {
+    refill(now);
+    return tokens;
+  }
+
   /** Returns whether the amount is there. */
   public boolean has(long now, double amount) {
     refill(now);

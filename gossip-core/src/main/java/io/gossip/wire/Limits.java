@@ -47,5 +47,17 @@ public final class Limits {
   /** Smallest budget of a datagram: the largest single message must fit. */
   public static final int MIN_DATAGRAM_BYTES = 1280;
 
+  /** Bytes of a published message: its name in UTF-8 and its payload. */
+  public static final int MESSAGE_BYTES = 1024;
+
+  /** The highest count or time in a {@link Message.Range}: three bytes as a varint. */
+  public static final int MAX_RANGE_NUMBER = (1 << 21) - 1;
+
+  /** The highest age of a {@link JournalEntry} in milliseconds: 34 years. */
+  public static final long MAX_AGE_MILLIS = 1L << 40;
+
+  /** The number of sums in a {@link Message.JournalRoot} that has more than one. */
+  public static final int JOURNAL_BUCKETS = 32;
+
   private Limits() {}
 }

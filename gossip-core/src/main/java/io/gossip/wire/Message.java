@@ -28,7 +28,12 @@ public sealed interface Message
         Message.JoinRefused,
         Message.Busy,
         Message.PageRequest,
-        Message.Page {
+        Message.Page,
+        Message.Range,
+        Message.RangeAck,
+        Message.JournalRoot,
+        JournalEntry,
+        Message.JournalDigest {
 
   // Failure detection, SWIM §3 and Lifeguard
 
@@ -111,8 +116,16 @@ public sealed interface Message
   /**
    * Asks a seed to accept the sender as a member. The {@link Update.Alive} and the state of the
    * joiner follow in the same frame.
+   *
+   * @param isAdditional whether the joiner has just asked another seed, which is expected to
+   *     broadcast the news
    */
-  record Join(long nonce) implements Message {}
+  record Join(long nonce, boolean isAdditional) implements Message {
+    /** Creates the request to the first seed. */
+    public Join(long nonce) {
+      this(nonce, false);
+    }
+  }
 
   /**
    * Tells the joiner that it was reached at its address and is a member now.
@@ -146,4 +159,45 @@ public sealed interface Message
    * @param last handle of the last member on the page; 0 if no page follows
    */
   record Page(long last) implements Message {}
+
+  // Range broadcast
+
+  /**
+   * Asks the receiver to pass the news of this packet on to the members of its region with handles
+   * from {@code from} to {@code to}, both included, compared as unsigned numbers.
+   *
+   * @param members how many members the sender knows in the range, without the receiver
+   * @param waitMillis how long the sender waits for the number of members reached; 0 if it does not
+   *     need it
+   */
+  record Range(long nonce, long from, long to, int members, int waitMillis) implements Message {}
+
+  /**
+   * Answers a {@link Range}.
+   *
+   * @param reached how many members of the range are known to have the news, the sender included
+   */
+  record RangeAck(long nonce, RangeStatus status, int reached) implements Message {}
+
+  // Journals
+
+  /**
+   * The hash of the sender's journals: one sum over all, or {@value Limits#JOURNAL_BUCKETS} sums by
+   * the first bits of the publishers' handles.
+   */
+  record JournalRoot(List<Long> sums) implements Message {}
+
+  /**
+   * Lists the sender's journals of the publishers from {@code from} to {@code to}, and asks for the
+   * entries that it lacks.
+   *
+   * @param uptimeMillis how long the sender has been running; it needs no older messages
+   * @param invites whether the receiver may answer with a digest of its own
+   */
+  record JournalDigest(
+      long from, long to, long uptimeMillis, boolean invites, List<JournalVersion> versions)
+      implements Message {}
+
+  /** One line of a {@link JournalDigest}: the sender needs no entry up to this version. */
+  record JournalVersion(long publisher, long version) {}
 }

@@ -44,6 +44,12 @@ final class MessageRules {
           ((Message.JoinAccepted) message).members() < 0 ? "a negative count of members" : null;
       case JOIN_REFUSED -> refusal((Message.JoinRefused) message);
       case BUSY -> alternatives(((Message.Busy) message).alternatives());
+      case RANGE -> range((Message.Range) message);
+      case RANGE_ACK ->
+          isRangeNumber(((Message.RangeAck) message).reached()) ? null : "a count out of range";
+      case JOURNAL_ROOT -> JournalRules.violation((Message.JournalRoot) message);
+      case JOURNAL_ENTRY -> JournalRules.violation((JournalEntry) message);
+      case JOURNAL_DIGEST -> JournalRules.violation((Message.JournalDigest) message);
     };
   }
 
@@ -187,5 +193,18 @@ final class MessageRules {
       }
     }
     return null;
+  }
+
+  private static @Nullable String range(Message.Range range) {
+    if (Long.compareUnsigned(range.from(), range.to()) > 0) {
+      return "a range that ends before it begins";
+    }
+    return isRangeNumber(range.members()) && isRangeNumber(range.waitMillis())
+        ? null
+        : "a count or a time out of range";
+  }
+
+  private static boolean isRangeNumber(int number) {
+    return number >= 0 && number <= Limits.MAX_RANGE_NUMBER;
   }
 }

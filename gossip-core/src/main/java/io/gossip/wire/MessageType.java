@@ -26,7 +26,12 @@ public enum MessageType {
   JOIN_REFUSED(50),
   BUSY(51),
   PAGE_REQUEST(52),
-  PAGE(53);
+  PAGE(53),
+  RANGE(56),
+  RANGE_ACK(57),
+  JOURNAL_ROOT(64),
+  JOURNAL_ENTRY(65),
+  JOURNAL_DIGEST(66);
 
   private static final @Nullable MessageType[] BY_CODE = new @Nullable MessageType[256];
 
@@ -93,6 +98,16 @@ public enum MessageType {
       return PAGE_REQUEST;
     } else if (message instanceof Message.Page) {
       return PAGE;
+    } else if (message instanceof Message.Range) {
+      return RANGE;
+    } else if (message instanceof Message.RangeAck) {
+      return RANGE_ACK;
+    } else if (message instanceof Message.JournalRoot) {
+      return JOURNAL_ROOT;
+    } else if (message instanceof JournalEntry) {
+      return JOURNAL_ENTRY;
+    } else if (message instanceof Message.JournalDigest) {
+      return JOURNAL_DIGEST;
     }
     throw new AssertionError(message);
   }

@@ -22,6 +22,9 @@ final class MessageWriter {
   /** The byte before the number of hops that a state has made. */
   static final int HOPS = 0x48;
 
+  /** The byte at the end of a Join that goes to an additional seed. */
+  static final int ADDITIONAL = 0x41;
+
   private MessageWriter() {}
 
   static void write(Message message, ByteSink to) {
@@ -91,7 +94,13 @@ final class MessageWriter {
       }
       case FETCH -> entries(((Message.Fetch) message).entries(), to);
       case OFFER -> entries(((Message.Offer) message).entries(), to);
-      case JOIN -> to.int64(((Message.Join) message).nonce());
+      case JOIN -> {
+        Message.Join join = (Message.Join) message;
+        to.int64(join.nonce());
+        if (join.isAdditional()) {
+          to.int8(ADDITIONAL);
+        }
+      }
       case JOIN_ACCEPTED -> {
         Message.JoinAccepted accepted = (Message.JoinAccepted) message;
         to.int64(accepted.nonce());
@@ -107,6 +116,16 @@ final class MessageWriter {
       case BUSY -> busy((Message.Busy) message, to);
       case PAGE_REQUEST -> to.int64(((Message.PageRequest) message).after());
       case PAGE -> to.int64(((Message.Page) message).last());
+      case RANGE -> range((Message.Range) message, to);
+      case RANGE_ACK -> {
+        Message.RangeAck ack = (Message.RangeAck) message;
+        to.int64(ack.nonce());
+        to.int8(ack.status().code);
+        to.varint(ack.reached());
+      }
+      case JOURNAL_ROOT -> ((Message.JournalRoot) message).sums().forEach(to::int64);
+      case JOURNAL_ENTRY -> journalEntry((JournalEntry) message, to);
+      case JOURNAL_DIGEST -> journalDigest((Message.JournalDigest) message, to);
     }
   }
 
@@ -217,6 +236,35 @@ final class MessageWriter {
     to.varint(alternatives.size());
     for (int i = 0; i < alternatives.size(); i++) {
       to.address(alternatives.get(i));
+    }
+  }
+
+  private static void range(Message.Range range, ByteSink to) {
+    to.int64(range.nonce());
+    to.int64(range.from());
+    to.int64(range.to());
+    to.varint(range.members());
+    to.varint(range.waitMillis());
+  }
+
+  private static void journalEntry(JournalEntry entry, ByteSink to) {
+    to.int64(entry.publisher());
+    to.varint(entry.version());
+    to.varint(entry.ageMillis());
+    to.text(entry.name());
+    entry.payload().write(to);
+    signature(entry.signature(), to);
+  }
+
+  private static void journalDigest(Message.JournalDigest digest, ByteSink to) {
+    to.int64(digest.from());
+    to.int64(digest.to());
+    to.varint(digest.uptimeMillis());
+    to.int8(digest.invites() ? 1 : 0);
+    to.varint(digest.versions().size());
+    for (Message.JournalVersion line : digest.versions()) {
+      to.int64(line.publisher());
+      to.varint(line.version());
     }
   }
 }

@@ -8,8 +8,27 @@ public final class Protocol {
   /** The version in which packets are written. */
   public static final int VERSION = 1;
 
+  /**
+   * The version that has added range broadcasts and journals. It only adds types of messages, so
+   * members announce it in their records, and still write packets in version 1.
+   */
+  private static final int WITH_BROADCASTS = 2;
+
   /** The versions that can be read. */
-  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, VERSION);
+  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_BROADCASTS);
+
+  /** The versions of a member without broadcasts and journals. */
+  public static final ProtocolRange FIRST = new ProtocolRange(VERSION, VERSION);
 
   private Protocol() {}
+
+  /** Returns whether a member with these versions passes ranges on and keeps journals. */
+  public static boolean hasBroadcasts(ProtocolRange versions) {
+    return versions.max() >= WITH_BROADCASTS;
+  }
+
+  /** Returns the same object for the usual ranges, which all records share. */
+  public static ProtocolRange shared(ProtocolRange versions) {
+    return versions.equals(RANGE) ? RANGE : versions.equals(FIRST) ? FIRST : versions;
+  }
 }

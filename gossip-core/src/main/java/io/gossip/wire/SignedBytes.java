@@ -77,6 +77,19 @@ public final class SignedBytes {
         });
   }
 
+  /** Returns the statement of a member that it has published this message. */
+  public static byte[] entry(long cluster, JournalEntry entry) {
+    byte[] hash = entry.contentHash().bytes();
+    return bytes(
+        "gossip-entry-v1",
+        cluster,
+        sink -> {
+          sink.int64(entry.publisher());
+          sink.varint(entry.version());
+          sink.bytes(hash);
+        });
+  }
+
   /** The part of a statement that follows its text and the cluster. */
   private interface Content {
     void write(ByteSink to);

@@ -2,8 +2,12 @@ package io.gossip.sim;
 
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimLoad;
+import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Limits;
+import io.gossip.wire.Message;
+import io.gossip.wire.PacketWriter;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The limits of what a process may send and hold. B1: no datagram is larger than the budget, and
  * the datagrams of any ten seconds have no more bytes than guaranteed. B2: what a process keeps is
  * in proportion to the number of members. B5: a sender that is not a member gets no answer longer
- * than its question, and a packet of another cluster gets no answer at all.
+ * than its question, and a packet of another cluster gets no answer at all. M6: the published
+ * messages that a process sends in one second are within its bandwidth.
  */
 final class Bounds {
   private static final int WINDOW_SECONDS = 10;
@@ -30,6 +35,8 @@ final class Bounds {
   private long second;
   private @Nullable InetSocketAddress sender; // whose answers are being counted
   private int answeredBytes;
+  private long messageSecond;
+  private long messageBytes;
 
   /**
    * Creates the checks.
@@ -63,6 +70,21 @@ final class Bounds {
     if (sum > windowBytes) {
       throw new Violation(
           "B1: " + self + " sends " + sum + " bytes within " + WINDOW_SECONDS + " seconds");
+    }
+  }
+
+  /** Checks the published messages in a datagram that the process sends. */
+  void sendsMessages(long now, List<Message> messages) {
+    if (messageSecond != now / SECOND) {
+      messageSecond = now / SECOND;
+      messageBytes = 0;
+    }
+    for (Message message : messages) {
+      messageBytes += message instanceof JournalEntry ? PacketWriter.sizeOf(message) : 0;
+    }
+    if (messageBytes > config.bandwidth() * 6L / 5 + config.maxPacketSize()) {
+      throw new Violation(
+          "M6: " + self + " sends " + messageBytes + " bytes of messages in a second");
     }
   }
 

@@ -4,7 +4,9 @@ import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.engine.Swim;
+import io.gossip.wire.Message;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,6 +123,9 @@ final class Loop {
 
   /** Changes the pace of the timers. */
   void drift(double secondsPerSecond) {
+    if (secondsPerSecond != 1) {
+      world.ledger.clocksDrift();
+    }
     clock.pace(world.now(), secondsPerSecond);
     timerAt = Long.MAX_VALUE;
     arm();
@@ -309,7 +314,9 @@ final class Loop {
   /** Checks a datagram that the process sends. */
   void sends(ByteBuffer datagram) {
     if (deathInvariants != null) {
-      deathInvariants.sends(localNow(), checker.read(datagram));
+      List<Message> messages = checker.read(datagram);
+      deathInvariants.sends(localNow(), messages);
+      bounds.sendsMessages(world.now(), messages);
     }
   }
 

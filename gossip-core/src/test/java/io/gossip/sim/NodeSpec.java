@@ -1,6 +1,7 @@
 package io.gossip.sim;
 
 import io.gossip.membership.NodeId;
+import io.gossip.swim.Rule;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimConfig;
 import java.net.InetSocketAddress;
@@ -69,5 +70,10 @@ public record NodeSpec(
   /** Returns these settings with another processing time for each input. */
   public NodeSpec withServiceTime(Duration each) {
     return new NodeSpec(id, address, zone, state, seeds, config, clockOffset, each);
+  }
+
+  /** Returns these settings for a process that has neither broadcasts nor messages. */
+  public NodeSpec ofFirstVersion() {
+    return withConfig(config.toBuilder().without(Rule.BROADCASTS).build());
   }
 }

@@ -41,6 +41,7 @@ public final class SimNode {
   private final @Nullable Signer signer;
   private final Swim swim;
   private final Loop loop;
+  private final SimMessages messages;
   private final @Nullable SimCipher cipher;
   private final List<Published> events = new ArrayList<>();
   private final Set<InetSocketAddress> misconductSources = new LinkedHashSet<>();
@@ -70,6 +71,7 @@ public final class SimNode {
     signer = world.signer(spec);
     swim =
         new Swim(self, spec.config(), spec.seeds(), world.split(), output, world.sharing(), signer);
+    messages = new SimMessages(world, this, swim);
     loop = new Loop(world, this, swim, sockets, bounds, cipher);
     world
         .historyOfMembers()
@@ -241,6 +243,11 @@ public final class SimNode {
 
   // Calls of its application
 
+  /** Returns what it publishes and receives. */
+  public SimMessages messages() {
+    return messages;
+  }
+
   /** Writes a key of its state. */
   public void put(String key, String value) {
     update(Map.of(key, value));
@@ -308,7 +315,7 @@ public final class SimNode {
     call("rejoin", Swim::rejoin);
   }
 
-  private void call(String what, Input.Action action) {
+  void call(String what, Input.Action action) {
     if (!running) {
       throw new IllegalStateException(this + " is not running");
     }

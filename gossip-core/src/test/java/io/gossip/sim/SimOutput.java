@@ -3,6 +3,8 @@ package io.gossip.sim;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.message.MissedMessages;
+import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
@@ -200,6 +202,21 @@ final class SimOutput implements Output {
     world.trace('E', node, kind << Integer.SIZE ^ name, member.generation());
     world.trace('e', node, standing, member.stateVersion());
     node.published(event);
+  }
+
+  @Override
+  public void received(ReceivedMessage message) {
+    node.messages().received(message);
+  }
+
+  @Override
+  public void missed(MissedMessages missed) {
+    node.messages().reported(missed);
+  }
+
+  @Override
+  public void held(long ticket, boolean isHeld) {
+    node.messages().held().put(ticket, isHeld);
   }
 
   private static ByteBuffer copy(ByteBuffer buffer) {

@@ -42,6 +42,7 @@ final class SimWorld {
   private final RareEventCounts rareEvents = new RareEventCounts();
   private final List<Simulation.Listener> listeners = new ArrayList<>();
   private final List<FalseDeath> falseDeaths = new ArrayList<>();
+  final MessageLedger ledger = new MessageLedger();
   private int fullWatchShare = 1;
   private boolean keepsEvents = true;
   private int started;

@@ -42,7 +42,7 @@ public final class Simulation {
 
   private final long seed;
   private final String replay;
-  private final SimWorld world;
+  final SimWorld world;
   private final EventQueue queue;
   private final Paths paths;
   private final Slots slots;

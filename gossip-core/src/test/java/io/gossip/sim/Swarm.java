@@ -23,6 +23,9 @@ final class Swarm {
   private static final int MAX_ADDED = 20;
   private static final int FEW = 8;
 
+  /** In so few worlds, a third of the members has neither broadcasts nor messages. */
+  private static final int ONE_MIXED_WORLD_IN = 7;
+
   /** Members of a zone that are enough to tell a cut from deaths, even if one stays connected. */
   private static final int ENOUGH = 4;
 
@@ -30,6 +33,7 @@ final class Swarm {
 
   final Simulation sim;
   private final Schedule schedule;
+  private final MessageLoad messages;
   private final List<SimNode> leavers =
       new ArrayList<>(); // a starved process handles the call late
   private int newAddresses;
@@ -38,6 +42,7 @@ final class Swarm {
   private Swarm(Schedule schedule) {
     this.schedule = schedule;
     sim = new Simulation(schedule.seed()).config(schedule.variant()::change);
+    messages = new MessageLoad(sim, schedule.seed());
     schedule.variant().prepare(sim, Math.min(SEEDS, schedule.nodes()));
     if (schedule.variant() == Variant.SEALED) {
       sim.sealing(Keyring.of(Key.random(new SplittableRandom(schedule.seed()))));
@@ -73,6 +78,7 @@ final class Swarm {
       if (!wait.isNegative()) {
         sim.run(wait);
       }
+      messages.publishSome();
       step.fault().strike(this, new SplittableRandom(step.draw()));
     }
   }
@@ -110,7 +116,9 @@ final class Swarm {
     SwimConfig config = schedule.variant().change(SwimConfig.lan().toBuilder()).build();
     Liveness liveness = new Liveness(sim, config);
     liveness.checkRecovery(this::stopProcessesInConflict);
+    messages.checkRepair();
     liveness.checkRest();
+    messages.checkFullLoad(sim.running().get(0));
     liveness.checkWriteOf(sim.running().get(0));
     liveness.checkJoinOf(add());
     liveness.checkLeaveOf(last(sim.running()));
@@ -174,7 +182,9 @@ final class Swarm {
 
   SimNode add() {
     int slot = sim.nodes().size();
-    return sim.start(sim.spec(slot).inZone(schedule.variant().zone(slot)));
+    NodeSpec spec = sim.spec(slot).inZone(schedule.variant().zone(slot));
+    boolean isOld = schedule.seed() % ONE_MIXED_WORLD_IN == 0 && slot % 3 == 1;
+    return sim.start(isOld ? spec.ofFirstVersion() : spec);
   }
 
   /** Lets a process leave, and stops it after the time that this needs. */

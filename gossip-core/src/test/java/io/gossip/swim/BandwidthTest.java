@@ -73,7 +73,7 @@ class BandwidthTest {
       sim.run(Duration.ofMillis(50));
     }
     assertThat(meter.most).isLessThan(MOST_PER_SECOND);
-    assertThat(node.spreadConfirmed()).isEqualTo(128);
+    assertThat(node.spreadConfirmed()).isEqualTo(129);
   }
 
   @Test

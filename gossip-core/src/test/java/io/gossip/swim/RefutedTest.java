@@ -81,6 +81,8 @@ class RefutedTest {
     Actor dead = actors.get(2);
     Actor gone = actors.get(3);
     Actor teller = actors.get(0);
+    dead.answers = false;
+    harness.advanceTime(Duration.ofSeconds(1)); // news of a member that was just heard is doubted
     teller.says(new Update.Dead(dead.handle(), 0, List.of()), new Update.Left(gone.handle(), 0));
     suspect.answers = false;
     for (int i = 0; i < 100 && suspect.status() == MemberStatus.ALIVE; i++) {

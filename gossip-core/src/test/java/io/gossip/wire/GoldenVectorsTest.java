@@ -22,7 +22,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GoldenVectorsTest {
 
   private static final List<String> STATEMENTS =
-      List.of("RECORD_STATEMENT", "LEFT_STATEMENT", "STATE_STATEMENT", "CHARGE_STATEMENT");
+      List.of(
+          "RECORD_STATEMENT",
+          "LEFT_STATEMENT",
+          "STATE_STATEMENT",
+          "CHARGE_STATEMENT",
+          "ENTRY_STATEMENT");
 
   private static final Map<String, String> VECTORS = vectors();
 
@@ -70,6 +75,7 @@ class GoldenVectorsTest {
         "CHARGE_STATEMENT",
         SignedBytes.accusationBytes(
             Samples.CLUSTER, Samples.BOB, 3, Samples.ALICE, Evidence.REFUSED));
+    statements.put("ENTRY_STATEMENT", SignedBytes.entry(Samples.CLUSTER, Samples.ENTRY));
     statements.forEach(
         (name, bytes) ->
             assertThat(HexFormat.ofDelimiter(" ").formatHex(bytes))

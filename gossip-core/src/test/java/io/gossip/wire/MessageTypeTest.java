@@ -28,7 +28,7 @@ class MessageTypeTest {
     for (int code = -1; code <= 300; code++) {
       MessageType type = MessageType.ofCode(code);
       if (type != null) {
-        assertThat(type.code()).isEqualTo(code).isBetween(1, 63);
+        assertThat(type.code()).isEqualTo(code).isBetween(1, 127);
         found.add(type);
       }
     }

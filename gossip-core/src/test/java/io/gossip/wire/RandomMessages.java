@@ -56,7 +56,7 @@ public final class RandomMessages {
       case DIGEST -> digest();
       case FETCH -> new Message.Fetch(entries(-1));
       case OFFER -> new Message.Offer(entries(0));
-      case JOIN -> new Message.Join(random.nextLong());
+      case JOIN -> new Message.Join(random.nextLong(), random.nextBoolean());
       case JOIN_ACCEPTED -> new Message.JoinAccepted(random.nextLong(), random.nextInt() >>> 1);
       case JOIN_REFUSED ->
           new Message.JoinRefused(
@@ -67,7 +67,45 @@ public final class RandomMessages {
       case BUSY -> new Message.Busy(random.nextLong(), addresses());
       case PAGE_REQUEST -> new Message.PageRequest(random.nextLong());
       case PAGE -> new Message.Page(random.nextLong());
+      case RANGE ->
+          new Message.Range(
+              random.nextLong(),
+              random.nextLong() >>> 1,
+              random.nextLong() | Long.MIN_VALUE,
+              rangeNumber(),
+              rangeNumber());
+      case RANGE_ACK ->
+          new Message.RangeAck(random.nextLong(), any(RangeStatus.values()), rangeNumber());
+      case JOURNAL_ROOT ->
+          new Message.JournalRoot(
+              random.longs(random.nextBoolean() ? 1 : Limits.JOURNAL_BUCKETS).boxed().toList());
+      case JOURNAL_ENTRY -> journalEntry();
+      case JOURNAL_DIGEST ->
+          new Message.JournalDigest(
+              0,
+              -1,
+              random.nextLong(Limits.MAX_AGE_MILLIS),
+              random.nextBoolean(),
+              entries(0).stream()
+                  .map(line -> new Message.JournalVersion(line.handle(), line.stateVersion()))
+                  .toList());
     };
+  }
+
+  private int rangeNumber() {
+    return Limits.MAX_RANGE_NUMBER >>> random.nextInt(22);
+  }
+
+  private JournalEntry journalEntry() {
+    JournalEntry entry =
+        new JournalEntry(
+            handle(),
+            Math.max(1, version()),
+            Limits.MAX_AGE_MILLIS >>> random.nextInt(42),
+            text(1, Limits.KEY_BYTES),
+            new Payload(bytes(random.nextInt(Limits.MESSAGE_BYTES - Limits.KEY_BYTES + 1))),
+            signature());
+    return random.nextInt(4) == 0 ? entry.marker() : entry;
   }
 
   private Update.Alive alive() {

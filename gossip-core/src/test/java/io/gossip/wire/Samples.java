@@ -37,6 +37,9 @@ final class Samples {
           new ProtocolRange(1, 2),
           300);
 
+  static final JournalEntry ENTRY =
+      new JournalEntry(BOB, 5, 200, "price", new Payload(ascending(3)), null);
+
   private Samples() {}
 
   /** One of each type, in the order of the types. */
@@ -84,7 +87,13 @@ final class Samples {
             NONCE, RefusalReason.UNREACHABLE, 0, "no answer from 192.0.2.7:7946"),
         new Message.Busy(NONCE, List.of(IPV4, IPV6)),
         new Message.PageRequest(BOB),
-        new Message.Page(ALICE));
+        new Message.Page(ALICE),
+        new Message.Range(NONCE, BOB, ALICE, 7, 3_000),
+        new Message.RangeAck(NONCE, RangeStatus.DONE, 8),
+        new Message.JournalRoot(List.of(NONCE)),
+        ENTRY,
+        new Message.JournalDigest(
+            0, -1, 90_000, true, List.of(new Message.JournalVersion(BOB, 4))));
   }
 
   static final OwnerKey OWNER = new OwnerKey(ascending(OwnerKey.BYTES), true);

@@ -10,13 +10,13 @@ import io.gossip.swim.Signer;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimStats;
-import io.gossip.swim.TokenBucket;
 import io.gossip.swim.diagnosis.Diagnosis;
 import io.gossip.swim.diagnosis.PathProblems;
 import io.gossip.swim.join.Admission;
 import io.gossip.swim.join.JoinRules;
 import io.gossip.swim.join.Joining;
 import io.gossip.swim.join.SeedList;
+import io.gossip.swim.journal.Messaging;
 import io.gossip.swim.members.Convergence;
 import io.gossip.swim.members.Dissemination;
 import io.gossip.swim.members.EngineContext;
@@ -48,9 +48,11 @@ import io.gossip.swim.probe.Relays;
 import io.gossip.swim.probe.TcpChecks;
 import io.gossip.swim.probe.UdpChecks;
 import io.gossip.swim.probe.WatchLinks;
+import io.gossip.swim.spread.Announcement;
+import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.GossipRounds;
 import io.gossip.swim.spread.Leaving;
-import io.gossip.swim.spread.StateBroadcast;
+import io.gossip.swim.spread.UrgentNews;
 import io.gossip.swim.suspicion.ConfirmationPolicy;
 import io.gossip.swim.suspicion.CrashQuorum;
 import io.gossip.swim.suspicion.DepartedCleanup;
@@ -66,7 +68,6 @@ import io.gossip.swim.suspicion.Suspicions;
 import io.gossip.swim.sync.AntiEntropy;
 import io.gossip.swim.sync.LeaveQueries;
 import io.gossip.swim.sync.Reconnecting;
-import io.gossip.swim.transmit.DirectBroadcast;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.PacketSizeProbes;
 import io.gossip.swim.transmit.PacketSizes;
@@ -86,12 +87,6 @@ import org.jspecify.annotations.Nullable;
  * the exchanges with other members follow. Each part uses only parts that are created before it.
  */
 public final class Components {
-
-  /**
-   * Limits bursts, so that no second carries more than the rate and a fifth, whatever came before
-   * it.
-   */
-  private static final double BURSTS_PER_SECOND = 5;
 
   private static final long HOUSEKEEPING_NANOS = 5_000_000_000L;
 
@@ -132,7 +127,10 @@ public final class Components {
   final IncomingWatchLinks incomingLinks;
   final StreamProxy proxy;
   final Leaving leaving;
-  final StateBroadcast stateBroadcast;
+  final Announcement stateBroadcast;
+  final Broadcasts broadcasts;
+  final UrgentNews urgentNews;
+  final Messaging messaging;
   final Reconnecting reconnecting;
   final Receiver receiver;
   final StreamReceiver streamReceiver;
@@ -162,7 +160,7 @@ public final class Components {
             MemberStatus.ALIVE,
             member.address(),
             member.zone(),
-            Protocol.RANGE,
+            config.has(Rule.BROADCASTS) ? Protocol.RANGE : Protocol.FIRST,
             state.version(),
             state.view());
     health = new LocalHealth(config.has(Rule.LOCAL_HEALTH) ? config.maxLocalHealth() : 0);
@@ -184,10 +182,9 @@ public final class Components {
     EngineContext measuring = context.withRandom(new MeasurementRandom(handle));
     ConfirmationPolicy confirmationPolicy = new ConfirmationPolicy(signatures, list);
     convergence = new Convergence(list, rumors);
-    TokenBucket bandwidth =
-        new TokenBucket(config.bandwidth() / BURSTS_PER_SECOND, config.bandwidth());
+
     packetSizes = new PacketSizes(config);
-    outbox = new Outbox(context, packetSizes, health, bandwidth);
+    outbox = new Outbox(context, packetSizes, health);
     sampling = new Sampling(measuring, outbox);
     self = new LocalMember(context, writer, health, signatures, convergence, sampling);
     selector = new PeerSelector(context);
@@ -304,9 +301,11 @@ public final class Components {
             streams,
             tcpChecks,
             outbox);
-    leaving =
-        new Leaving(context, self, incomingLinks, new DirectBroadcast(context, selector, outbox));
-    stateBroadcast = new StateBroadcast(context, new DirectBroadcast(context, selector, outbox));
+    broadcasts = new Broadcasts(context, selector, roundTrips, outbox);
+    urgentNews = new UrgentNews(context, broadcasts);
+    messaging = new Messaging(context, self, tombstones, signatures, selector, broadcasts, outbox);
+    leaving = new Leaving(context, self, incomingLinks, new Announcement(config, broadcasts));
+    stateBroadcast = new Announcement(config, broadcasts);
     reconnecting =
         new Reconnecting(context, prober, joining, new LeaveQueries(list, outbox, random), outbox);
     MemberNews news =
@@ -323,7 +322,7 @@ public final class Components {
             relays,
             reconnecting,
             antiEntropy,
-            signatures,
+            new BroadcastReceiver(context, broadcasts, urgentNews, messaging),
             source,
             convergence);
     streamReceiver =
@@ -381,6 +380,7 @@ public final class Components {
     links.begin(now);
     admission.begin(now);
     diagnosis.begin(now);
+    messaging.start(now);
     seeds.begin(now);
   }
 
@@ -390,6 +390,7 @@ public final class Components {
     lastMinute.read(now);
     packetSizeProbes.repeatTrials(now);
     departedCleanup.forgetOld(now);
+    messaging.sweep(now);
     self.purge(now, config.tombstoneRetention().toNanos());
   }
 

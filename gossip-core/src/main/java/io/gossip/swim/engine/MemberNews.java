@@ -50,6 +50,11 @@ final class MemberNews {
     this.outbox = outbox;
   }
 
+  /** Returns whether news counts only with a signature. */
+  boolean mustBeSigned() {
+    return signatures.areRequired();
+  }
+
   /** Records a packet from a member. Any packet from a member clears its suspicion. */
   void heard(long now, Peer sender, Header header) {
     if (isolation.heard(now)) {

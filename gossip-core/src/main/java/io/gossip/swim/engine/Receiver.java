@@ -15,7 +15,6 @@ import io.gossip.swim.suspicion.IdConflictCheck;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.sync.AntiEntropy;
 import io.gossip.swim.sync.Reconnecting;
-import io.gossip.swim.transmit.Signatures;
 import io.gossip.wire.Header;
 import io.gossip.wire.MalformedPacketException;
 import io.gossip.wire.Message;
@@ -38,6 +37,7 @@ import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,9 +58,10 @@ final class Receiver {
   private final Relays relays;
   private final Reconnecting reconnecting;
   private final AntiEntropy antiEntropy;
-  private final Signatures signatures;
+
   private final PacketOrigin source;
   private final Convergence convergence;
+  private final BroadcastReceiver broadcasts;
   private final PendingPings pings;
   private final SwimStats stats;
 
@@ -74,7 +75,7 @@ final class Receiver {
       Relays relays,
       Reconnecting reconnecting,
       AntiEntropy antiEntropy,
-      Signatures signatures,
+      BroadcastReceiver broadcasts,
       PacketOrigin source,
       Convergence convergence) {
     this.reader = new PacketReader(Header.clusterHash(context.config().cluster()), Protocol.RANGE);
@@ -87,7 +88,7 @@ final class Receiver {
     this.relays = relays;
     this.reconnecting = reconnecting;
     this.antiEntropy = antiEntropy;
-    this.signatures = signatures;
+    this.broadcasts = broadcasts;
     this.source = source;
     this.convergence = convergence;
     this.pings = context.pings();
@@ -141,14 +142,28 @@ final class Receiver {
     List<Message> messages = packet.messages();
     @Nullable Ping ping = null;
     boolean answers = false;
+    boolean isBroadcast = false;
+    List<Update> fresh = new ArrayList<>();
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (message instanceof Ping asked) {
         ping = asked;
+      } else if (BroadcastReceiver.handles(message)) {
+        isBroadcast |= BroadcastReceiver.isOfBroadcast(message);
       } else {
         answers |= message instanceof Ack;
+        long before = list.viewHash();
         handle(now, from, sender, header, message);
+        if (message instanceof Update update && list.viewHash() != before) {
+          fresh.add(update);
+        }
       }
+    }
+    // A process with a new address or generation is known only from the record in its own packet.
+    Peer known = sender == null && isBroadcast ? knownAt(header.sender(), from) : sender;
+    broadcasts.packet(now, known, messages, ping != null, fresh);
+    if (isBroadcast && known != null) {
+      return; // views differ while news is on its way, and a range gets no second answer
     }
     if (sender != null && !answers) {
       boolean probes = !messages.isEmpty() && messages.get(0) instanceof Ping; // else a repair
@@ -200,7 +215,7 @@ final class Receiver {
     } else if (message instanceof WrongTarget wrong) {
       reconnecting.newProcessAnswered(now, from);
       // Where members sign, any node that knows the nonce could send this, so only TCP counts.
-      expect(!signatures.areRequired() && prober.wrongTarget(now, wrong.nonce(), from));
+      expect(!news.mustBeSigned() && prober.wrongTarget(now, wrong.nonce(), from));
     } else if (message instanceof JoinRefused refusal && sender != null && sender.isActive()) {
       refused(now, from, refusal);
     } else if (sender == null || !sender.isActive()) {
@@ -251,7 +266,7 @@ final class Receiver {
   private void refused(long now, InetSocketAddress from, JoinRefused refusal) {
     boolean expected =
         refusal.reason() == RefusalReason.STALE_GENERATION
-            && !signatures.areRequired() // any node could force new generations with it
+            && !news.mustBeSigned() // any node could force new generations with it
             && !self.isLeaving()
             && !self.isFuture(now, refusal.generation());
     if (expected) {

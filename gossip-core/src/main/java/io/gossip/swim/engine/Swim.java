@@ -5,6 +5,7 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import io.gossip.membership.TrailEntry;
+import io.gossip.swim.MessageQuota;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
 import io.gossip.swim.Sharing;
@@ -16,9 +17,11 @@ import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
+import io.gossip.swim.journal.Journals;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.StateLimits;
 import io.gossip.swim.members.Timers;
+import io.gossip.wire.Limits;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -200,6 +203,9 @@ public final class Swim {
   /** Handles a change of the wall clock to this time in milliseconds since 1970. */
   public void clockSet(long now, long millis) {
     enter(now);
+    // The monotonic clock of a suspended machine stands still.
+    long ahead = Math.min(millis - components.self.wallMillis(now), Limits.MAX_AGE_MILLIS);
+    components.messaging.absences.paused(now, Math.max(0, ahead) * 1_000_000);
     if (components.self.clockSet(now, millis)) {
       components.seeds.begin(now);
     }
@@ -229,6 +235,16 @@ public final class Swim {
     settle(now);
   }
 
+  /**
+   * Publishes a valid message that a {@link MessageQuota} has allowed. {@link Output#held} answers
+   * with the ticket.
+   */
+  public void publish(long now, long ticket, String name, byte[] payload) {
+    enter(now);
+    components.messaging.publish(now, ticket, name, payload);
+    settle(now);
+  }
+
   /** Forgets a departed member: it is no longer shown or contacted; its tombstone stays. */
   public void forget(long now, NodeId id) {
     enter(now);
@@ -247,12 +263,12 @@ public final class Swim {
   }
 
   /**
-   * Sends this member's current state directly to at most 128 members, until all of them have it or
-   * the leave time-out is over: see {@link #isSpreading} and {@link #spreadConfirmed}.
+   * Sends this member's current state to all members, until all of them have it or the leave
+   * time-out is over: see {@link #isSpreading} and {@link #spreadConfirmed}.
    */
   public void spread(long now) {
     enter(now);
-    components.stateBroadcast.begin(now);
+    components.stateBroadcast.begin(now, components.list.self().newestState(1));
     settle(now);
   }
 
@@ -274,6 +290,7 @@ public final class Swim {
     long pause = components.isolation.pause(components.timers.next(), now);
     if (pause > 0) {
       components.diagnosis.paused(now, pause);
+      components.messaging.absences.paused(now, pause);
       stats.add(Counter.PAUSES);
       components.isolation.paused(now);
       components.health.add(1);
@@ -293,11 +310,17 @@ public final class Swim {
       }
     }
     if (components.self.isInConflict()) {
+      components.broadcasts.cancelAll();
       components.idConflict.watch(now);
     } else {
+      components.urgentNews.arm(now);
       components.rounds.arm(now);
     }
+    if (!components.messaging.hasUnconfirmed()) {
+      components.leaving.endIfKnown();
+    }
     components.reporter.updatePhase(now);
+    components.messaging.settle(now);
     components.pendingEvents.flush(output);
   }
 
@@ -386,6 +409,11 @@ public final class Swim {
   /** Returns whether large datagrams do not reach some member, though small ones do. */
   public boolean hasNarrowPaths() {
     return components.packetSizes.narrowCount() > 0;
+  }
+
+  /** Returns the journals of all publishers. */
+  public Journals journals() {
+    return components.messaging.journals;
   }
 
   /** Returns the counters; always the same object. */

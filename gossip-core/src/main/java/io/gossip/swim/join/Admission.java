@@ -47,7 +47,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
 
   /** A joiner that has a stream to this node. */
   private static final class Joiner {
-    final long nonce;
+    final Join request;
     final Update.Alive record;
     final List<Update> state;
     final long checkNonce;
@@ -70,8 +70,8 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     /** Whether the joiner has asked for a page that is not sent yet. */
     boolean waitsForPage;
 
-    Joiner(long nonce, Update.Alive record, List<Update> state, long checkNonce) {
-      this.nonce = nonce;
+    Joiner(Join request, Update.Alive record, List<Update> state, long checkNonce) {
+      this.request = request;
       this.record = record;
       this.state = state;
       this.checkNonce = checkNonce;
@@ -143,7 +143,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       stats.add(Counter.JOINERS_REFUSED);
       return;
     }
-    Joiner joiner = new Joiner(join.nonce(), record, state, random.nextLong());
+    Joiner joiner = new Joiner(join, record, state, random.nextLong());
     joiners.put(stream, joiner);
     pings.add(joiner.checkNonce, this);
     output.askedToJoin(stream);
@@ -322,10 +322,11 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       for (int i = 0; i < joiner.state.size(); i++) {
         reconciler.apply(now, joiner.state.get(i), true);
       }
+      reconciler.admitted(now, peer, joiner.request.isAdditional());
     } else {
       addDeath(joiner, answer);
     }
-    answer.add(new JoinAccepted(joiner.nonce, list.activeCount()));
+    answer.add(new JoinAccepted(joiner.request.nonce(), list.activeCount()));
     outbox.frame(now, stream, answer);
   }
 
@@ -427,7 +428,10 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     Joiner joiner = remove(stream);
     if (joiner != null) {
       stats.add(Counter.JOINERS_REFUSED);
-      outbox.frame(now, stream, List.of(new JoinRefused(joiner.nonce, reason, generation, detail)));
+      outbox.frame(
+          now,
+          stream,
+          List.of(new JoinRefused(joiner.request.nonce(), reason, generation, detail)));
       output.close(stream);
     }
   }

@@ -211,11 +211,12 @@ public final class Joining implements Streams.Owner {
   public void connected(long now, long stream) {
     Attempt attempt = attempts.get(stream);
     if (attempt != null) {
+      boolean isAdditional = attempts.values().stream().anyMatch(Attempt::connected);
       attempts.put(
           stream,
           new Attempt(attempt.nonce, attempt.address, attempt.contact, attempt.since, true));
       List<Message> request = new ArrayList<>();
-      request.add(new Join(attempt.nonce));
+      request.add(new Join(attempt.nonce, isAdditional));
       list.self().addRecordTo(0, Peer.STATE_RUMOR_BYTES, request);
       outbox.frame(now, stream, request);
     }

@@ -42,6 +42,7 @@ public final class Dissemination {
   /** The rumors that may wait for each member of the cluster. */
   public static final int RUMORS_PER_MEMBER = 2;
 
+  private static final int TRANSMISSIONS_AFTER_BROADCAST = 2;
   private static final int MIN_CAPACITY = 100;
 
   private final int multiplier;
@@ -49,7 +50,7 @@ public final class Dissemination {
   private final ToIntFunction<Update> sizeOf;
   private final RumorQueue membership = new RumorQueue();
   private final RumorQueue state = new RumorQueue();
-  private final int[] urgentByTransmissions;
+
   private int capacity;
   private long sequence;
   private long dropped;
@@ -79,7 +80,6 @@ public final class Dissemination {
     this.maxCapacity = capacity;
     this.capacity = capacity;
     this.sizeOf = sizeOf;
-    this.urgentByTransmissions = new int[limit(Integer.MAX_VALUE)];
   }
 
   /** Adapts the capacity to the size of the cluster: twice as many rumors as members may wait. */
@@ -90,7 +90,11 @@ public final class Dissemination {
     }
   }
 
-  /** Queues an update. It replaces a waiting one about the same member and of the same kind. */
+  /**
+   * Queues an update. It replaces a waiting one about the same member and of the same kind.
+   *
+   * @param urgent whether this node is the first to know it, and has to broadcast it
+   */
   public void add(Update update, boolean urgent) {
     RumorQueue queue = update instanceof Update.State ? state : membership;
     long subject = update.handle();
@@ -100,9 +104,11 @@ public final class Dissemination {
       dropMostSent();
     }
     Update newest = waiting == null ? update : completed(waiting.update(), update);
-    Rumor rumor = new Rumor(newest, subject, sizeOf.applyAsInt(newest), sequence++, urgent);
+    Rumor rumor = new Rumor(newest, subject, sizeOf.applyAsInt(newest), sequence++);
     queue.add(rumor);
-    countUrgent(rumor, 1);
+    if (urgent) {
+      queue.urgent.add(subject);
+    }
   }
 
   /**
@@ -169,19 +175,45 @@ public final class Dissemination {
         : Math.min(limit, Math.max(MIN_TRANSMISSIONS, limit * MANY_RUMORS / queued));
   }
 
+  /** Makes the waiting rumors about a member urgent: this node is the first to know them. */
+  public void markUrgent(long handle) {
+    membership.urgent.add(handle);
+    state.urgent.add(handle);
+  }
+
+  public boolean hasUrgent() {
+    return !membership.urgent.isEmpty() || !state.urgent.isEmpty();
+  }
+
+  /** Returns the urgent rumors, records before states. They stay queued as ordinary ones. */
+  public List<Update> takeUrgent() {
+
+    List<Update> urgent = new ArrayList<>();
+    for (RumorQueue queue : List.of(membership, state)) {
+      for (long subject : queue.urgent) {
+        Rumor rumor = queue.get(subject);
+        if (rumor != null && !rumor.broadcast()) {
+          urgent.add(rumor.update());
+        }
+      }
+      queue.urgent.clear();
+    }
+    return urgent;
+  }
+
   /**
-   * Returns whether an urgent rumor is still to be sent at once. The last quarter of its
-   * transmissions is left for ordinary rounds, so that a short disturbance does not use up all of
-   * them.
+   * Notes that a broadcast has brought this news. Its rumor is sent only twice, for members that
+   * the broadcast has missed, and not at all after a second broadcast.
    */
-  public boolean hasUrgent(int members) {
-    int eager = limit(members) - limit(members) / 4;
-    for (int i = 0; i < eager; i++) {
-      if (urgentByTransmissions[i] > 0) {
-        return true;
+  public void cameByBroadcast(Update update) {
+    RumorQueue queue = update instanceof Update.State ? state : membership;
+    Rumor rumor = queue.get(update.handle());
+    if (rumor != null) {
+      queue.remove(rumor);
+      if (!rumor.broadcast() && rumor.transmissions() < TRANSMISSIONS_AFTER_BROADCAST) {
+        queue.add(rumor.asBroadcast());
       }
     }
-    return false;
   }
 
   /**
@@ -223,7 +255,6 @@ public final class Dissemination {
         used += rumor.size();
         sent.add(rumor);
         queue.remove(rumor);
-        countUrgent(rumor, -1);
       } else {
         misses++;
       }
@@ -236,9 +267,10 @@ public final class Dissemination {
     for (int i = 0; i < sent.size(); i++) {
       Rumor rumor = sent.get(i).toldOnceMore();
       boolean isState = rumor.update() instanceof Update.State;
-      if (rumor.transmissions() < (isState ? limitOfState : limit)) {
+      int most = isState ? limitOfState : limit;
+      if (rumor.transmissions()
+          < (rumor.broadcast() ? Math.min(most, TRANSMISSIONS_AFTER_BROADCAST) : most)) {
         (isState ? state : membership).add(rumor);
-        countUrgent(rumor, 1);
       }
     }
   }
@@ -259,13 +291,6 @@ public final class Dissemination {
   private void forget(@Nullable Rumor rumor, RumorQueue queue) {
     if (rumor != null) {
       queue.remove(rumor);
-      countUrgent(rumor, -1);
-    }
-  }
-
-  private void countUrgent(Rumor rumor, int change) {
-    if (rumor.urgent()) {
-      urgentByTransmissions[rumor.transmissions()] += change;
     }
   }
 }

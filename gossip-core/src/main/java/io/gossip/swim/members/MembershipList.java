@@ -1,6 +1,7 @@
 package io.gossip.swim.members;
 
 import io.gossip.membership.Member;
+import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.swim.Sharing;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * address. Also keeps the view hash of the active members and the snapshot for users.
  */
 public final class MembershipList {
+
+  /** A member that is alive again, after it was suspected or dead for so long. */
+  public record Return(Peer member, long awayNanos) {}
 
   private static final int MAX_ZONE_NAMES = 1_000;
 
@@ -40,6 +44,8 @@ public final class MembershipList {
   private long viewHash;
   private long version;
   private long lastChange;
+  private int withoutBroadcasts;
+  private @Nullable Return longestReturn;
   private @Nullable Membership snapshot;
 
   public MembershipList(Peer self, Sharing sharing, long now) {
@@ -77,6 +83,11 @@ public final class MembershipList {
   /** The number of active members, with this one. */
   public int activeCount() {
     return active.size();
+  }
+
+  /** The number of other active members whose version has neither broadcasts nor journals. */
+  public int withoutBroadcasts() {
+    return withoutBroadcasts;
   }
 
   /** An active member by its index. The order has no meaning. */
@@ -210,6 +221,20 @@ public final class MembershipList {
     changed(now);
   }
 
+  /** Notes that a member is alive again. */
+  public void returned(Peer peer, long awayNanos) {
+    if (longestReturn == null || longestReturn.awayNanos < awayNanos) {
+      longestReturn = new Return(peer, awayNanos);
+    }
+  }
+
+  /** Returns the return after the longest absence since the last call, if there was any. */
+  public @Nullable Return takeReturn() {
+    Return taken = longestReturn;
+    longestReturn = null;
+    return taken;
+  }
+
   /** Removes a member. */
   public void remove(long now, Peer peer) {
     unindex(peer);
@@ -242,6 +267,10 @@ public final class MembershipList {
       addToLists(peer);
     }
     if (newStatus) {
+      if (record.status() == MemberStatus.ALIVE) {
+        returned(peer, now - peer.since);
+      }
+
       peer.since = now;
     }
     version++;
@@ -352,6 +381,7 @@ public final class MembershipList {
     addToHash(peer.handle, peer.term());
     if (peer != self) {
       zones.add(peer.member);
+      withoutBroadcasts += peer.hasBroadcasts() ? 0 : 1;
     }
   }
 
@@ -359,6 +389,7 @@ public final class MembershipList {
     addToHash(peer.handle, -peer.term());
     if (peer != self) {
       zones.remove(peer.member);
+      withoutBroadcasts -= peer.hasBroadcasts() ? 0 : 1;
     }
   }
 

@@ -4,6 +4,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Signature;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewHash;
@@ -298,6 +299,11 @@ public final class Peer {
     return member.status().isActive();
   }
 
+  /** Returns whether the member passes ranges on and keeps journals. */
+  public boolean hasBroadcasts() {
+    return Protocol.hasBroadcasts(member.protocol());
+  }
+
   public int incarnation() {
     return member.incarnation();
   }
@@ -370,7 +376,7 @@ public final class Peer {
   }
 
   /**
-   * Spreads the member's newest state as a rumor, if it has any.
+   * Spreads the member's newest state as a rumor, if it has any. The owner also broadcasts it.
    *
    * @param hops the number of members that it has passed through, with this node; 0 if that is not
    *     known
@@ -378,7 +384,7 @@ public final class Peer {
   public void spreadState(Dissemination rumors, int hops) {
     Update.State newest = newestState(hops);
     if (newest != null) {
-      rumors.add(newest, true);
+      rumors.add(newest, hops == 1);
     }
   }
 

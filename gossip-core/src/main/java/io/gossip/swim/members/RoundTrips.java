@@ -49,4 +49,13 @@ public final class RoundTrips {
         ? peer.roundTrip().timeout(floor, ceiling)
         : zone.timeout(floor, ceiling);
   }
+
+  /**
+   * Returns when to send a packet again whose repetition does no harm: after twice the usual round
+   * trip of the member's zone.
+   */
+  public long repeatAfter(Peer peer) {
+    RoundTrip zone = zones.get(peer.member.zone());
+    return Math.min(ceiling, Math.max(floor, zone == null ? 2 * floor : 2 * zone.smoothedNanos()));
+  }
 }

@@ -11,16 +11,16 @@ import java.util.Comparator;
  * @param size the bytes that it takes in a packet
  * @param transmissions how often it has been sent
  * @param sequence the number of its insertion; no two are equal
- * @param urgent whether it is sent without waiting for the next gossip round
+ * @param broadcast whether a broadcast has brought it, so that most members have it already
  */
 record Rumor(
-    Update update, long subject, int size, int transmissions, long sequence, boolean urgent) {
+    Update update, long subject, int size, int transmissions, long sequence, boolean broadcast) {
 
   /** The sending order: fewest transmissions first, then the largest, then the oldest. */
   static final Comparator<Rumor> ORDER = Rumor::compare;
 
-  Rumor(Update update, long subject, int size, long sequence, boolean urgent) {
-    this(update, subject, size, 0, sequence, urgent);
+  Rumor(Update update, long subject, int size, long sequence) {
+    this(update, subject, size, 0, sequence, false);
   }
 
   /**
@@ -31,8 +31,12 @@ record Rumor(
     return new Rumor(any, 0, size, transmissions, Long.MIN_VALUE, false);
   }
 
+  Rumor asBroadcast() {
+    return new Rumor(update, subject, size, transmissions, sequence, true);
+  }
+
   Rumor toldOnceMore() {
-    return new Rumor(update, subject, size, transmissions + 1, sequence, urgent);
+    return new Rumor(update, subject, size, transmissions + 1, sequence, broadcast);
   }
 
   private static int compare(Rumor a, Rumor b) {

@@ -1,7 +1,9 @@
 package io.gossip.swim.members;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class RumorQueue {
   private final Map<Long, Rumor> bySubject = new LinkedHashMap<>();
   private final TreeSet<Rumor> inOrder = new TreeSet<>(Rumor.ORDER);
+
+  /** The subjects whose rumors this node has to broadcast. */
+  final Set<Long> urgent = new LinkedHashSet<>();
 
   void add(Rumor rumor) {
     bySubject.put(rumor.subject(), rumor);

@@ -1,10 +1,8 @@
 package io.gossip.swim.spread;
 
 import io.gossip.swim.GossipMode;
-import io.gossip.swim.Rule;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.swim.TokenBucket;
 import io.gossip.swim.members.Convergence;
 import io.gossip.swim.members.Dissemination;
 import io.gossip.swim.members.EngineContext;
@@ -19,21 +17,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 
 /**
  * Runs the rounds of gossip. While there is news, this node sends it to a few members in every
- * interval. Urgent news goes out at once and in quick succession. Without news there are no rounds,
- * except in pull mode.
+ * interval. Without news there are no rounds, except in pull mode.
  */
 public final class GossipRounds {
 
   private final long interval;
-  private final long eagerInterval;
   private final int fanout;
   private final GossipMode mode;
-  private final boolean isEager;
-  private final TokenBucket eager;
   private final Dissemination rumors;
   private final MembershipList list;
   private final PeerSelector selector;
@@ -42,7 +35,6 @@ public final class GossipRounds {
   private final Outbox outbox;
   private final Timers timers;
   private final SwimStats stats;
-  private final RandomGenerator random;
 
   /** The members that got news since the view has its present hash. */
   private final Set<Peer> informed = new LinkedHashSet<>();
@@ -54,7 +46,6 @@ public final class GossipRounds {
 
   private long round;
   private long dropsCounted;
-  private long lastRound = Long.MIN_VALUE / 2;
 
   public GossipRounds(
       EngineContext context,
@@ -63,12 +54,8 @@ public final class GossipRounds {
       Convergence convergence,
       Outbox outbox) {
     this.interval = context.config().gossipInterval().toNanos();
-    this.eagerInterval = context.config().eagerInterval().toNanos();
     this.fanout = context.config().fanout();
     this.mode = context.config().mode();
-    this.isEager = context.config().has(Rule.EAGER_GOSSIP);
-    this.eager = new TokenBucket(context.config().eagerRounds(), 1e9 / interval);
-    this.random = context.random();
     this.rumors = context.rumors();
     this.list = context.list();
     this.selector = selector;
@@ -88,11 +75,8 @@ public final class GossipRounds {
     if (list.activeCount() < 2 || (rumors.isEmpty() && mode != GossipMode.PULL)) {
       return;
     }
-    if (isEager && mode != GossipMode.PULL && rumors.hasUrgent(list.activeCount())) {
-      long soonest = now + random.nextLong(eagerInterval / 4 + 1);
-      armAt(Math.max(lastRound + eagerInterval, eager.availableAt(soonest, 1)));
-    }
-    armAt(Math.max(now, lastRound) + interval); // an eager round comes first, if one is allowed
+
+    armAt(now + interval);
   }
 
   /** Runs a round, if the timer that asks for it is the one that was set last. */
@@ -101,10 +85,7 @@ public final class GossipRounds {
       return;
     }
     next = Long.MAX_VALUE;
-    lastRound = now;
-    if (rumors.hasUrgent(list.activeCount())) {
-      eager.take(now, 1);
-    }
+
     List<Peer> peers = peers();
     if (!outbox.hasRoom(now)) {
       stats.add(Counter.ROUNDS_CAPPED);

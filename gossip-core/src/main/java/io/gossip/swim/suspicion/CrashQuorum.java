@@ -22,7 +22,7 @@ public final class CrashQuorum {
    * The number of members that probe an accused member themselves: those that follow it in the
    * order of handles.
    */
-  private static final int FOLLOWERS = 3;
+  public static final int FOLLOWERS = 3;
 
   private static final int SMALL_CLUSTER = 128;
 
@@ -69,6 +69,19 @@ public final class CrashQuorum {
       return confirmationPolicy.hasEnoughCrashObservers(now, running.charges());
     }
     return running.crashObservers() >= observersNeeded(now);
+  }
+
+  /**
+   * Returns whether this node has to broadcast these accusations, because it has found the crash
+   * itself. Where members sign, all of them may do that, so only the followers broadcast it.
+   */
+  boolean isFirstToTell(Peer peer, List<Update.Charge> charges) {
+    for (Update.Charge charge : charges) {
+      if (charge.accuser() == list.self().handle && charge.evidence().showsCrash()) {
+        return !confirmationPolicy.requiresSeveralObservers() || isFollowerOf(peer);
+      }
+    }
+    return false;
   }
 
   /** Returns whether this node should probe a member itself because others have found a crash. */

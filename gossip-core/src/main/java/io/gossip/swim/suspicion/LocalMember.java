@@ -375,7 +375,7 @@ public final class LocalMember {
     list.replace(now, self, self.member.with(MemberStatus.LEFT));
     signatures.signLeft(self);
     rumors.remove(self.handle);
-    rumors.add(self.left(), true);
+    rumors.add(self.left(), false); // Leaving broadcasts it
   }
 
   /** Forgets deletions that all members have had time to learn. */
@@ -421,7 +421,8 @@ public final class LocalMember {
     rumors.add(self.alive(), true);
   }
 
-  private long wallMillis(long now) {
+  /** Returns the time of the wall clock, as expected from the start. */
+  public long wallMillis(long now) {
     return startMillis + (now - startedAt) / 1_000_000;
   }
 }

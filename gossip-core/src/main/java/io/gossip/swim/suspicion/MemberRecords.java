@@ -174,7 +174,7 @@ public final class MemberRecords {
       pendingEvents.add(new MembershipEvent.Updated(after, before));
     }
     if (spread) {
-      rumors.add(moved ? known.alive() : known.refuted(), true);
+      rumors.add(moved ? known.alive() : known.refuted(), false);
     }
     return known;
   }
@@ -190,8 +190,12 @@ public final class MemberRecords {
       stats.drop(Drop.FILTERED);
       return null;
     }
+    Tombstone end = tombstones.find(handle);
     tombstones.remove(handle);
     Peer peer = new Peer(member, handle, now);
+    if (end != null && end.id() != null) {
+      list.returned(peer, Long.MAX_VALUE); // so long that it was forgotten
+    }
     peer.credential = credential(update);
     if (previous == null) {
       list.add(now, peer);
@@ -218,7 +222,7 @@ public final class MemberRecords {
     }
     order.add(peer.handle);
     if (spread) {
-      rumors.add(peer.alive(), true);
+      rumors.add(peer.alive(), false);
     }
     return peer;
   }
@@ -255,7 +259,7 @@ public final class MemberRecords {
         MemberStatus.ALIVE,
         update.address(),
         list.zoneName(update.zone()),
-        update.protocol().equals(Protocol.RANGE) ? Protocol.RANGE : update.protocol(),
+        Protocol.shared(update.protocol()),
         state.version(),
         state.view());
   }

@@ -14,6 +14,7 @@ import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingEvents;
 import io.gossip.swim.members.ProbeOrder;
+import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.VersionedState;
 import io.gossip.swim.transmit.Signatures;
 import io.gossip.wire.Signature;
@@ -39,7 +40,10 @@ public final class Reconciler {
     GAP
   }
 
+  private static final long FIRST_SEED_NANOS = 100_000_000L;
+
   private final LocalMember self;
+  private final Timers timers;
   private final MembershipList list;
   private final MemberRecords records;
   private final ReturnChecks returns;
@@ -65,6 +69,7 @@ public final class Reconciler {
       RemoteSuspicions remoteSuspicions,
       Convergence convergence) {
     this.self = self;
+    this.timers = context.timers();
     this.list = context.list();
     this.records = records;
     this.returns = returns;
@@ -110,12 +115,22 @@ public final class Reconciler {
     throw new AssertionError(update);
   }
 
+  /**
+   * Broadcasts the record and the state of a member that has joined through this node. An
+   * additional seed does so only if the broadcast of the first one does not come.
+   */
+  public void admitted(long now, Peer joiner, boolean isAdditional) {
+    timers.whileStaying(
+        now + (isAdditional ? FIRST_SEED_NANOS : 0), then -> rumors.markUrgent(joiner.handle));
+  }
+
   /** Takes back a member that was declared dead and has answered at its announced address. */
   public void returned(long now, Update.Alive record) {
     Peer peer = records.apply(now, record, true);
     if (peer != null) {
       peer.setEchoed(true);
       peer.heard(now);
+      rumors.markUrgent(peer.handle);
     }
   }
 
@@ -185,7 +200,7 @@ public final class Reconciler {
         peer.credential = new Credential(known.owner(), signature);
       }
       if (spread) {
-        rumors.add(peer.refuted(), true);
+        rumors.add(peer.refuted(), false);
       }
     }
   }
@@ -207,7 +222,7 @@ public final class Reconciler {
     }
     raise(now, peer, incarnation);
     if (spread) {
-      rumors.add(peer.refuted(), true);
+      rumors.add(peer.refuted(), false);
     }
     return true;
   }
@@ -242,7 +257,7 @@ public final class Reconciler {
     peer.endSuspicion();
     list.replace(now, peer, peer.member.with(MemberStatus.LEFT, update.incarnation()));
     order.remove(peer.handle);
-    rumors.add(update, true);
+    rumors.add(update, false);
     if (wasActive) {
       pendingEvents.add(new MembershipEvent.Left(peer.member));
     }

@@ -178,7 +178,7 @@ public final class Suspicions {
     if (!news && !begun) {
       return false;
     }
-    rumors.add(peer.suspected(), running.crashObservers() > 0);
+    rumors.add(peer.suspected(), crashQuorum.isFirstToTell(peer, charges));
     if (crashQuorum.isProven(now, running)) {
       declareDead(now, peer, incarnation, running.charges(), Note.PROVEN);
     } else {
@@ -419,7 +419,9 @@ public final class Suspicions {
     peer.closeSuspicion(charges);
     list.replace(now, peer, peer.member.with(MemberStatus.DEAD, incarnation));
     order.remove(peer.handle);
-    rumors.add(new Update.Dead(peer.handle, incarnation, peer.charges()), true);
+    boolean urgent =
+        how == Note.PROVEN ? crashQuorum.isFirstToTell(peer, charges) : how != Note.TOLD;
+    rumors.add(new Update.Dead(peer.handle, incarnation, peer.charges()), urgent);
     if (wasActive) {
       pendingEvents.add(
           new MembershipEvent.Failed(

@@ -9,6 +9,7 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.LocalHealth;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
+import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.wire.Header;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
@@ -33,9 +34,6 @@ public final class Outbox {
    */
   private static final int MIN_NEWS_BYTES = 256;
 
-  /** Deaths and leaves may exceed the bandwidth cap by one part in this many. */
-  private static final int DEPARTURE_SHARE = 20;
-
   private final PacketSizes packetSizes;
   private final int datagramBytes;
   private final int datagramOverhead;
@@ -44,6 +42,7 @@ public final class Outbox {
   private final MembershipList list;
   private final Dissemination rumors;
   private final LocalHealth health;
+  private final BandwidthShares shares;
   private final TokenBucket bandwidth;
   private final TokenBucket departureBudget;
   private final SwimStats stats;
@@ -52,9 +51,9 @@ public final class Outbox {
   private final Dissemination.Offer offer = this::put;
   private final Dissemination.Offer offerToSameView = this::putUnlessInViewHash;
   private final Dissemination.Offer offerDepartures = this::putDeparture;
+  private long journalRoot;
 
-  public Outbox(
-      EngineContext context, PacketSizes packetSizes, LocalHealth health, TokenBucket bandwidth) {
+  public Outbox(EngineContext context, PacketSizes packetSizes, LocalHealth health) {
     this.packetSizes = packetSizes;
     this.datagramBytes = context.config().maxPacketSize();
     this.datagramOverhead = context.config().datagramOverhead();
@@ -64,9 +63,9 @@ public final class Outbox {
     this.list = context.list();
     this.rumors = context.rumors();
     this.health = health;
-    this.bandwidth = bandwidth;
-    double departureRate = (double) context.config().bandwidth() / DEPARTURE_SHARE;
-    this.departureBudget = new TokenBucket(departureRate, departureRate);
+    this.shares = new BandwidthShares(context.config());
+    this.bandwidth = shares.all;
+    this.departureBudget = shares.departures;
     this.stats = context.stats();
     this.output = context.output();
   }
@@ -74,6 +73,43 @@ public final class Outbox {
   /** The size limit in bytes of a packet to this member. A single larger message may exceed it. */
   public int room(Peer to) {
     return packetSizes.to(to);
+  }
+
+  /** Returns how the bandwidth is divided. */
+  public BandwidthShares shares() {
+    return shares;
+  }
+
+  /** Sets the root that pings carry from now on; 0 for none. */
+  public void setJournalRoot(long root) {
+    journalRoot = root;
+  }
+
+  /** The size limit in bytes of any packet. */
+  public int largestPacket() {
+    return packetSizes.large();
+  }
+
+  /** Sends these messages in one packet, without rumors. They must fit. */
+  public void sendTogether(long now, Peer to, Share share, List<? extends Message> messages) {
+    if (fill(packetSizes.large(), messages, 0) < messages.size()) {
+      throw new IllegalStateException("messages must fit a datagram: " + messages);
+    }
+    ByteBuffer packet = writer.finish();
+    shares.spend(now, share, packet.remaining() + datagramOverhead);
+    send(now, to.address(), packet);
+  }
+
+  /** Returns how many of the first messages fit into so many bytes; at least one. */
+  public static int countFitting(List<? extends Message> messages, int bytes) {
+    int left = bytes;
+    for (int i = 0; i < messages.size(); i++) {
+      left -= PacketWriter.sizeOf(messages.get(i));
+      if (left < 0) {
+        return Math.max(1, i);
+      }
+    }
+    return messages.size();
   }
 
   /** Returns whether packets to this member are smaller than usual. */
@@ -97,6 +133,9 @@ public final class Outbox {
       put(news);
     }
     put(message);
+    if (journalRoot != 0 && message instanceof Message.Ping && to.hasBroadcasts()) {
+      put(new Message.JournalRoot(List.of(journalRoot)));
+    }
     piggyback(now, to);
     flush(now, to.address());
   }

@@ -12,6 +12,7 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.StateCopy;
 import io.gossip.swim.members.VersionedState;
 import io.gossip.wire.Header;
+import io.gossip.wire.JournalEntry;
 import io.gossip.wire.OwnerKey;
 import io.gossip.wire.Signature;
 import io.gossip.wire.SignedBytes;
@@ -96,6 +97,13 @@ public final class Signatures {
     return new VersionedState(copy.signed(signer.sign(content)));
   }
 
+  /** Returns a message of this node, signed if there is a signer. */
+  public JournalEntry sign(JournalEntry entry) {
+    return signer == null
+        ? entry
+        : entry.withSignature(signer.sign(SignedBytes.entry(cluster, entry)));
+  }
+
   /** Returns this node's own accusation of a member, signed if there is a signer. */
   public Update.Charge ownAccusation(long handle, int incarnation, long self, Evidence evidence) {
     if (signer == null) {
@@ -172,6 +180,11 @@ public final class Signatures {
         peer,
         copy.signature(),
         owner -> SignedBytes.state(cluster, peer.handle, copy.version(), copy.entries()));
+  }
+
+  /** Returns whether this message comes from its publisher. */
+  public boolean admits(Peer publisher, JournalEntry entry) {
+    return isSigned(publisher, entry.signature(), owner -> SignedBytes.entry(cluster, entry));
   }
 
   /** Returns whether this accusation comes from the accuser itself. */

@@ -141,11 +141,11 @@ class AdmissionTest {
         harness,
         joiner,
         new Update.Alive(
-            joiner.id, joiner.generation, 0, joiner.address, "", new ProtocolRange(2, 3), 0));
+            joiner.id, joiner.generation, 0, joiner.address, "", new ProtocolRange(3, 4), 0));
     List<Message> answer = written(harness);
     assertThat(answer).hasSize(1);
     assertThat(((JoinRefused) answer.get(0)).reason()).isEqualTo(RefusalReason.VERSION);
-    assertThat(((JoinRefused) answer.get(0)).detail()).contains("2 to 3");
+    assertThat(((JoinRefused) answer.get(0)).detail()).contains("3 to 4");
     assertThat(joiner.status()).isNull();
   }
 

@@ -274,28 +274,28 @@ class DisseminationTest {
   }
 
   @Test
-  void urgentNewsIsUrgentForThreeQuartersOfItsTransmissions() {
-    assertThat(rumors.hasUrgent(MEMBERS)).isFalse();
+  void urgentNewsIsTakenOnceAndStaysARumor() {
     rumors.add(left(1), false);
-    assertThat(rumors.hasUrgent(MEMBERS)).isFalse();
     rumors.add(left(2), true);
-    for (int i = 0; i < 5; i++) {
-      assertThat(rumors.hasUrgent(MEMBERS)).isTrue();
-      tell(MEMBERS, 1_000);
-    }
-    assertThat(rumors.hasUrgent(MEMBERS)).isFalse();
+    assertThat(rumors.takeUrgent()).containsExactly(left(2));
+    assertThat(rumors.takeUrgent()).isEmpty();
     assertThat(rumors.size()).isEqualTo(2);
   }
 
   @Test
-  void urgencyEndsWithItsRumor() {
-    rumors.add(left(1), true);
+  void newsThatCameByBroadcastIsToldTwice() {
     rumors.add(left(1), false);
-    assertThat(rumors.hasUrgent(MEMBERS)).isFalse();
+    rumors.cameByBroadcast(left(1));
+    assertThat(tell(MEMBERS, 1_000)).containsExactly(left(1));
+    assertThat(tell(MEMBERS, 1_000)).containsExactly(left(1));
+    assertThat(rumors.isEmpty()).isTrue();
+  }
+
+  @Test
+  void urgencyEndsWithItsRumor() {
     rumors.add(state(1, 1, 20), true);
-    assertThat(rumors.hasUrgent(MEMBERS)).isTrue();
     rumors.remove(1);
-    assertThat(rumors.hasUrgent(MEMBERS)).isFalse();
+    assertThat(rumors.takeUrgent()).isEmpty();
   }
 
   @Test
@@ -304,7 +304,7 @@ class DisseminationTest {
     for (int i = 0; i < 5; i++) {
       tell(MEMBERS, 1_000);
     }
-    assertThat(rumors.hasUrgent(1)).isFalse();
+
     assertThat(tell(1, 1_000)).containsExactly(left(1));
     assertThat(rumors.isEmpty()).isTrue();
   }
@@ -360,7 +360,7 @@ class DisseminationTest {
     while (!queue.isEmpty()) {
       tell(queue, 30, 400).forEach(update -> untold.remove(key(update)));
     }
-    assertThat(queue.hasUrgent(30)).isFalse();
+    assertThat(queue.takeUrgent()).isEmpty();
     return untold.size();
   }
 

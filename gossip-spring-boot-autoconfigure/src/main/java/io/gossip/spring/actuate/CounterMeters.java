@@ -23,6 +23,9 @@ final class CounterMeters {
   private static final String WRONG = "Suspicions and deaths of members that proved wrong";
   private static final String DEATHS = "Members declared dead by this node, by kind of evidence";
   private static final String HELD = "Declarations of death that were put off, by reason";
+  private static final String BROADCASTS =
+      "Broadcasts begun, their packets repeated for lack of an answer, and those that a limit"
+          + " stopped";
   private static final String JOINS = "Attempts of this node to join, by outcome";
   private static final String JOINERS = "Nodes that asked this one to join the cluster, by outcome";
   private static final String PACKETS = "Datagrams and TCP frames sent and received";
@@ -78,6 +81,14 @@ final class CounterMeters {
               Counter.ROUNDS_CAPPED,
               "gossip.rounds.capped",
               "Gossip rounds skipped because of the bandwidth limit"),
+          row(Counter.BROADCASTS, "gossip.range.broadcasts", BROADCASTS, "event", "begun"),
+          row(
+              Counter.BROADCASTS_REPEATED,
+              "gossip.range.broadcasts",
+              BROADCASTS,
+              "event",
+              "repeated"),
+          row(Counter.BROADCASTS_CAPPED, "gossip.range.broadcasts", BROADCASTS, "event", "capped"),
           row(Counter.JOINS_ACCEPTED, "gossip.join.attempts", JOINS, "outcome", "accepted"),
           row(Counter.JOINS_FAILED, "gossip.join.attempts", JOINS, "outcome", "failed"),
           row(Counter.JOINERS_ACCEPTED, "gossip.joiners", JOINERS, "outcome", "accepted"),

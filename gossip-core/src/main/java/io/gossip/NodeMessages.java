@@ -1,0 +1,25 @@
+package io.gossip;
+
+import io.gossip.message.MessageListener;
+import io.gossip.message.MessageStats;
+import io.gossip.message.Publication;
+import io.gossip.netty.MessageExchange;
+
+/** The messages of a {@link GossipNode}. */
+record NodeMessages(MessageExchange exchange) implements Messages {
+
+  @Override
+  public Publication publish(String name, byte[] payload) {
+    return exchange.publish(name, payload);
+  }
+
+  @Override
+  public Subscription subscribe(MessageListener listener) {
+    return exchange.subscribe(listener)::run;
+  }
+
+  @Override
+  public MessageStats stats() {
+    return exchange.stats();
+  }
+}

@@ -1,0 +1,256 @@
+package io.gossip.netty;
+
+import io.gossip.membership.Membership;
+import io.gossip.message.MessageListener;
+import io.gossip.message.MessageRefusedException;
+import io.gossip.message.MessageRefusedException.Reason;
+import io.gossip.message.MessageStats;
+import io.gossip.message.MissedMessages;
+import io.gossip.message.Publication;
+import io.gossip.message.ReceivedMessage;
+import io.gossip.swim.MessageQuota;
+import io.gossip.swim.SwimConfig;
+import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.TokenBucket;
+import io.gossip.wire.JournalEntry;
+import io.gossip.wire.Limits;
+import io.gossip.wire.Protocol;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes messages between the threads of the application and the I/O thread, keeps publishers to
+ * the limits, and counts. Thread-safe; it stays the same across stops and starts of the node.
+ */
+public final class MessageExchange {
+
+  private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
+  private static final Logger log = LoggerFactory.getLogger(MessageExchange.class);
+
+  private final EventDispatcher dispatcher;
+  private final int capacity;
+  private final ShellStats stats;
+  private final long createdAt = System.nanoTime();
+  final List<MessageMailbox> mailboxes = new CopyOnWriteArrayList<>();
+
+  // Guarded by this
+  private final Map<Long, CompletableFuture<Void>> unconfirmed = new HashMap<>();
+  private final TokenBucket logLines = new TokenBucket(10, 1.0 / 6);
+  private @Nullable Run run;
+  private boolean hasRun;
+  private long published;
+  private long delivered;
+  private long missed;
+  private long refused;
+  private Duration totalLag = Duration.ZERO;
+  private long minute;
+  private long lagOfMinute;
+  private long lagOfLastMinute;
+
+  private record Run(NodeDriver driver, MessageQuota quota) {}
+
+  MessageExchange(EventDispatcher dispatcher, int capacity, ShellStats stats) {
+    this.dispatcher = dispatcher;
+    this.capacity = capacity;
+    this.stats = stats;
+  }
+
+  /** Publishes a message, or throws the reason why not. */
+  public synchronized Publication publish(String name, byte[] payload) {
+    if (!JournalEntry.isValidName(name)) {
+      throw new IllegalArgumentException(
+          "the name of a message must have 1 to "
+              + Limits.KEY_BYTES
+              + " bytes and no control characters, but was '"
+              + name
+              + "'");
+    }
+    Membership view = dispatcher.view();
+    NodeDriver driver =
+        admit(name, name.getBytes(StandardCharsets.UTF_8).length + payload.length, view);
+    long ticket = published++;
+    byte[] copy = payload.clone();
+    CompletableFuture<Void> held = new CompletableFuture<>();
+    unconfirmed.put(ticket, held);
+    driver.post((swim, now) -> swim.publish(now, ticket, name, copy));
+    int tooOld = tooOld(view);
+    return new Publication(
+        Math.max(0, view.members().size() - 1 - tooOld), tooOld, held.minimalCompletionStage());
+  }
+
+  private NodeDriver admit(String name, int bytes, Membership view) {
+    if (bytes > Limits.MESSAGE_BYTES) {
+      throw refuse(
+          Reason.TOO_LARGE,
+          0,
+          String.format(
+              Locale.ROOT,
+              "%s has %,d bytes, a message has room for %,d: publish where to find it instead",
+              name,
+              bytes,
+              Limits.MESSAGE_BYTES));
+    }
+    if (run == null || run.driver.phase() == Phase.CONFLICT) {
+      throw refuse(
+          Reason.NOT_RUNNING,
+          0,
+          name
+              + " cannot be published, because gossip node "
+              + view.self().id()
+              + (run == null
+                  ? " is not running: publish after its start and before it leaves"
+                  : " is silent: another process has its id"));
+    }
+    long wait = run.quota.take(now(), bytes, view.members().size());
+    if (wait > 0) {
+      throw refuse(
+          Reason.TOO_MANY,
+          wait,
+          String.format(
+              Locale.ROOT,
+              "%s cannot be published for %,d ms, because the cluster publishes more than %,d bytes"
+                  + " a second (a message counts as at least %d): publish less, or raise"
+                  + " gossip.swim.bandwidth on all members",
+              name,
+              wait / 1_000_000 + 1,
+              run.quota.bytesPerSecond(),
+              MessageQuota.LEAST_BYTES));
+    }
+    return run.driver;
+  }
+
+  private MessageRefusedException refuse(Reason reason, long waitNanos, String text) {
+    refused++;
+    return new MessageRefusedException(reason, Duration.ofNanos(waitNanos), text);
+  }
+
+  /** Calls the listener for each message, until the returned action is run. */
+  public Runnable subscribe(MessageListener listener) {
+    MessageMailbox mailbox = new MessageMailbox(listener, capacity, stats);
+    mailboxes.add(mailbox);
+    return () -> unsubscribe(mailbox);
+  }
+
+  private synchronized void unsubscribe(MessageMailbox mailbox) {
+    mailboxes.remove(mailbox);
+    mailbox.clear();
+  }
+
+  /** Returns the counts over all runs. */
+  public synchronized MessageStats stats() {
+    forgetOldLag();
+    return new MessageStats(
+        published,
+        delivered,
+        missed,
+        refused,
+        totalLag,
+        Duration.ofNanos(Math.max(lagOfMinute, lagOfLastMinute)),
+        mailboxes.stream().mapToInt(MessageMailbox::waiting).max().orElse(0),
+        tooOld(dispatcher.view()));
+  }
+
+  /** Begins a run of the node. What was published since the last one does not arrive. */
+  synchronized void begin(NodeDriver driver, SwimConfig config) {
+    run = new Run(driver, new MessageQuota(config));
+    if (hasRun) {
+      missed(new MissedMessages(MissedMessages.Reason.AWAY, null, 0));
+    }
+    hasRun = true;
+  }
+
+  /**
+   * Refuses further messages. Those accepted so far reach the I/O thread before a leave or a stop
+   * that follows.
+   */
+  synchronized void refuseFurther() {
+    run = null;
+  }
+
+  /** Ends a run of the node. */
+  synchronized void end() {
+    List.copyOf(unconfirmed.keySet()).forEach(ticket -> held(ticket, false));
+  }
+
+  synchronized void received(ReceivedMessage message) {
+    if (run != null) {
+      run.quota.received(now(), message);
+    }
+    delivered++;
+    totalLag = totalLag.plus(message.age());
+    forgetOldLag();
+    lagOfMinute = Math.max(lagOfMinute, message.age().toNanos());
+    offer(listener -> listener.onMessage(message));
+  }
+
+  synchronized void missed(MissedMessages report) {
+    count(report);
+    offer(listener -> listener.onMissed(report));
+  }
+
+  synchronized void held(long ticket, boolean isHeld) {
+    CompletableFuture<Void> held = unconfirmed.remove(ticket);
+    if (held != null && isHeld) {
+      dispatcher.execute(() -> held.complete(null));
+    } else if (held != null) {
+      dispatcher.execute(
+          () ->
+              held.completeExceptionally(
+                  new IllegalStateException(
+                      "too few members have confirmed the message before it expired or this node"
+                          + " stopped; it may be lost")));
+    }
+  }
+
+  private void offer(Consumer<MessageListener> call) {
+    for (MessageMailbox mailbox : mailboxes) {
+      MissedMessages overflow = mailbox.offer(call);
+      if (overflow != null) {
+        count(overflow);
+      }
+    }
+    dispatcher.deliver();
+  }
+
+  private void count(MissedMessages report) {
+    if (report.reason() == MissedMessages.Reason.AWAY && delivered == 0) {
+      return; // as far as this node knows, the cluster does not use messages
+    }
+    missed++;
+    if (logLines.take(now(), 1)) {
+      log.warn(
+          "{}. Listeners are told, so that they can load their data again", report.description());
+    }
+  }
+
+  private void forgetOldLag() {
+    long current = now() / MINUTE;
+    if (current != minute) {
+      lagOfLastMinute = current == minute + 1 ? lagOfMinute : 0;
+      lagOfMinute = 0;
+      minute = current;
+    }
+  }
+
+  private static int tooOld(Membership view) {
+    return (int)
+        view.members().stream()
+            .filter(member -> !Protocol.hasBroadcasts(member.protocol()))
+            .count();
+  }
+
+  private long now() {
+    return System.nanoTime() - createdAt;
+  }
+}

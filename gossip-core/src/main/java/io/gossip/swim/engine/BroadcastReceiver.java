@@ -1,0 +1,107 @@
+package io.gossip.swim.engine;
+
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.journal.Messaging;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.spread.Broadcasts;
+import io.gossip.swim.spread.UrgentNews;
+import io.gossip.wire.JournalEntry;
+import io.gossip.wire.Message;
+import io.gossip.wire.Update;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles what protocol version 2 has added to datagrams: ranges and journals. Their sender may
+ * have left or been declared dead; its messages still count.
+ */
+final class BroadcastReceiver {
+
+  private static final List<Long> NO_JOURNALS = List.of(0L);
+
+  private final MembershipList list;
+  private final SwimStats stats;
+  private final Broadcasts broadcasts;
+  private final UrgentNews urgentNews;
+  private final Messaging messaging;
+
+  BroadcastReceiver(
+      EngineContext context, Broadcasts broadcasts, UrgentNews urgentNews, Messaging messaging) {
+    this.list = context.list();
+    this.stats = context.stats();
+    this.broadcasts = broadcasts;
+    this.urgentNews = urgentNews;
+    this.messaging = messaging;
+  }
+
+  static boolean handles(Message message) {
+    return isOfBroadcast(message)
+        || message instanceof Message.JournalRoot
+        || message instanceof JournalEntry
+        || message instanceof Message.JournalDigest;
+  }
+
+  static boolean isOfBroadcast(Message message) {
+    return message instanceof Message.Range || message instanceof Message.RangeAck;
+  }
+
+  /**
+   * Handles a packet after its updates have been applied.
+   *
+   * @param hasPing whether it contains a ping
+   * @param fresh its updates that have changed the view
+   */
+  void packet(
+      long now,
+      @Nullable Peer sender,
+      List<Message> messages,
+      boolean hasPing,
+      List<Update> fresh) {
+    if (sender != null && sender.hasBroadcasts() && list.self().hasBroadcasts()) {
+      fromMember(now, sender, messages, hasPing);
+      return;
+    }
+    if (sender != null && !hasPing) { // with a ping, an old member tells all members itself
+      fresh.forEach(urgentNews::learnedFromOldMember);
+    }
+    for (Message message : messages) {
+      if (handles(message)) {
+        stats.drop(Drop.UNKNOWN);
+      }
+    }
+  }
+
+  private void fromMember(long now, Peer sender, List<Message> messages, boolean hasPing) {
+    Message.Range range = null;
+    List<Long> sums = hasPing ? NO_JOURNALS : null;
+    for (int i = 0; i < messages.size(); i++) {
+      Message message = messages.get(i);
+      if (message instanceof Message.Range given) {
+        range = given;
+      } else if (message instanceof Message.RangeAck ack) {
+        broadcasts.answered(now, sender, ack);
+      } else if (message instanceof Message.JournalRoot root) {
+        sums = root.sums();
+      } else if (message instanceof JournalEntry entry) {
+        messaging.entryReceived(now, sender, entry);
+      } else if (message instanceof Message.JournalDigest digest) {
+        messaging.digestReceived(now, sender, digest);
+      }
+    }
+    if (range != null) {
+      broadcasts.received(
+          now,
+          sender,
+          range,
+          messages.get(0) instanceof JournalEntry
+              ? messaging.accepted(messages)
+              : urgentNews.accepted(now, messages));
+    }
+    if (sums != null) {
+      messaging.rootReceived(now, sender, sums);
+    }
+  }
+}

@@ -1,0 +1,269 @@
+package io.gossip.swim.spread;
+
+import io.gossip.membership.MemberStatus;
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.PendingPings;
+import io.gossip.swim.members.RoundTrips;
+import io.gossip.swim.members.Timers;
+import io.gossip.swim.transmit.BandwidthShares;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Limits;
+import io.gossip.wire.Message;
+import io.gossip.wire.Message.RangeAck;
+import io.gossip.wire.RangeStatus;
+import io.gossip.wire.Update;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's part of one range broadcast: it sends the news to the members that it has given
+ * ranges, until each has answered. The range of a member that declines or stays silent goes to
+ * other members.
+ *
+ * <p>A <em>counted</em> broadcast also finds out how many members have the news: each member
+ * answers once more when its whole range has answered.
+ */
+public final class Broadcast implements PendingPings.Sender {
+
+  /** What the broadcasts of one node share. */
+  record Tools(EngineContext context, Ranges ranges, RoundTrips roundTrips, Outbox outbox) {}
+
+  private static final int TRIES_WITH_RANGE = 2;
+  private static final int TRIES = 5;
+
+  /** How often a range is given to other members. If so many fail, gossip and repair have to do. */
+  private static final int REASSIGNMENTS = 3;
+
+  private static final long UNCOUNTED_NANOS = 2_000_000_000L;
+  private static final long ASK_AGAIN_NANOS = 200_000_000L;
+
+  /** A range whose member has not finished. */
+  private static final class Part {
+    final Ranges.Range range;
+    final long nonce;
+    final int reassigned;
+    long due;
+    int unanswered;
+    boolean isAccepted;
+    int reached;
+
+    Part(Ranges.Range range, long nonce, int reassigned) {
+      this.range = range;
+      this.nonce = nonce;
+      this.reassigned = reassigned;
+    }
+  }
+
+  private final Tools tools;
+  private final EngineContext context;
+  private final News news;
+  private final boolean isCounted;
+  private final long deadline;
+  private final Map<Long, Part> parts = new LinkedHashMap<>();
+  private Consumer<Peer> onAnswer = member -> {};
+  private Timers.Action onEnd = now -> {};
+  private int reachedByFinished;
+  private long timerDue = Long.MAX_VALUE;
+  private boolean lacksBandwidth;
+
+  /**
+   * Creates a broadcast without ranges.
+   *
+   * @param waitNanos the time in which it counts the members reached; 0 if it does not
+   */
+  Broadcast(Tools tools, long now, News news, long waitNanos) {
+    this.tools = tools;
+    this.context = tools.context;
+    this.news = news;
+    this.isCounted = waitNanos > 0;
+    this.deadline = now + (isCounted ? waitNanos : UNCOUNTED_NANOS);
+  }
+
+  /** Sets what happens when a member answers that it has the news. */
+  public void onAnswer(Consumer<Peer> action) {
+    onAnswer = action;
+  }
+
+  /** Sets what happens when a broadcast that is under way ends. */
+  void onEnd(Timers.Action action) {
+    onEnd = action;
+  }
+
+  void begin(long now, List<Ranges.Range> ranges) {
+    ranges.forEach(range -> add(range, 0));
+    proceed(now);
+  }
+
+  /** Ends the broadcast. What has been counted stays. */
+  void cancel() {
+    List.copyOf(parts.values()).forEach(this::finish);
+  }
+
+  boolean isDone() {
+    return parts.isEmpty();
+  }
+
+  /** Returns whether packets wait for bandwidth. */
+  public boolean lacksBandwidth() {
+    return lacksBandwidth && !isDone();
+  }
+
+  /** Returns the number of other members that are known to have the news. */
+  int reached() {
+    return reachedByFinished + parts.values().stream().mapToInt(part -> part.reached).sum();
+  }
+
+  /** Handles the answer of a member of protocol version 1, which was told with a ping. */
+  @Override
+  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
+    boolean hasNews =
+        !(news.messages().apply(now).get(0) instanceof Update.State state)
+            || answer.held() >= state.to();
+    RangeAck ack = new RangeAck(answer.nonce(), RangeStatus.DECLINED, hasNews ? 1 : 0);
+    return answered(now, answer.member(), ack)
+        ? PendingPings.Result.PROOF
+        : PendingPings.Result.UNEXPECTED;
+  }
+
+  /** Handles an answer, and returns whether it was expected. */
+  boolean answered(long now, @Nullable Peer sender, RangeAck ack) {
+    Part part = parts.get(ack.nonce());
+    if (part == null || part.range.member() != sender) {
+      return false;
+    }
+    part.reached = Math.max(part.reached, Math.min(ack.reached(), part.range.others() + 1));
+    if (part.reached > 0) {
+      onAnswer.accept(part.range.member());
+    }
+    switch (ack.status()) {
+      case DONE -> finish(part);
+      case WORKING -> {
+        part.isAccepted = true;
+        part.unanswered = 0;
+        part.due = now + ASK_AGAIN_NANOS;
+      }
+      case DECLINED -> reassign(now, part, isCounted && part.reached == 0, now + ASK_AGAIN_NANOS);
+    }
+    proceed(now);
+    return true;
+  }
+
+  private void proceed(long now) {
+    for (Part part : List.copyOf(parts.values())) {
+      if (now >= deadline) {
+        finish(part);
+      } else if (part.due <= now) {
+        checkSilence(now, part);
+      }
+    }
+    lacksBandwidth = false;
+    long next = deadline;
+    for (Part part : parts.values()) {
+      if (part.due <= now) {
+        send(now, part);
+      }
+      next = Math.min(next, part.due);
+    }
+    if (parts.isEmpty()) {
+      onEnd.run(now);
+    } else if (next < timerDue) {
+      timerDue = next;
+      context.timers().always(next, this::timedOut);
+    }
+  }
+
+  private void timedOut(long now) {
+    if (now >= timerDue && !isDone()) {
+      timerDue = Long.MAX_VALUE;
+      proceed(now);
+    }
+  }
+
+  private void checkSilence(long now, Part part) {
+    Peer member = part.range.member();
+    if (!member.isActive() || context.list().find(member.handle) != member) {
+      reassign(now, part, false, now);
+    } else if (part.unanswered >= TRIES_WITH_RANGE
+        && (part.range.others() > 0 || part.isAccepted)) {
+      reassign(now, part, part.reached == 0, now);
+    } else if (!isCounted
+        && part.unanswered >= (member.status() == MemberStatus.ALIVE ? TRIES : 1)) {
+      finish(part);
+    }
+  }
+
+  /**
+   * Gives the rest of a range to other members, and perhaps tells its member alone at {@code due}.
+   */
+  private void reassign(long now, Part part, boolean tellsAgain, long due) {
+    Ranges.Range range = part.range;
+    part.reached = Math.min(1, part.reached); // the others are counted again
+    finish(part);
+    if (range.others() > 0 && (isCounted || part.reassigned < REASSIGNMENTS)) {
+      for (Ranges.Range rest :
+          tools.ranges.divide(now, range.member(), range.from(), range.to(), 2)) {
+        add(rest, part.reassigned + 1);
+      }
+    }
+    if (tellsAgain) {
+      Part alone = add(Ranges.Range.only(range.member()), part.reassigned);
+      alone.unanswered = part.unanswered;
+      alone.due = due;
+    }
+  }
+
+  private void send(long now, Part part) {
+    if (tools.outbox.shares().room(now, news.share()) <= 0) {
+      lacksBandwidth = true;
+      part.due = now + BandwidthShares.RETRY_NANOS;
+      return;
+    }
+    Peer member = part.range.member();
+    List<Message> packet =
+        new ArrayList<>(part.isAccepted ? List.of() : news.messages().apply(now));
+    packet.add(request(now, part));
+    tools.outbox.sendTogether(now, member, news.share(), packet);
+    if (part.unanswered++ > 0) {
+      context.stats().add(SwimStats.Counter.BROADCASTS_REPEATED);
+    }
+    long timeout = tools.roundTrips.repeatAfter(member) * Math.max(1, part.unanswered - 1);
+    part.due =
+        now
+            + (isCounted && part.range.others() == 0
+                ? Math.min(timeout, ASK_AGAIN_NANOS)
+                : timeout);
+  }
+
+  private Message request(long now, Part part) {
+    Ranges.Range range = part.range;
+    if (!range.member().hasBroadcasts() || !context.list().self().hasBroadcasts()) {
+      return new Message.Ping(part.nonce, range.member().handle);
+    }
+    long waitMillis = isCounted ? Math.max(1, (deadline - now) / 1_000_000) : 0;
+    return new Message.Range(
+        part.nonce,
+        range.from(),
+        range.to(),
+        Math.min(range.others(), Limits.MAX_RANGE_NUMBER),
+        (int) Math.min(waitMillis, Limits.MAX_RANGE_NUMBER));
+  }
+
+  private Part add(Ranges.Range range, int reassigned) {
+    Part part = new Part(range, context.random().nextLong(), reassigned);
+    parts.put(part.nonce, part);
+    context.pings().add(part.nonce, this);
+    return part;
+  }
+
+  private void finish(Part part) {
+    parts.remove(part.nonce);
+    context.pings().remove(part.nonce);
+    reachedByFinished += part.reached;
+  }
+}

@@ -1,0 +1,218 @@
+package io.gossip.swim.spread;
+
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.SwimStats.Counter;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.members.PendingPings;
+import io.gossip.swim.members.RoundTrips;
+import io.gossip.swim.transmit.BandwidthShares.Share;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Limits;
+import io.gossip.wire.Message;
+import io.gossip.wire.Message.RangeAck;
+import io.gossip.wire.PacketWriter;
+import io.gossip.wire.RangeStatus;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The range broadcast, which tells each member once (ADR 39). The first sender divides the handles
+ * into ranges and gives each to one member, which divides its range again. Members need not have
+ * equal views for that.
+ */
+public final class Broadcasts {
+
+  /** The largest size of a packet of a broadcast without its news. */
+  private static final int OVERHEAD =
+      PacketWriter.OVERHEAD
+          + PacketWriter.sizeOf(
+              new Message.Range(0, 0, 0, Limits.MAX_RANGE_NUMBER, Limits.MAX_RANGE_NUMBER));
+
+  private static final int MOST_PARTS = 8;
+
+  /** The broadcasts of each share that may be under way at this node. */
+  private static final int MOST_UNDER_WAY = 64;
+
+  private static final int MOST_REMEMBERED = 64;
+  private static final long LONGEST_WAIT_NANOS = 30_000_000_000L;
+
+  /** The members of protocol version 1 that are told directly. They tell each other by gossip. */
+  private static final int OLD_MEMBERS = 16;
+
+  private static final int OLD_MEMBERS_COUNTED = 128;
+
+  private final MembershipList list;
+  private final PendingPings pings;
+  private final SwimStats stats;
+  private final PeerSelector selector;
+  private final Outbox outbox;
+  private final Ranges ranges;
+  private final Broadcast.Tools tools;
+  private final Map<Share, List<Broadcast>> underWay = new EnumMap<>(Share.class);
+
+  /**
+   * The latest ranges that this node has taken, by nonce, so that a repeated one is only answered.
+   */
+  private final Map<Long, Broadcast> taken = new LinkedHashMap<>();
+
+  public Broadcasts(
+      EngineContext context, PeerSelector selector, RoundTrips roundTrips, Outbox outbox) {
+    this.list = context.list();
+    this.pings = context.pings();
+    this.stats = context.stats();
+    this.selector = selector;
+    this.outbox = outbox;
+    this.ranges = new Ranges(context);
+    this.tools = new Broadcast.Tools(context, ranges, roundTrips, outbox);
+  }
+
+  /** Returns how many of the first messages go into one broadcast. */
+  public int countFitting(List<? extends Message> messages) {
+    return Outbox.countFitting(messages, outbox.room(list.self()) - OVERHEAD);
+  }
+
+  /** Returns whether one more broadcast is within the limits now. */
+  public boolean hasRoomFor(long now, News news) {
+    return outbox.shares().room(now, news.share()) > 0
+        && underWay(news.share()).size() < MOST_UNDER_WAY
+        && OVERHEAD + news.bytes(now + LONGEST_WAIT_NANOS) <= outbox.largestPacket();
+  }
+
+  /**
+   * Tells all members.
+   *
+   * @param waitNanos the time in which the members that have the news are counted; 0 if they are
+   *     not
+   */
+  public Broadcast begin(long now, News news, long waitNanos) {
+    stats.add(Counter.BROADCASTS);
+    Peer self = list.self();
+    List<Ranges.Range> all = new ArrayList<>();
+    if (self.hasBroadcasts()) {
+      all.addAll(ranges.otherRegions(now));
+      all.addAll(ranges.divide(now, self, 0, -1, parts(now, news)));
+    }
+    if (news.share() != Share.MESSAGES && (list.withoutBroadcasts() > 0 || !self.hasBroadcasts())) {
+      for (Peer old :
+          selector.pickRare(
+              waitNanos > 0 ? OLD_MEMBERS_COUNTED : OLD_MEMBERS,
+              peer -> !peer.hasBroadcasts() || !self.hasBroadcasts())) {
+        if (waitNanos > 0) {
+          all.add(Ranges.Range.only(old));
+        } else {
+          tell(now, news, old);
+        }
+      }
+    }
+    return run(now, news, waitNanos, all);
+  }
+
+  /** Tells one member once, if there is bandwidth for it. */
+  void tell(long now, News news, Peer member) {
+    if (hasRoomFor(now, news)) {
+      outbox.sendTogether(now, member, news.share(), news.messages().apply(now));
+    }
+  }
+
+  /**
+   * Handles a range after the news of its packet has been applied.
+   *
+   * @param news the news as this node has it now; {@code null} if it has not accepted it. So no
+   *     member passes on what it has not checked
+   */
+  public void received(long now, Peer sender, Message.Range range, @Nullable News news) {
+    Broadcast broadcast = taken.get(range.nonce());
+    if (broadcast != null) {
+      report(now, sender, range, broadcast);
+      return;
+    }
+    Peer self = list.self();
+    if (news == null
+        || Long.compareUnsigned(self.handle, range.from()) < 0
+        || Long.compareUnsigned(self.handle, range.to()) > 0) {
+      answer(now, sender, range, RangeStatus.DECLINED, 0);
+      return;
+    }
+    List<Ranges.Range> parts = ranges.divide(now, self, range.from(), range.to(), parts(now, news));
+    parts.removeIf(part -> part.member() == sender); // an honest sender leaves itself out
+    int known = parts.stream().mapToInt(part -> part.others() + 1).sum();
+    if (known < range.members() - range.members() / MOST_PARTS || !self.isActive()) {
+      answer(now, sender, range, RangeStatus.DECLINED, 1);
+    } else if (parts.isEmpty()) {
+      answer(now, sender, range, RangeStatus.DONE, 1);
+    } else if (hasRoomFor(now, news)) {
+      passOn(now, sender, range, news, parts);
+    } else {
+      stats.add(Counter.BROADCASTS_CAPPED);
+      answer(now, sender, range, RangeStatus.DECLINED, 1);
+    }
+  }
+
+  /** Handles an answer. One that comes twice is normal, because packets are repeated. */
+  public void answered(long now, Peer sender, RangeAck ack) {
+    if (pings.senderOf(ack.nonce()) instanceof Broadcast broadcast) {
+      broadcast.answered(now, sender, ack);
+    }
+  }
+
+  /** Ends all broadcasts, because this node has to be silent. */
+  public void cancelAll() {
+    underWay.values().forEach(each -> each.forEach(Broadcast::cancel));
+  }
+
+  private void passOn(
+      long now, Peer sender, Message.Range range, News news, List<Ranges.Range> parts) {
+    Broadcast broadcast =
+        run(now, news, Math.min(LONGEST_WAIT_NANOS, range.waitMillis() * 1_000_000L), parts);
+    taken.put(range.nonce(), broadcast);
+    if (taken.size() > MOST_REMEMBERED) {
+      taken.remove(taken.keySet().iterator().next());
+    }
+    if (range.waitMillis() > 0) {
+      broadcast.onEnd(then -> report(then, sender, range, broadcast));
+    }
+    report(now, sender, range, broadcast);
+  }
+
+  private Broadcast run(long now, News news, long waitNanos, List<Ranges.Range> parts) {
+    Broadcast broadcast = new Broadcast(tools, now, news, waitNanos);
+    underWay(news.share()).add(broadcast);
+    broadcast.begin(now, parts);
+    return broadcast;
+  }
+
+  private void report(long now, Peer sender, Message.Range range, Broadcast broadcast) {
+    boolean isDone = range.waitMillis() == 0 || broadcast.isDone();
+    answer(
+        now,
+        sender,
+        range,
+        isDone ? RangeStatus.DONE : RangeStatus.WORKING,
+        Math.min(1 + broadcast.reached(), Limits.MAX_RANGE_NUMBER));
+  }
+
+  private void answer(long now, Peer sender, Message.Range range, RangeStatus status, int reached) {
+    outbox.sendBare(now, sender.address(), new RangeAck(range.nonce(), status, reached));
+  }
+
+  /**
+   * A node with little bandwidth left makes fewer parts, and so leaves more of the work to others.
+   */
+  private int parts(long now, News news) {
+    int packets = outbox.shares().room(now, news.share()) / (OVERHEAD + news.bytes(now));
+    return Math.max(1, Math.min(MOST_PARTS, packets));
+  }
+
+  private List<Broadcast> underWay(Share share) {
+    List<Broadcast> running = underWay.computeIfAbsent(share, key -> new ArrayList<>());
+    running.removeIf(Broadcast::isDone);
+    return running;
+  }
+}

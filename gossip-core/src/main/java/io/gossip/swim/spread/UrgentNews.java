@@ -1,0 +1,207 @@
+package io.gossip.swim.spread;
+
+import io.gossip.membership.MemberStatus;
+import io.gossip.membership.Precedence;
+import io.gossip.swim.GossipMode;
+import io.gossip.swim.Rule;
+import io.gossip.swim.SwimConfig;
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.SwimStats.Counter;
+import io.gossip.swim.TokenBucket;
+import io.gossip.swim.members.Dissemination;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.Timers;
+import io.gossip.swim.suspicion.CrashQuorum;
+import io.gossip.swim.transmit.BandwidthShares.Share;
+import io.gossip.wire.Message;
+import io.gossip.wire.Update;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Broadcasts the news about members that this node is the first to know, and decides what it passes
+ * on for others.
+ *
+ * <p>Each broadcast costs a packet per member, while gossip puts many rumors into one. So the
+ * cluster as a whole makes only a limited number of broadcasts; each member counts those that it
+ * gets.
+ */
+public final class UrgentNews {
+
+  /** An accusation of a crash that is not proven within this time goes to all members. */
+  private static final long PROOF_NANOS = 20_000_000L;
+
+  private final MembershipList list;
+  private final Dissemination rumors;
+  private final RandomGenerator random;
+  private final SwimStats stats;
+  private final Broadcasts broadcasts;
+  private final boolean isEnabled;
+  private final TokenBucket livenessBudget;
+  private final TokenBucket changesBudget;
+  private final Timers timers;
+  private boolean isArmed;
+
+  public UrgentNews(EngineContext context, Broadcasts broadcasts) {
+    this.list = context.list();
+    this.rumors = context.rumors();
+    this.random = context.random();
+    this.stats = context.stats();
+    this.broadcasts = broadcasts;
+    this.timers = context.timers();
+    SwimConfig config = context.config();
+    this.isEnabled = config.has(Rule.EAGER_GOSSIP) && config.mode() != GossipMode.PULL;
+    double perSecond = 1e9 / config.eagerInterval().toNanos();
+    this.livenessBudget = new TokenBucket(config.eagerRounds(), perSecond);
+    this.changesBudget = new TokenBucket(config.eagerRounds(), perSecond);
+  }
+
+  /**
+   * Plans the broadcast of urgent rumors. It has to be called after every input. They are not sent
+   * as a reply, and those of one read from the socket share packets.
+   */
+  public void arm(long now) {
+    if (!isArmed && rumors.hasUrgent()) {
+      isArmed = true;
+      timers.whileMember(now + 1, this::send);
+    }
+  }
+
+  private void send(long now) {
+    isArmed = false;
+    List<Update> forAll = new ArrayList<>();
+    for (Update update : rumors.takeUrgent()) {
+      Peer subject = list.find(update.handle());
+      if (isEnabled && subject != null && update instanceof Update.Suspect) {
+        tellFollowersFirst(now, subject, update);
+      } else if (isEnabled) {
+        forAll.add(update);
+      }
+    }
+    broadcast(now, forAll);
+  }
+
+  /**
+   * The members that follow a crashed one find the crash in the same moment. Together they prove
+   * it, and the others need only the news of the death.
+   */
+  private void tellFollowersFirst(long now, Peer suspect, Update accusation) {
+    for (Peer follower : list.following(suspect, CrashQuorum.FOLLOWERS)) {
+      if (follower != list.self()) {
+        broadcasts.tell(now, News.of(List.of(accusation)), follower);
+      }
+    }
+    timers.whileStaying(
+        now + PROOF_NANOS,
+        then -> {
+          if (suspect.suspicion() != null && list.find(suspect.handle) == suspect) {
+            broadcast(then, List.of(suspect.suspected()));
+          }
+        });
+  }
+
+  private void broadcast(long now, List<Update> updates) {
+    List<Update> urgent = updates;
+    while (!urgent.isEmpty() && list.activeCount() > 1) {
+      int count = broadcasts.countFitting(urgent);
+      News news = News.of(urgent.subList(0, count));
+      if (broadcasts.hasRoomFor(now, news) && budget(news).take(now, 1)) {
+        broadcasts.begin(now, news, 0);
+      } else {
+        stats.add(Counter.BROADCASTS_CAPPED);
+      }
+      urgent = urgent.subList(count, urgent.size());
+    }
+  }
+
+  /**
+   * Handles news that a member of protocol version 1 has brought. It cannot broadcast, so a few of
+   * the members that it tells do that for it.
+   */
+  public void learnedFromOldMember(Update update) {
+    if (list.self().hasBroadcasts()
+        && list.activeCount() - list.withoutBroadcasts() > 1
+        && random.nextInt(Math.max(1, list.withoutBroadcasts())) == 0) {
+      rumors.markUrgent(update.handle());
+    }
+  }
+
+  /**
+   * Returns what this node passes on for the updates of a broadcast; {@code null} if it has not
+   * accepted one of them.
+   */
+  public @Nullable News accepted(long now, List<Message> packet) {
+    List<Update> own = new ArrayList<>();
+    for (Message message : packet) {
+      if (message instanceof Update update) {
+        Update known = ownVersion(update);
+        if (known == null) {
+          return null;
+        }
+        own.add(known);
+      }
+    }
+    if (own.isEmpty()) {
+      return null;
+    }
+    News news = News.of(own);
+    TokenBucket budget = budget(news);
+    if (budget.has(now, 1) && list.withoutBroadcasts() == 0) {
+      own.forEach(rumors::cameByBroadcast);
+    }
+    budget.spend(now, 1);
+    return news;
+  }
+
+  /**
+   * Returns the same news or later one from this node's view; {@code null} if the view is behind.
+   */
+  private @Nullable Update ownVersion(Update update) {
+    Peer peer = list.find(update.handle());
+    if (peer == null) {
+      return null;
+    }
+    if (peer.status() == MemberStatus.LEFT) {
+      return peer.left();
+    }
+    if (update instanceof Update.State state) {
+      return peer.state.version() < state.to()
+          ? null
+          : peer.newestState(state.hops() == 0 ? 0 : state.hops() + 1);
+    }
+    if (isAhead(update, peer)) {
+      return null;
+    }
+    if (!peer.isActive()) {
+      return new Update.Dead(peer.handle, peer.incarnation(), peer.charges());
+    }
+    return update instanceof Update.Alive || peer.suspicion() == null
+        ? peer.alive()
+        : peer.suspected();
+  }
+
+  private static boolean isAhead(Update update, Peer peer) {
+    if (update instanceof Update.Alive alive) {
+      return isAhead(alive.incarnation(), MemberStatus.ALIVE, peer);
+    } else if (update instanceof Update.Refuted refuted) {
+      return isAhead(refuted.incarnation(), MemberStatus.ALIVE, peer);
+    } else if (update instanceof Update.Suspect suspect) {
+      return isAhead(suspect.incarnation(), MemberStatus.SUSPECT, peer);
+    } else if (update instanceof Update.Dead dead) {
+      return isAhead(dead.incarnation(), MemberStatus.DEAD, peer);
+    }
+    return true;
+  }
+
+  private static boolean isAhead(int incarnation, MemberStatus status, Peer peer) {
+    return Precedence.compare(incarnation, status, peer.incarnation(), peer.status()) > 0;
+  }
+
+  private TokenBucket budget(News news) {
+    return news.share() == Share.LIVENESS ? livenessBudget : changesBudget;
+  }
+}

@@ -1,0 +1,77 @@
+package io.gossip.swim.transmit;
+
+import io.gossip.swim.SwimConfig;
+import io.gossip.swim.TokenBucket;
+
+/**
+ * Divides this node's bandwidth among kinds of news, so that the less important ones never delay
+ * the others.
+ */
+public final class BandwidthShares {
+
+  /** The kinds of news, the most important first. */
+  public enum Share {
+    /** Whether members are alive. It may use all there is, and a little more. */
+    LIVENESS,
+    /** New members and changes of state. They leave room for one datagram. */
+    CHANGES,
+    /**
+     * Published messages. They leave half of a burst to the others, but always get a quarter of the
+     * rate.
+     */
+    MESSAGES
+  }
+
+  /** The time after which a sender that found no room looks again. */
+  public static final long RETRY_NANOS = 20_000_000L;
+
+  /**
+   * Limits bursts, so that no second carries more than the rate and a fifth, whatever came before
+   * it.
+   */
+  private static final double BURSTS_PER_SECOND = 5;
+
+  /** Deaths and leaves may exceed the bandwidth cap by one part in this many. */
+  private static final double DEPARTURE_SHARE = 20;
+
+  private static final double MESSAGE_SHARE = 4;
+
+  final TokenBucket all;
+  final TokenBucket departures;
+  private final TokenBucket messages;
+  private final double halfBurst;
+  private final double datagram;
+
+  BandwidthShares(SwimConfig config) {
+    double rate = config.bandwidth();
+    double burst = rate / BURSTS_PER_SECOND;
+    this.all = new TokenBucket(burst, rate);
+    this.departures = new TokenBucket(rate / DEPARTURE_SHARE, rate / DEPARTURE_SHARE);
+    this.messages = new TokenBucket(burst / MESSAGE_SHARE, rate / MESSAGE_SHARE);
+    this.halfBurst = burst / 2;
+    this.datagram = Math.min(config.maxPacketSize(), burst / MESSAGE_SHARE);
+  }
+
+  /**
+   * Returns the bytes that may be sent now. As long as that is above 0, one more packet may be
+   * sent.
+   */
+  public int room(long now, Share share) {
+    double level = all.level(now);
+    return (int)
+        switch (share) {
+          case LIVENESS -> Math.max(level, departures.level(now));
+          case CHANGES -> level - datagram;
+          case MESSAGES -> Math.max(level - halfBurst, Math.min(level, messages.level(now)));
+        };
+  }
+
+  /** Counts a packet against its share, before it is counted against the whole. */
+  void spend(long now, Share share, int bytes) {
+    if (share == Share.MESSAGES) {
+      messages.spend(now, bytes);
+    } else if (all.level(now) < 1) {
+      departures.spend(now, bytes);
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package io.gossip.swim.spread;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.sim.Link;
+import io.gossip.sim.Seeds;
+import io.gossip.sim.SimNode;
+import io.gossip.sim.Simulation;
+import io.gossip.sim.Topology;
+import io.gossip.swim.SwimReport;
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.SwimStats.Counter;
+import io.gossip.wire.MessageType;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Test;
+
+/** The range broadcast in simulated clusters. The first gossip round comes only after 200 ms. */
+class BroadcastTest {
+
+  private static final int SEEDS = 3;
+
+  private static Simulation cluster(long seed) {
+    return new Simulation(seed).assembled(64).run(ofSeconds(3));
+  }
+
+  private static void allLearnAChange(Simulation sim, List<SimNode> nodes, Duration within) {
+    SimNode owner = sim.node(0);
+    owner.put("a", "b");
+    sim.runUntil(
+        "known",
+        () -> nodes.stream().allMatch(node -> node.stateOf(owner).containsKey("a")),
+        within);
+  }
+
+  private static long sum(Simulation sim, ToLongFunction<SwimStats> count) {
+    return sim.nodes().stream().map(SimNode::stats).mapToLong(count).sum();
+  }
+
+  @Test
+  void changeReachesEachMemberByOneRangeAndTwoRumors() {
+    Seeds.each(
+        SEEDS,
+        seed -> {
+          Simulation sim = cluster(seed);
+          allLearnAChange(sim, sim.nodes(), ofMillis(10));
+          sim.run(ofSeconds(3));
+          assertThat(sum(sim, stats -> stats.received(MessageType.RANGE))).isEqualTo(63);
+          assertThat(sum(sim, stats -> stats.received(MessageType.STATE)) / 63.0).isLessThan(3.5);
+        });
+  }
+
+  @Test
+  void rangesOfSilentMembersGoToOthers() {
+    Seeds.each(
+        SEEDS,
+        seed -> {
+          Simulation sim = cluster(seed);
+          sim.nodes().subList(50, 64).forEach(sim::silence);
+          sim.node(0).messages().publish(20);
+          sim.run(ofMillis(450));
+          assertThat(sim.running().subList(1, 50))
+              .allSatisfy(
+                  node -> assertThat(node.stats().received(MessageType.RANGE)).isEqualTo(1));
+        });
+  }
+
+  @Test
+  void newsCrossesIntoEachRegionOnce() {
+    Topology topology =
+        new Topology()
+            .region("eu", 2, 15)
+            .region("us", 2, 15)
+            .sameRegion(Link.lan())
+            .betweenRegions(Link.even(ofMillis(40)));
+    Simulation sim = new Simulation(1).topology(topology).assembled(60).run(ofSeconds(20));
+    allLearnAChange(sim, sim.nodes(), ofMillis(50));
+    String home = Topology.regionOf(sim.node(0).self().zone());
+    assertThat(
+            sim.nodes().stream()
+                .filter(node -> Topology.regionOf(node.self().zone()).equals(home))
+                .mapToLong(node -> node.stats().sent(MessageType.RANGE))
+                .sum())
+        .isEqualTo(29 + 1);
+  }
+
+  @Test
+  void onlyOneOfTheSeedsBroadcastsANewcomer() {
+    Seeds.each(
+        SEEDS,
+        seed -> {
+          Simulation sim = cluster(seed);
+          SimNode newcomer = sim.add();
+          sim.runUntil(
+              "known",
+              () -> sim.nodes().stream().allMatch(node -> node.sees(newcomer)),
+              ofMillis(20));
+          sim.run(ofSeconds(1));
+          assertThat(sum(sim, stats -> stats.count(Counter.BROADCASTS))).isEqualTo(1);
+        });
+  }
+
+  @Test
+  void leaveCountsExactlyTheMembersThatKnowItAlsoUnderLoss() {
+    Seeds.each(
+        SEEDS,
+        seed -> {
+          Simulation sim = cluster(seed).links(Link.lan().withLoss(0.1));
+          sim.nodes().subList(60, 64).forEach(sim::pause);
+          sim.node(0).leave();
+          sim.runUntil("left", () -> sim.node(0).phase() == SwimReport.Phase.LEFT, ofSeconds(4));
+          assertThat(sim.node(0).leaveConfirmed()).isEqualTo(59);
+        });
+  }
+
+  @Test
+  void newsBeyondTheLimitOfTheClusterGoesByGossip() {
+    Simulation sim = cluster(1);
+    for (int i = 0; i < 128; i++) {
+      sim.node(i % 64).put("n", "" + i);
+      sim.run(ofMillis(2));
+    }
+    sim.runUntilConverged(ofSeconds(5));
+    assertThat(sum(sim, stats -> stats.count(Counter.BROADCASTS))).isBetween(50L, 70L);
+    assertThat(sum(sim, stats -> stats.count(Counter.BROADCASTS_CAPPED))).isGreaterThan(50);
+  }
+}
