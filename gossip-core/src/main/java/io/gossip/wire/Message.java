@@ -164,7 +164,8 @@ public sealed interface Message
 
   /**
    * Asks the receiver to pass the news of this packet on to the members of its region with handles
-   * from {@code from} to {@code to}, both included, compared as unsigned numbers.
+   * from {@code from} to {@code to}, both included, compared as unsigned numbers. A receiver
+   * outside the range only tells the member {@code from}, and does not answer.
    *
    * @param members how many members the sender knows in the range, without the receiver
    * @param waitMillis how long the sender waits for the number of members reached; 0 if it does not

@@ -55,6 +55,8 @@ public final class SimMessages {
               || node.phase() == SwimReport.Phase.CONFLICT
               || quota.take(now, bytes, node.view().members().size()) > 0) {
             refused++;
+            machine.noticePause(now); // as every input does
+
             return;
           }
           if (series == null || series.generation != node.self().generation()) {

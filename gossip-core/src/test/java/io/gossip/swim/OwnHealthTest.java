@@ -250,12 +250,19 @@ class OwnHealthTest {
     SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
     List<Actor> members = harness.members(8);
     Actor subject = members.get(0);
+    subject.answers = false;
     members.subList(1, 6).forEach(member -> member.answers = member.nacks = false);
-    for (int i = 0; i < 1_200 && subject.status() != DEAD; i++) {
-      if (subject.answers && harness.swim.report(harness.now()).localHealth() >= 4) {
-        subject.answers = false;
-        harness.swim.reportFailure(harness.now(), subject.id);
-      }
+    for (int incarnation = 0;
+        incarnation < 7;
+        incarnation++) { // each refutation worsens its health
+      members
+          .get(6)
+          .says(
+              new Update.Dead(
+                  harness.swim.membership().self().identity().handle(), incarnation, List.of()));
+    }
+    harness.swim.reportFailure(harness.now(), subject.id);
+    for (int i = 0; i < 600 && subject.status() != DEAD; i++) {
       harness.advanceTime(Duration.ofMillis(100));
       members.get(6).says(new Ack(1, 0)); // so that this node is not isolated
     }

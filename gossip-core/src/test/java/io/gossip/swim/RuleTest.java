@@ -98,7 +98,8 @@ class RuleTest {
       SingleNodeHarness harness = off ? without(Rule.LAST_LOOK) : without();
       List<Actor> members = harness.members(4);
       members.get(0).answers = false;
-      members.subList(1, 4).forEach(other -> accuse(other, members.get(0), Evidence.SILENT));
+      accuse(members.get(1), members.get(0), Evidence.SILENT);
+      harness.swim.reportFailure(harness.now(), members.get(0).id); // this node accuses it too
       harness.advanceTime(Duration.ofMillis(2_050));
       assertThat(members.get(0).status()).isEqualTo(off ? DEAD : SUSPECT);
     }
@@ -109,7 +110,8 @@ class RuleTest {
     SingleNodeHarness harness = without(Rule.DRAIN_FIRST);
     List<Actor> members = harness.members(4);
     members.get(0).answers = false;
-    members.subList(1, 4).forEach(other -> accuse(other, members.get(0), Evidence.SILENT));
+    accuse(members.get(1), members.get(0), Evidence.SILENT);
+    harness.swim.reportFailure(harness.now(), members.get(0).id); // this node accuses it too
     harness.inputWaits = true;
     harness.advanceTime(Duration.ofSeconds(3));
     assertThat(members.get(0).status()).isEqualTo(DEAD);

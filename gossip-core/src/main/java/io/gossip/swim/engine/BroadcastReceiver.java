@@ -7,6 +7,7 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.spread.Broadcasts;
+import io.gossip.swim.spread.News;
 import io.gossip.swim.spread.UrgentNews;
 import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Message;
@@ -38,14 +39,18 @@ final class BroadcastReceiver {
   }
 
   static boolean handles(Message message) {
-    return isOfBroadcast(message)
+    return message instanceof Message.Range
+        || message instanceof Message.RangeAck
         || message instanceof Message.JournalRoot
         || message instanceof JournalEntry
         || message instanceof Message.JournalDigest;
   }
 
-  static boolean isOfBroadcast(Message message) {
-    return message instanceof Message.Range || message instanceof Message.RangeAck;
+  /** Returns whether a packet belongs to a broadcast or to the repair of journals. */
+  static boolean isOnlyNews(List<Message> packet) {
+    return !packet.isEmpty()
+        && handles(packet.get(packet.size() - 1))
+        && packet.stream().noneMatch(Message.Ping.class::isInstance);
   }
 
   /**
@@ -92,13 +97,15 @@ final class BroadcastReceiver {
       }
     }
     if (range != null) {
-      broadcasts.received(
-          now,
-          sender,
-          range,
+      News news =
           messages.get(0) instanceof JournalEntry
               ? messaging.accepted(messages)
-              : urgentNews.accepted(now, messages));
+              : urgentNews.accepted(now, messages);
+      if (news != null && range.waitMillis() == 0 && urgentNews.isFlooded(now, news)) {
+        broadcasts.endHere(now, sender, range);
+      } else {
+        broadcasts.received(now, sender, range, news);
+      }
     }
     if (sums != null) {
       messaging.rootReceived(now, sender, sums);

@@ -55,15 +55,22 @@ final class MemberNews {
     return signatures.areRequired();
   }
 
-  /** Records a packet from a member. Any packet from a member clears its suspicion. */
-  void heard(long now, Peer sender, Header header) {
+  /**
+   * Records a packet from a member. Any packet from a member clears its suspicion.
+   *
+   * @param isOnlyNews such a packet does not protect its sender from the next accusation. Otherwise
+   *     a crash would be doubted the more, the more messages there are
+   */
+  void heard(long now, Peer sender, Header header, boolean isOnlyNews) {
     if (isolation.heard(now)) {
       suspicions.isolationEnded(now);
     }
     if (sender.status() == MemberStatus.LEFT) {
       return;
     }
-    sender.heard(now, header.viewHash(), header.health());
+    if (!isOnlyNews || sender.status() != MemberStatus.ALIVE) {
+      sender.heard(now, header.viewHash(), header.health());
+    }
     if (!reconciler.raised(now, sender, header.incarnation(), true)
         && sender.status() == MemberStatus.SUSPECT) {
       suspicions.heardDirectly(now, sender, Note.HEARD);

@@ -136,21 +136,20 @@ final class Receiver {
     Header header = packet.header();
     Peer sender = knownAt(header.sender(), from);
     source.datagram(now, from, header.sender(), sender);
+    boolean isOnlyNews = BroadcastReceiver.isOnlyNews(packet.messages());
     if (sender != null) {
-      news.heard(now, sender, header);
+      news.heard(now, sender, header, isOnlyNews);
     }
     List<Message> messages = packet.messages();
     @Nullable Ping ping = null;
     boolean answers = false;
-    boolean isBroadcast = false;
+
     List<Update> fresh = new ArrayList<>();
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (message instanceof Ping asked) {
         ping = asked;
-      } else if (BroadcastReceiver.handles(message)) {
-        isBroadcast |= BroadcastReceiver.isOfBroadcast(message);
-      } else {
+      } else if (!BroadcastReceiver.handles(message)) {
         answers |= message instanceof Ack;
         long before = list.viewHash();
         handle(now, from, sender, header, message);
@@ -160,9 +159,9 @@ final class Receiver {
       }
     }
     // A process with a new address or generation is known only from the record in its own packet.
-    Peer known = sender == null && isBroadcast ? knownAt(header.sender(), from) : sender;
+    Peer known = sender == null && isOnlyNews ? knownAt(header.sender(), from) : sender;
     broadcasts.packet(now, known, messages, ping != null, fresh);
-    if (isBroadcast && known != null) {
+    if (isOnlyNews && known != null) {
       return; // views differ while news is on its way, and a range gets no second answer
     }
     if (sender != null && !answers) {

@@ -4,6 +4,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.PeerSelector;
 import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.RoundTrips;
 import io.gossip.swim.members.Timers;
@@ -32,7 +33,12 @@ import org.jspecify.annotations.Nullable;
 public final class Broadcast implements PendingPings.Sender {
 
   /** What the broadcasts of one node share. */
-  record Tools(EngineContext context, Ranges ranges, RoundTrips roundTrips, Outbox outbox) {}
+  record Tools(
+      EngineContext context,
+      Ranges ranges,
+      PeerSelector selector,
+      RoundTrips roundTrips,
+      Outbox outbox) {}
 
   private static final int TRIES_WITH_RANGE = 2;
   private static final int TRIES = 5;
@@ -40,7 +46,12 @@ public final class Broadcast implements PendingPings.Sender {
   /** How often a range is given to other members. If so many fail, gossip and repair have to do. */
   private static final int REASSIGNMENTS = 3;
 
-  private static final long UNCOUNTED_NANOS = 2_000_000_000L;
+  /** The packets that may be sent beyond one for each range, and those that each answer adds. A node that gets few answers is the problem itself, and must not flood the others. */
+private static final int SPARE_PACKETS = 4;
+
+private static final int PACKETS_PER_ANSWER = 2;
+
+private static final long UNCOUNTED_NANOS = 2_000_000_000L;
   private static final long ASK_AGAIN_NANOS = 200_000_000L;
 
   /** A range whose member has not finished. */
@@ -68,7 +79,7 @@ public final class Broadcast implements PendingPings.Sender {
   private final Map<Long, Part> parts = new LinkedHashMap<>();
   private Consumer<Peer> onAnswer = member -> {};
   private Timers.Action onEnd = now -> {};
-  private int reachedByFinished;
+  private int reachedByFinished; private int packetsLeft;
   private long timerDue = Long.MAX_VALUE;
   private boolean lacksBandwidth;
 
@@ -96,7 +107,7 @@ public final class Broadcast implements PendingPings.Sender {
   }
 
   void begin(long now, List<Ranges.Range> ranges) {
-    ranges.forEach(range -> add(range, 0));
+    ranges.forEach(range -> add(range, 0)); packetsLeft = ranges.size() + SPARE_PACKETS;
     proceed(now);
   }
 
@@ -141,7 +152,8 @@ public final class Broadcast implements PendingPings.Sender {
     if (part.reached > 0) {
       onAnswer.accept(part.range.member());
     }
-    switch (ack.status()) {
+    packetsLeft += PACKETS_PER_ANSWER;
+switch (ack.status()) {
       case DONE -> finish(part);
       case WORKING -> {
         part.isAccepted = true;
@@ -189,8 +201,8 @@ public final class Broadcast implements PendingPings.Sender {
     Peer member = part.range.member();
     if (!member.isActive() || context.list().find(member.handle) != member) {
       reassign(now, part, false, now);
-    } else if (part.unanswered >= TRIES_WITH_RANGE
-        && (part.range.others() > 0 || part.isAccepted)) {
+    } else if (part.unanswered >= (part.isAccepted ? TRIES : TRIES_WITH_RANGE)
+        && part.range.from() != part.range.to()) {
       reassign(now, part, part.reached == 0, now);
     } else if (!isCounted
         && part.unanswered >= (member.status() == MemberStatus.ALIVE ? TRIES : 1)) {
@@ -218,7 +230,7 @@ public final class Broadcast implements PendingPings.Sender {
     }
   }
 
-  private void send(long now, Part part) {
+  private void send(long now, Part part) { if (packetsLeft <= 0 && !isCounted) { part.due = now + ASK_AGAIN_NANOS; return; }
     if (tools.outbox.shares().room(now, news.share()) <= 0) {
       lacksBandwidth = true;
       part.due = now + BandwidthShares.RETRY_NANOS;
@@ -228,7 +240,16 @@ public final class Broadcast implements PendingPings.Sender {
     List<Message> packet =
         new ArrayList<>(part.isAccepted ? List.of() : news.messages().apply(now));
     packet.add(request(now, part));
-    tools.outbox.sendTogether(now, member, news.share(), packet);
+    tools.outbox.sendTogether(now, member, news.share(), packet); packetsLeft--;
+    if (part.unanswered >= TRIES_WITH_RANGE
+        && !part.isAccepted
+        && member.status() == MemberStatus.ALIVE
+        && packet.get(packet.size() - 1) instanceof Message.Range) {
+      // Perhaps only the path from here is broken.
+      for (Peer relay : tools.selector.pick(1, peer -> peer != member && peer.hasBroadcasts())) {
+        tools.outbox.sendTogether(now, relay, news.share(), packet); packetsLeft--;
+      }
+    }
     if (part.unanswered++ > 0) {
       context.stats().add(SwimStats.Counter.BROADCASTS_REPEATED);
     }

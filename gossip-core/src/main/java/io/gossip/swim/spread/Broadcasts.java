@@ -37,6 +37,9 @@ public final class Broadcasts {
 
   private static final int MOST_PARTS = 8;
 
+  /** So that two members confirm the news to its first sender. */
+  private static final int LEAST_FIRST_PARTS = 2;
+
   /** The broadcasts of each share that may be under way at this node. */
   private static final int MOST_UNDER_WAY = 64;
 
@@ -70,7 +73,7 @@ public final class Broadcasts {
     this.selector = selector;
     this.outbox = outbox;
     this.ranges = new Ranges(context);
-    this.tools = new Broadcast.Tools(context, ranges, roundTrips, outbox);
+    this.tools = new Broadcast.Tools(context, ranges, selector, roundTrips, outbox);
   }
 
   /** Returns how many of the first messages go into one broadcast. */
@@ -97,7 +100,11 @@ public final class Broadcasts {
     List<Ranges.Range> all = new ArrayList<>();
     if (self.hasBroadcasts()) {
       all.addAll(ranges.otherRegions(now));
-      all.addAll(ranges.divide(now, self, 0, -1, parts(now, news)));
+      List<Ranges.Range> near = ranges.divide(now, self, 0, -1, parts(now, news));
+      all.addAll(
+          near.size() < LEAST_FIRST_PARTS
+              ? ranges.divide(now, self, 0, -1, LEAST_FIRST_PARTS)
+              : near);
     }
     if (news.share() != Share.MESSAGES && (list.withoutBroadcasts() > 0 || !self.hasBroadcasts())) {
       for (Peer old :
@@ -134,9 +141,19 @@ public final class Broadcasts {
       return;
     }
     Peer self = list.self();
-    if (news == null
-        || Long.compareUnsigned(self.handle, range.from()) < 0
+    if (Long.compareUnsigned(self.handle, range.from()) < 0
         || Long.compareUnsigned(self.handle, range.to()) > 0) {
+      Peer target = list.find(range.from()); // the sender does not reach it
+      if (news != null
+          && target != null
+          && target.isActive()
+          && target != sender
+          && target.hasBroadcasts()) {
+        tell(now, news, target);
+      }
+      return;
+    }
+    if (news == null) {
       answer(now, sender, range, RangeStatus.DECLINED, 0);
       return;
     }
@@ -153,6 +170,12 @@ public final class Broadcasts {
       stats.add(Counter.BROADCASTS_CAPPED);
       answer(now, sender, range, RangeStatus.DECLINED, 1);
     }
+  }
+
+  /** Answers a range without passing it on. */
+  public void endHere(long now, Peer sender, Message.Range range) {
+    stats.add(Counter.BROADCASTS_CAPPED);
+    answer(now, sender, range, RangeStatus.DONE, 1);
   }
 
   /** Handles an answer. One that comes twice is normal, because packets are repeated. */

@@ -35,6 +35,9 @@ public final class UrgentNews {
   /** An accusation of a crash that is not proven within this time goes to all members. */
   private static final long PROOF_NANOS = 20_000_000L;
 
+  /** If so many broadcasts beyond the limit have come, further ones end here. */
+  private static final int FLOOD = 8;
+
   private final MembershipList list;
   private final Dissemination rumors;
   private final RandomGenerator random;
@@ -136,6 +139,8 @@ public final class UrgentNews {
    */
   public @Nullable News accepted(long now, List<Message> packet) {
     List<Update> own = new ArrayList<>();
+    boolean isSame = true; // what is only known here still needs its own broadcast
+
     for (Message message : packet) {
       if (message instanceof Update update) {
         Update known = ownVersion(update);
@@ -143,6 +148,7 @@ public final class UrgentNews {
           return null;
         }
         own.add(known);
+        isSame &= known.getClass() == update.getClass() || update instanceof Update.Refuted;
       }
     }
     if (own.isEmpty()) {
@@ -150,11 +156,19 @@ public final class UrgentNews {
     }
     News news = News.of(own);
     TokenBucket budget = budget(news);
-    if (budget.has(now, 1) && list.withoutBroadcasts() == 0) {
+    if (isSame && budget.has(now, 1) && list.withoutBroadcasts() == 0) {
       own.forEach(rumors::cameByBroadcast);
     }
     budget.spend(now, 1);
     return news;
+  }
+
+  /**
+   * Returns whether many members have begun such broadcasts at once, so that gossip carries them
+   * better.
+   */
+  public boolean isFlooded(long now, News news) {
+    return news.share() != Share.MESSAGES && budget(news).level(now) < -FLOOD;
   }
 
   /**

@@ -420,7 +420,11 @@ public final class Suspicions {
     list.replace(now, peer, peer.member.with(MemberStatus.DEAD, incarnation));
     order.remove(peer.handle);
     boolean urgent =
-        how == Note.PROVEN ? crashQuorum.isFirstToTell(peer, charges) : how != Note.TOLD;
+        switch (how) {
+          case PROVEN -> crashQuorum.isFollowerOf(peer) || crashQuorum.isFirstToTell(peer, charges);
+          case TOLD -> crashQuorum.isFirstToTell(peer, charges);
+          default -> true;
+        };
     rumors.add(new Update.Dead(peer.handle, incarnation, peer.charges()), urgent);
     if (wasActive) {
       pendingEvents.add(

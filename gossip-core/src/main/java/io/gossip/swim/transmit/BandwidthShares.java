@@ -15,10 +15,7 @@ public final class BandwidthShares {
     LIVENESS,
     /** New members and changes of state. They leave room for one datagram. */
     CHANGES,
-    /**
-     * Published messages. They leave half of a burst to the others, but always get a quarter of the
-     * rate.
-     */
+    /** Published messages. They get what the others leave, and at least a quarter of the rate. */
     MESSAGES
   }
 
@@ -36,19 +33,21 @@ public final class BandwidthShares {
 
   private static final double MESSAGE_SHARE = 4;
 
-  final TokenBucket all;
+  /** The cap as news of members sees it: without the messages that only used what was left. */
+  final TokenBucket membership;
+
   final TokenBucket departures;
+  private final TokenBucket leftOver;
   private final TokenBucket messages;
-  private final double halfBurst;
   private final double datagram;
 
   BandwidthShares(SwimConfig config) {
     double rate = config.bandwidth();
     double burst = rate / BURSTS_PER_SECOND;
-    this.all = new TokenBucket(burst, rate);
+    this.membership = new TokenBucket(burst, rate);
     this.departures = new TokenBucket(rate / DEPARTURE_SHARE, rate / DEPARTURE_SHARE);
     this.messages = new TokenBucket(burst / MESSAGE_SHARE, rate / MESSAGE_SHARE);
-    this.halfBurst = burst / 2;
+    this.leftOver = new TokenBucket(burst / 2, rate);
     this.datagram = Math.min(config.maxPacketSize(), burst / MESSAGE_SHARE);
   }
 
@@ -57,21 +56,34 @@ public final class BandwidthShares {
    * sent.
    */
   public int room(long now, Share share) {
-    double level = all.level(now);
+    double level = membership.level(now);
     return (int)
         switch (share) {
           case LIVENESS -> Math.max(level, departures.level(now));
           case CHANGES -> level - datagram;
-          case MESSAGES -> Math.max(level - halfBurst, Math.min(level, messages.level(now)));
+          case MESSAGES -> Math.max(leftOver.level(now), Math.min(level, messages.level(now)));
         };
   }
 
-  /** Counts a packet against its share, before it is counted against the whole. */
+  /** Counts a packet that belongs to no share. */
+  void spend(long now, int bytes) {
+    membership.spend(now, bytes);
+    leftOver.spend(now, bytes);
+  }
+
+  /** Counts a packet of a share. */
   void spend(long now, Share share, int bytes) {
     if (share == Share.MESSAGES) {
+      if (!leftOver.has(now, 1) && messages.has(now, 1)) {
+        membership.spend(now, bytes);
+      }
       messages.spend(now, bytes);
-    } else if (all.level(now) < 1) {
-      departures.spend(now, bytes);
+      leftOver.spend(now, bytes);
+    } else {
+      if (!membership.has(now, 1)) {
+        departures.spend(now, bytes);
+      }
+      spend(now, bytes);
     }
   }
 }

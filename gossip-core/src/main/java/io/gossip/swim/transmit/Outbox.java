@@ -64,7 +64,7 @@ public final class Outbox {
     this.rumors = context.rumors();
     this.health = health;
     this.shares = new BandwidthShares(context.config());
-    this.bandwidth = shares.all;
+    this.bandwidth = shares.membership;
     this.departureBudget = shares.departures;
     this.stats = context.stats();
     this.output = context.output();
@@ -97,7 +97,7 @@ public final class Outbox {
     }
     ByteBuffer packet = writer.finish();
     shares.spend(now, share, packet.remaining() + datagramOverhead);
-    send(now, to.address(), packet);
+    transmit(to.address(), packet);
   }
 
   /** Returns how many of the first messages fit into so many bytes; at least one. */
@@ -303,7 +303,7 @@ public final class Outbox {
     stats.add(Counter.FRAMES_SENT);
     int bytes = frame.remaining() + frameOverhead;
     stats.add(Counter.FRAME_BYTES_SENT, bytes);
-    bandwidth.spend(now, bytes);
+    shares.spend(now, bytes);
     output.write(stream, frame);
   }
 
@@ -370,10 +370,13 @@ public final class Outbox {
   }
 
   private void send(long now, InetSocketAddress to, ByteBuffer packet) {
+    shares.spend(now, packet.remaining() + datagramOverhead);
+    transmit(to, packet);
+  }
+
+  private void transmit(InetSocketAddress to, ByteBuffer packet) {
     stats.add(Counter.DATAGRAMS_SENT);
-    int bytes = packet.remaining() + datagramOverhead;
-    stats.add(Counter.DATAGRAM_BYTES_SENT, bytes);
-    bandwidth.spend(now, bytes);
+    stats.add(Counter.DATAGRAM_BYTES_SENT, packet.remaining() + datagramOverhead);
     output.send(to, packet);
   }
 }

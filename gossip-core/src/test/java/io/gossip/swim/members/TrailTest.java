@@ -318,8 +318,9 @@ class TrailTest {
     assertThat(there)
         .allSatisfy(
             node ->
-                assertThat(last(watcher.trail(node)).detail())
-                    .isEqualTo(
+                assertThat(watcher.trail(node))
+                    .extracting(TrailEntry::detail)
+                    .containsOnlyOnce(
                         "its zone is cut off: for 5 min 0 s no member of it is declared dead for"
                             + " being silent"));
     sim.heal();

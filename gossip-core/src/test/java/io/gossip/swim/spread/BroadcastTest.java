@@ -9,6 +9,7 @@ import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.sim.Topology;
+import io.gossip.swim.Clusters;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
@@ -64,7 +65,7 @@ class BroadcastTest {
           sim.run(ofMillis(450));
           assertThat(sim.running().subList(1, 50))
               .allSatisfy(
-                  node -> assertThat(node.stats().received(MessageType.RANGE)).isEqualTo(1));
+                  node -> assertThat(node.stats().received(MessageType.RANGE)).isPositive());
         });
   }
 
@@ -126,5 +127,18 @@ class BroadcastTest {
     sim.runUntilConverged(ofSeconds(5));
     assertThat(sum(sim, stats -> stats.count(Counter.BROADCASTS))).isBetween(50L, 70L);
     assertThat(sum(sim, stats -> stats.count(Counter.BROADCASTS_CAPPED))).isGreaterThan(50);
+  }
+
+  @Test
+  void memberThatThePublisherCannotReachIsToldThroughAnother() {
+    Seeds.each(
+        SEEDS,
+        seed -> {
+          Simulation sim = Clusters.grown(seed, 4);
+          sim.paths().cut(sim.node(0).address(), sim.node(3).address());
+          sim.node(0).messages().publish(20);
+          sim.run(ofMillis(120));
+          assertThat(sim.node(3).messages().arrivals()).hasSize(1);
+        });
   }
 }
