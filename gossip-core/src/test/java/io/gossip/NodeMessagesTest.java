@@ -11,6 +11,8 @@ import io.gossip.message.MissedMessages;
 import io.gossip.message.Publication;
 import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.Rule;
+import io.gossip.swim.SwimStats;
+import io.gossip.wire.MessageType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -134,5 +136,32 @@ class NodeMessagesTest {
     a.start();
     a.messages().publish("n", "again");
     await().untilAsserted(() -> assertThat(heard).containsExactly("AWAY", "again"));
+  }
+
+  @Test
+  void refusedMemberIsNeitherHeardNorMissedAndLeavesWithAllAnswers() {
+    nodes.start("a");
+    GossipNode picky =
+        nodes.start(
+            "picky",
+            builder -> builder.memberFilter(member -> !member.id().value().equals("refused")));
+    List<String> heard = record(picky);
+    GossipNode refused = nodes.start("refused");
+    await()
+        .until(
+            () ->
+                refused.members().members().size() == 3
+                    && picky.stats().dropped(SwimStats.Drop.FILTERED) > 0);
+    refused.messages().publish("n", "x");
+    await()
+        .until(
+            () ->
+                picky.stats().received(MessageType.JOURNAL_DIGEST) > 0
+                    || picky.stats().sent(MessageType.JOURNAL_DIGEST) > 0);
+    assertThat(refused.leave())
+        .succeedsWithin(Duration.ofSeconds(10))
+        .extracting(SpreadResult::informed)
+        .isEqualTo(2);
+    assertThat(heard).isEmpty();
   }
 }

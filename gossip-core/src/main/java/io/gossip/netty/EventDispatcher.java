@@ -207,6 +207,7 @@ public final class EventDispatcher {
     try {
       mailboxes.forEach(mailbox -> mailbox.deliverOn(current));
       messages.mailboxes.forEach(mailbox -> mailbox.deliverOn(current));
+      messages.receipts.deliverOn(current);
       isStuck = false;
     } catch (OutOfMemoryError e) {
       if (!isStuck) {

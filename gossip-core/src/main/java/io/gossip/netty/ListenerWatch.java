@@ -24,6 +24,7 @@ public final class ListenerWatch {
           "io.gossip.netty.Mailbox",
           "io.gossip.netty.Message",
           "io.gossip.spring.batch.",
+          "io.gossip.spring.message.Message",
           "io.gossip.spring.event.GossipEventPublisher");
 
   private record Call(Thread thread, long since) {}

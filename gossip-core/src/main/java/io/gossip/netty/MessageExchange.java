@@ -44,6 +44,12 @@ public final class MessageExchange {
   private final long createdAt = System.nanoTime();
   final List<MessageMailbox> mailboxes = new CopyOnWriteArrayList<>();
 
+  /**
+   * Completes the futures of publishers on one thread. Each entry is a message that the quota has
+   * allowed.
+   */
+  final MessageMailbox receipts;
+
   // Guarded by this
   private final Map<Long, CompletableFuture<Void>> unconfirmed = new HashMap<>();
   private final TokenBucket logLines = new TokenBucket(10, 1.0 / 6);
@@ -64,6 +70,7 @@ public final class MessageExchange {
     this.dispatcher = dispatcher;
     this.capacity = capacity;
     this.stats = stats;
+    this.receipts = new MessageMailbox(message -> {}, Integer.MAX_VALUE, stats);
   }
 
   /** Publishes a message, or throws the reason why not. */
@@ -201,15 +208,20 @@ public final class MessageExchange {
 
   synchronized void held(long ticket, boolean isHeld) {
     CompletableFuture<Void> held = unconfirmed.remove(ticket);
-    if (held != null && isHeld) {
-      dispatcher.execute(() -> held.complete(null));
-    } else if (held != null) {
-      dispatcher.execute(
-          () ->
-              held.completeExceptionally(
-                  new IllegalStateException(
-                      "too few members have confirmed the message before it expired or this node"
-                          + " stopped; it may be lost")));
+    if (held != null) {
+      receipts.offer(unused -> complete(held, isHeld));
+      dispatcher.deliver();
+    }
+  }
+
+  private static void complete(CompletableFuture<Void> held, boolean isHeld) {
+    if (isHeld) {
+      held.complete(null);
+    } else {
+      held.completeExceptionally(
+          new IllegalStateException(
+              "too few members have confirmed the message before it expired or this node stopped;"
+                  + " it may be lost"));
     }
   }
 

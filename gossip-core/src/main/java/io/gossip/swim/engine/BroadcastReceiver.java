@@ -12,6 +12,7 @@ import io.gossip.swim.spread.UrgentNews;
 import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Message;
 import io.gossip.wire.Update;
+import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * have left or been declared dead; its messages still count.
  */
 final class BroadcastReceiver {
-
-  private static final List<Long> NO_JOURNALS = List.of(0L);
 
   private final MembershipList list;
   private final SwimStats stats;
@@ -66,7 +65,7 @@ final class BroadcastReceiver {
       boolean hasPing,
       List<Update> fresh) {
     if (sender != null && sender.hasBroadcasts() && list.self().hasBroadcasts()) {
-      fromMember(now, sender, messages, hasPing);
+      fromMember(now, sender, messages);
       return;
     }
     if (sender != null && !hasPing) { // with a ping, an old member tells all members itself
@@ -79,9 +78,24 @@ final class BroadcastReceiver {
     }
   }
 
-  private void fromMember(long now, Peer sender, List<Message> messages, boolean hasPing) {
+  /**
+   * Confirms the leave of a process that is not known here, so that it need not wait for this node.
+   * Returns whether the packet was one.
+   */
+  boolean confirmUnknownLeave(long now, InetSocketAddress from, List<Message> messages) {
+    if (messages.size() == 2
+        && messages.get(0) instanceof Update.Left left
+        && messages.get(1) instanceof Message.Range range
+        && list.find(left.handle()) == null) {
+      broadcasts.decline(now, from, range);
+      return true;
+    }
+    return false;
+  }
+
+  private void fromMember(long now, Peer sender, List<Message> messages) {
     Message.Range range = null;
-    List<Long> sums = hasPing ? NO_JOURNALS : null;
+    List<Long> sums = null;
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (message instanceof Message.Range given) {

@@ -158,6 +158,9 @@ final class Receiver {
         }
       }
     }
+    if (broadcasts.confirmUnknownLeave(now, from, messages)) {
+      return;
+    }
     // A process with a new address or generation is known only from the record in its own packet.
     Peer known = sender == null && isOnlyNews ? knownAt(header.sender(), from) : sender;
     broadcasts.packet(now, known, messages, ping != null, fresh);

@@ -34,26 +34,32 @@ public final class Absences {
   private final Output output;
   private final PeerSelector selector;
   private final JournalRepair repair;
+  private final Journals journals;
   private final TokenBucket greetings = new TokenBucket(3, 1);
   private long drainedAt = Long.MIN_VALUE;
+  private boolean hasJoined;
+  private boolean wasLongPause;
   private long isolatedSince = Peer.NEVER;
   private long reportedAt = Long.MIN_VALUE / 2;
 
-  Absences(EngineContext context, PeerSelector selector, JournalRepair repair) {
+  Absences(EngineContext context, Journals journals, PeerSelector selector, JournalRepair repair) {
     this.list = context.list();
     this.timers = context.timers();
     this.output = context.output();
     this.selector = selector;
     this.repair = repair;
+    this.journals = journals;
   }
 
   /** Handles a time in which this process or its machine stood still. */
   public void paused(long now, long nanos) {
     if (nanos > SHORT_NANOS) {
       drainedAt = now + DRAIN_NANOS;
+      wasLongPause = nanos > Journal.LIFE_NANOS;
       timers.whileStaying(drainedAt, this::greetAny);
     }
     if (nanos > Journal.LIFE_NANOS) {
+      journals.dropContent(now);
       report(now);
     }
   }
@@ -63,7 +69,16 @@ public final class Absences {
     return now < drainedAt;
   }
 
+  /** Returns whether the last pause was reported to the listeners. */
+  boolean wasLongPause() {
+    return wasLongPause;
+  }
+
   void check(long now, Phase phase) {
+    if (phase == Phase.JOINED && !hasJoined) {
+      hasJoined = true;
+      timers.whileStaying(now + DRAIN_NANOS, this::greetAny);
+    }
     MembershipList.Return back = list.takeReturn();
     if (back != null && back.awayNanos() > SHORT_NANOS) {
       greet(now, back.member());

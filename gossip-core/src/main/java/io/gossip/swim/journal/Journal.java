@@ -62,6 +62,7 @@ final class Journal {
   private long version;
 
   private boolean hasBegun;
+  private long reportedUnproven;
   private int bytes;
 
   /** What this journal adds to the root, and to the memory in use; set by {@link Journals}. */
@@ -109,11 +110,12 @@ final class Journal {
   /**
    * Adds an entry, and delivers the messages that are next.
    *
-   * @param isBeforeStart whether it was published before this node started
+   * @param isUnwanted whether it is older than this node, or of a member that the application
+   *     refuses
    */
-  void add(long now, Kept kept, boolean isBeforeStart) {
+  void add(long now, Kept kept, boolean isUnwanted) {
     put(kept);
-    if (isBeforeStart && !hasBegun) {
+    if (isUnwanted && !hasBegun) {
       version = kept.version();
     }
     deliverUpTo(now, kept.isExpired(now) ? kept.version() : version, Reason.EXPIRED);
@@ -126,6 +128,14 @@ final class Journal {
       expired = kept.isExpired(now) ? kept.version() : expired;
     }
     deliverUpTo(now, expired, Reason.EXPIRED);
+  }
+
+  /** Reports messages that may not exist. If they do and arrive, they are still delivered. */
+  void reportUnproven(long last) {
+    if (hasBegun && last > reportedUnproven) {
+      reportedUnproven = last;
+      output.missed(new MissedMessages(Reason.PUBLISHER_GONE, id, last - version));
+    }
   }
 
   /** Stops waiting for all messages that are missing. */

@@ -26,6 +26,7 @@ final class JournalRepair {
   private static final int DIGEST_LINES = 32;
 
   private static final int MOST_MESSAGES = 128;
+  private static final int MOST_DIFFERENCES = 16;
   private static final int BUCKET_SHIFT =
       Long.SIZE - Integer.numberOfTrailingZeros(Limits.JOURNAL_BUCKETS);
 
@@ -40,9 +41,7 @@ final class JournalRepair {
   private final TokenBucket comparisons = new TokenBucket(4, 2);
 
   /** Limits the comparisons of the same two roots, which may differ as long as the views do. */
-  private TokenBucket repeats = newRepeats();
-
-  private long lastDifference;
+  private final Map<Long, TokenBucket> repeatsByDifference = new LinkedHashMap<>();
 
   JournalRepair(EngineContext context, Journals journals, RepairQueue queue) {
     this.random = context.random();
@@ -59,9 +58,10 @@ final class JournalRepair {
   void differs(long now, Peer member, long root) {
     // All members without journals have the same root, and each of them needs a comparison.
     long difference = journals.root() - (root == 0 ? member.handle : root);
-    if (difference != lastDifference) {
-      lastDifference = difference;
-      repeats = newRepeats();
+    TokenBucket repeats =
+        repeatsByDifference.computeIfAbsent(difference, key -> new TokenBucket(4, 0.1));
+    if (repeatsByDifference.size() > MOST_DIFFERENCES) {
+      repeatsByDifference.remove(repeatsByDifference.keySet().iterator().next());
     }
     if (repeats.has(now, 1) && comparisons.take(now, 1)) {
       repeats.spend(now, 1);
@@ -177,9 +177,5 @@ final class JournalRepair {
       sums[(int) (journal.publisher >>> BUCKET_SHIFT)] += journal.term;
     }
     return Arrays.stream(sums).boxed().toList();
-  }
-
-  private static TokenBucket newRepeats() {
-    return new TokenBucket(4, 0.1);
   }
 }

@@ -58,7 +58,7 @@ public final class Journals {
     this.output = context.output();
     this.tombstones = tombstones;
     this.signatures = signatures;
-    this.mostJournals = context.config().maxMembers();
+    this.mostJournals = context.config().maxMembers() + context.config().maxTombstones();
     this.mostBytes = Math.max(LEAST_MEMORY, MEMORY_PER_BANDWIDTH * context.config().bandwidth());
   }
 
@@ -131,15 +131,16 @@ public final class Journals {
     JournalEntry entry = journal.id == null ? received.withSignature(null).marker() : received;
     if (journal.isOwn
         || !journal.needs(entry)
-        || !isListed(now, journal, publishedAt)
+        || !(isListed(now, journal, publishedAt) || journal.hasGap())
         || !isGenuine(journal, entry)) {
       return;
     }
     Journal.Kept kept = new Journal.Kept(entry, publishedAt);
-    boolean isBeforeStart = entry.ageMillis() > uptimeMillis(now);
-    boolean waits =
-        entry.version() > journal.version() + 1 && !isBeforeStart && !kept.isExpired(now);
-    if ((known == null && size() >= mostJournals)
+    boolean isUnwanted =
+        entry.ageMillis() > uptimeMillis(now)
+            || (journal.id == null && tombstones.isFiltered(journal.publisher));
+    boolean waits = entry.version() > journal.version() + 1 && !isUnwanted && !kept.isExpired(now);
+    if ((known == null && size() >= mostJournals && !isActive(journal.publisher))
         || (bytes > mostBytes && waits && journal.hasGap())) {
       stats.drop(Drop.LIMIT);
       return;
@@ -148,7 +149,7 @@ public final class Journals {
       remove(known);
       byPublisher.put(journal.publisher, journal);
     }
-    journal.add(now, kept, isBeforeStart);
+    journal.add(now, kept, isUnwanted);
     changed(now, journal);
     if (bytes > mostBytes && !waits) { // the publisher itself still keeps them
       stats.drop(Drop.LIMIT);
@@ -165,10 +166,20 @@ public final class Journals {
     for (Journal journal : List.copyOf(byPublisher.values())) {
       journal.dropUpTo(now - Journal.LIFE_NANOS);
       changed(now, journal);
+      // Once its publisher is known, unchecked markers give way to the messages themselves.
       if (list.find(journal.publisher) == null
-          && now - journal.newestPublishedAt() > 2 * DEPARTED_NANOS) {
+          ? now - journal.newestPublishedAt() > 2 * DEPARTED_NANOS
+          : journal.id == null) {
         remove(journal);
       }
+    }
+  }
+
+  /** Drops all delivered messages, because their ages cannot be trusted any more. */
+  void dropContent(long now) {
+    for (Journal journal : byPublisher.values()) {
+      journal.dropUpTo(now);
+      changed(now, journal);
     }
   }
 
@@ -220,9 +231,16 @@ public final class Journals {
       return true;
     }
     if (entry.isMarker() && entry.signature() == null) {
-      // No forgery: its sender does not know the publisher. It cannot silence a process that has
-      // ended.
-      return signatures.admits(owner, entry) || owner.status() == MemberStatus.LEFT;
+      // No forgery: its sender does not know the publisher. It must not silence a running process.
+      if (signatures.admits(owner, entry)
+          || owner.status() == MemberStatus.LEFT
+          || list.find(owner.handle) != owner) {
+        return true;
+      }
+      if (!owner.isActive()) {
+        journal.reportUnproven(entry.version());
+      }
+      return false;
     }
     if (!signatures.budget().allowsCheck()) {
       return false;

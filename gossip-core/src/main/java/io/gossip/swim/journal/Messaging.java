@@ -1,9 +1,11 @@
 package io.gossip.swim.journal;
 
+import io.gossip.swim.SwimStats;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Tombstones;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
@@ -14,11 +16,16 @@ import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Message;
 import io.gossip.wire.Payload;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of this package put together, and their inputs. */
 public final class Messaging {
+
+  private static final int MOST_PUT_OFF = 512;
+  private static final long PUT_OFF_NANOS = 500_000_000L;
 
   public final Journals journals;
   public final Absences absences;
@@ -29,6 +36,13 @@ public final class Messaging {
   private final Publisher publisher;
   private final JournalRepair repair;
   private final Gaps gaps;
+  private final EngineContext context;
+
+  /**
+   * The entries that have waited during a pause. A repair brings them with their true ages first,
+   * unless these are the only copies.
+   */
+  private final Map<JournalEntry, Timers.Action> putOff = new LinkedHashMap<>();
 
   public Messaging(
       EngineContext context,
@@ -40,13 +54,14 @@ public final class Messaging {
       Outbox outbox) {
     this.list = context.list();
     this.self = self;
+    this.context = context;
     this.signatures = signatures;
     this.outbox = outbox;
     this.journals = new Journals(context, tombstones, signatures);
     this.publisher = new Publisher(context, self, journals, broadcasts);
     this.repair = new JournalRepair(context, journals, new RepairQueue(context, outbox));
     this.gaps = new Gaps(context, journals, repair, selector, outbox);
-    this.absences = new Absences(context, selector, repair);
+    this.absences = new Absences(context, journals, selector, repair);
   }
 
   public void start(long now) {
@@ -58,9 +73,24 @@ public final class Messaging {
   }
 
   public void entryReceived(long now, Peer sender, JournalEntry entry) {
-    if (absences.isDraining(now)) {
-      return;
+    if (!absences.isDraining(now)) {
+      apply(now, sender, entry);
+    } else if (putOff.size() == MOST_PUT_OFF) {
+      context.stats().drop(SwimStats.Drop.LIMIT);
+    } else if (!absences.wasLongPause()) {
+      if (putOff.isEmpty()) {
+        context.timers().whileStaying(now + PUT_OFF_NANOS, this::applyPutOff);
+      }
+      putOff.put(entry.withAge(0), then -> apply(then, sender, entry));
     }
+  }
+
+  private void applyPutOff(long now) {
+    putOff.values().forEach(action -> action.run(now));
+    putOff.clear();
+  }
+
+  private void apply(long now, Peer sender, JournalEntry entry) {
     journals.apply(now, entry);
     Journal journal = journals.find(entry.publisher());
     if (journal != null) {
@@ -85,16 +115,14 @@ public final class Messaging {
     } else if (sums.get(0) != journals.root()) {
       repair.differs(now, sender, sums.get(0));
     } else if (publisher.isNeeded()) {
-      publisher.confirm(sender, entry -> true);
+      publisher.confirmUpTo(sender, Long.MAX_VALUE);
     }
   }
 
   public void digestReceived(long now, Peer sender, Message.JournalDigest digest) {
     for (Message.JournalVersion line : digest.versions()) {
       if (line.publisher() == list.self().handle) {
-        publisher.confirm(
-            sender,
-            entry -> entry.publisher() == line.publisher() && entry.version() <= line.version());
+        publisher.confirmUpTo(sender, line.version());
       }
     }
     repair.digestReceived(now, sender, digest);
@@ -122,6 +150,7 @@ public final class Messaging {
   /** It has to be called after every input. */
   public void settle(long now) {
     absences.check(now, self.phase());
+    publisher.resume(now);
     outbox.setJournalRoot(journals.root());
   }
 

@@ -13,7 +13,6 @@ import io.gossip.swim.spread.News;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.BandwidthShares;
 import io.gossip.swim.transmit.BandwidthShares.Share;
-import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Payload;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -45,6 +44,7 @@ final class Publisher {
   private final List<Unconfirmed> unconfirmed = new ArrayList<>();
   private @Nullable Broadcast last;
   private boolean isTimerSet;
+  private boolean isLeaving;
 
   Publisher(EngineContext context, LocalMember self, Journals journals, Broadcasts broadcasts) {
     this.list = context.list();
@@ -72,12 +72,39 @@ final class Publisher {
     }
   }
 
-  /** Notes that a member has the messages for which the test is true. */
-  void confirm(Peer member, Predicate<JournalEntry> has) {
+  /**
+   * Notes that a member's journal has this version. One that is newer than a message has only
+   * skipped it.
+   */
+  void confirmUpTo(Peer member, long version) {
+    confirm(
+        member,
+        kept ->
+            kept.version() <= version
+                && member.member.generation() <= self.wallMillis(kept.publishedAt()));
+  }
+
+  /**
+   * Sends what has waited for a receiver. A node that leaves is not repaired from, so it sends all
+   * unconfirmed messages once more.
+   */
+  void resume(long now) {
+    if (self.isLeaving() && !isLeaving) {
+      isLeaving = true;
+      unsent.clear();
+      unconfirmed.forEach(each -> unsent.add(each.message));
+    }
+    if (!isTimerSet && !unsent.isEmpty() && receivers() > 0) {
+      isTimerSet = true;
+      timers.whileMember(now + BandwidthShares.RETRY_NANOS, this::send);
+    }
+  }
+
+  private void confirm(Peer member, Predicate<Journal.Kept> has) {
     int needed = Math.max(1, Math.min(HOLDERS, receivers()));
     for (Iterator<Unconfirmed> each = unconfirmed.iterator(); each.hasNext(); ) {
       Unconfirmed next = each.next();
-      if (has.test(next.message.entry())) {
+      if (has.test(next.message)) {
         next.holders.add(member);
       }
       if (next.holders.size() >= needed) {
@@ -106,20 +133,18 @@ final class Publisher {
 
   /** Messages that have to wait for bandwidth share packets. */
   private void send(long now) {
-    while (!unsent.isEmpty() && (last == null || !last.lacksBandwidth())) {
+    isTimerSet = false;
+    while (!unsent.isEmpty() && receivers() > 0 && (last == null || !last.lacksBandwidth())) {
       List<Journal.Kept> batch = unsent.subList(0, countFitting(now));
-      News news = newsOf(List.copyOf(batch));
+      List<Journal.Kept> sent = List.copyOf(batch);
+      News news = newsOf(sent);
       if (!broadcasts.hasRoomFor(now, news)) {
         break;
       }
-      List<JournalEntry> sent = batch.stream().map(Journal.Kept::entry).toList();
+
       batch.clear();
       last = broadcasts.begin(now, news, 0);
       last.onAnswer(member -> confirm(member, sent::contains));
-    }
-    isTimerSet = !unsent.isEmpty();
-    if (isTimerSet) {
-      timers.whileMember(now + BandwidthShares.RETRY_NANOS, this::send);
     }
   }
 

@@ -8,8 +8,10 @@ import io.gossip.wire.Update;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,9 @@ public final class Tombstones {
   private final SwimStats stats;
   private final Map<Long, Tombstone> byHandle = new LinkedHashMap<>();
   private final Map<NodeId, Tombstone> newestById = new TreeMap<>();
+
+  /** The latest processes that the application has not accepted. */
+  private final Set<Long> filtered = new LinkedHashSet<>();
 
   public Tombstones(int capacity, SwimStats stats) {
     this.capacity = capacity;
@@ -120,6 +125,17 @@ public final class Tombstones {
       }
     }
     return removed;
+  }
+
+  public void addFiltered(long handle) {
+    if (filtered.add(handle) && filtered.size() > capacity) {
+      filtered.remove(filtered.iterator().next());
+      stats.add(SwimStats.Counter.TOMBSTONES_DROPPED);
+    }
+  }
+
+  public boolean isFiltered(long handle) {
+    return filtered.contains(handle);
   }
 
   public int size() {

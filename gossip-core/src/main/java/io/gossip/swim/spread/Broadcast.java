@@ -46,12 +46,15 @@ public final class Broadcast implements PendingPings.Sender {
   /** How often a range is given to other members. If so many fail, gossip and repair have to do. */
   private static final int REASSIGNMENTS = 3;
 
-  /** The packets that may be sent beyond one for each range, and those that each answer adds. A node that gets few answers is the problem itself, and must not flood the others. */
-private static final int SPARE_PACKETS = 4;
+  /**
+   * The packets that may be sent beyond one for each range, and those that each answer adds. A node
+   * that gets few answers is the problem itself, and must not flood the others.
+   */
+  private static final int SPARE_PACKETS = 4;
 
-private static final int PACKETS_PER_ANSWER = 2;
+  private static final int PACKETS_PER_ANSWER = 2;
 
-private static final long UNCOUNTED_NANOS = 2_000_000_000L;
+  private static final long UNCOUNTED_NANOS = 2_000_000_000L;
   private static final long ASK_AGAIN_NANOS = 200_000_000L;
 
   /** A range whose member has not finished. */
@@ -79,7 +82,8 @@ private static final long UNCOUNTED_NANOS = 2_000_000_000L;
   private final Map<Long, Part> parts = new LinkedHashMap<>();
   private Consumer<Peer> onAnswer = member -> {};
   private Timers.Action onEnd = now -> {};
-  private int reachedByFinished; private int packetsLeft;
+  private int reachedByFinished;
+  private int packetsLeft;
   private long timerDue = Long.MAX_VALUE;
   private boolean lacksBandwidth;
 
@@ -107,7 +111,8 @@ private static final long UNCOUNTED_NANOS = 2_000_000_000L;
   }
 
   void begin(long now, List<Ranges.Range> ranges) {
-    ranges.forEach(range -> add(range, 0)); packetsLeft = ranges.size() + SPARE_PACKETS;
+    ranges.forEach(range -> add(range, 0));
+    packetsLeft = ranges.size() + SPARE_PACKETS;
     proceed(now);
   }
 
@@ -153,7 +158,7 @@ private static final long UNCOUNTED_NANOS = 2_000_000_000L;
       onAnswer.accept(part.range.member());
     }
     packetsLeft += PACKETS_PER_ANSWER;
-switch (ack.status()) {
+    switch (ack.status()) {
       case DONE -> finish(part);
       case WORKING -> {
         part.isAccepted = true;
@@ -230,7 +235,12 @@ switch (ack.status()) {
     }
   }
 
-  private void send(long now, Part part) { if (packetsLeft <= 0 && !isCounted) { part.due = now + ASK_AGAIN_NANOS; return; }
+  private void send(long now, Part part) {
+    boolean isNew = part.unanswered == 0; // more likely to be answered than a repetition
+    if (packetsLeft <= (isNew ? -SPARE_PACKETS : 0) && !isCounted) {
+      part.due = now + ASK_AGAIN_NANOS;
+      return;
+    }
     if (tools.outbox.shares().room(now, news.share()) <= 0) {
       lacksBandwidth = true;
       part.due = now + BandwidthShares.RETRY_NANOS;
@@ -240,14 +250,16 @@ switch (ack.status()) {
     List<Message> packet =
         new ArrayList<>(part.isAccepted ? List.of() : news.messages().apply(now));
     packet.add(request(now, part));
-    tools.outbox.sendTogether(now, member, news.share(), packet); packetsLeft--;
+    tools.outbox.sendTogether(now, member, news.share(), packet);
+    packetsLeft--;
     if (part.unanswered >= TRIES_WITH_RANGE
         && !part.isAccepted
         && member.status() == MemberStatus.ALIVE
         && packet.get(packet.size() - 1) instanceof Message.Range) {
       // Perhaps only the path from here is broken.
       for (Peer relay : tools.selector.pick(1, peer -> peer != member && peer.hasBroadcasts())) {
-        tools.outbox.sendTogether(now, relay, news.share(), packet); packetsLeft--;
+        tools.outbox.sendTogether(now, relay, news.share(), packet);
+        packetsLeft--;
       }
     }
     if (part.unanswered++ > 0) {

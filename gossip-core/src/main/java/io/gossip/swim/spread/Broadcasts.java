@@ -15,6 +15,7 @@ import io.gossip.wire.Message;
 import io.gossip.wire.Message.RangeAck;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.RangeStatus;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -160,7 +161,8 @@ public final class Broadcasts {
     List<Ranges.Range> parts = ranges.divide(now, self, range.from(), range.to(), parts(now, news));
     parts.removeIf(part -> part.member() == sender); // an honest sender leaves itself out
     int known = parts.stream().mapToInt(part -> part.others() + 1).sum();
-    if (known < range.members() - range.members() / MOST_PARTS || !self.isActive()) {
+    int mayLack = range.waitMillis() > 0 ? 0 : range.members() / MOST_PARTS;
+    if (known < range.members() - mayLack || !self.isActive()) {
       answer(now, sender, range, RangeStatus.DECLINED, 1);
     } else if (parts.isEmpty()) {
       answer(now, sender, range, RangeStatus.DONE, 1);
@@ -176,6 +178,11 @@ public final class Broadcasts {
   public void endHere(long now, Peer sender, Message.Range range) {
     stats.add(Counter.BROADCASTS_CAPPED);
     answer(now, sender, range, RangeStatus.DONE, 1);
+  }
+
+  /** Answers that this node needs the news no longer, and does not pass it on. */
+  public void decline(long now, InetSocketAddress sender, Message.Range range) {
+    outbox.sendBare(now, sender, new RangeAck(range.nonce(), RangeStatus.DECLINED, 1));
   }
 
   /** Handles an answer. One that comes twice is normal, because packets are repeated. */

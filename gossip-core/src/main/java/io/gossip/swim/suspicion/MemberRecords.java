@@ -21,6 +21,7 @@ import io.gossip.swim.members.Trails;
 import io.gossip.swim.members.VersionedState;
 import io.gossip.swim.transmit.RepliesToDeparted;
 import io.gossip.swim.transmit.Signatures;
+import io.gossip.wire.Limits;
 import io.gossip.wire.OwnerKey;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.Signature;
@@ -32,6 +33,12 @@ import org.jspecify.annotations.Nullable;
  * addresses and incarnations of known ones.
  */
 public final class MemberRecords {
+
+  /**
+   * Two processes that have run for so long without knowing each other were cut off from each
+   * other.
+   */
+  private static final long APART_MILLIS = 60_000;
 
   private final LocalMember self;
   private final IdConflictCheck idConflict;
@@ -187,14 +194,16 @@ public final class MemberRecords {
     }
     Member member = record(update);
     if (!output.accepts(member)) {
+      tombstones.addFiltered(handle);
       stats.drop(Drop.FILTERED);
       return null;
     }
-    Tombstone end = tombstones.find(handle);
     tombstones.remove(handle);
     Peer peer = new Peer(member, handle, now);
-    if (end != null && end.id() != null) {
-      list.returned(peer, Long.MAX_VALUE); // so long that it was forgotten
+    long bothRunning =
+        self.wallMillis(now) - Math.max(member.generation(), list.self().member.generation());
+    if (bothRunning > APART_MILLIS) {
+      list.returned(peer, Math.min(bothRunning, Limits.MAX_AGE_MILLIS) * 1_000_000);
     }
     peer.credential = credential(update);
     if (previous == null) {

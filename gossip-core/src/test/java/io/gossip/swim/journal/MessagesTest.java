@@ -303,4 +303,75 @@ class MessagesTest {
         () -> sim.running().stream().allMatch(node -> node.status(victim) == MemberStatus.DEAD),
         ofSeconds(5));
   }
+
+  @Test
+  void pausedMemberGetsTheMessageOfAPublisherThatHasLeftMeanwhile() {
+    inClustersOf(
+        2,
+        sim -> {
+          sim.pause(sim.node(1), ofSeconds(5));
+          publish(sim.node(0), 1, 20);
+          sim.node(0).leave();
+          sim.run(ofSeconds(4));
+          sim.stop(sim.node(0));
+          allGet(sim, sim.running(), 1, ofSeconds(3));
+        });
+  }
+
+  @Test
+  void shortJobPublishesBeforeItHasJoinedAndLeavesAtOnce() {
+    inClustersOf(
+        6,
+        sim -> {
+          SimNode job = sim.add();
+          publish(job, 1, 20);
+          sim.runUntil("joined", () -> job.phase() == SwimReport.Phase.JOINED, ofSeconds(1));
+          job.leave();
+          sim.runUntil("left", () -> job.phase() == SwimReport.Phase.LEFT, ofMillis(500));
+          sim.stop(job);
+          allGet(sim, sim.running(), 1, ofMillis(100));
+        });
+  }
+
+  @Test
+  void restartsInASmallViewLeaveRoomForNewJournals() {
+    Simulation sim = new Simulation(1).config(config -> config.maxMembers(4)).nodes(3);
+    for (int i = 1; i <= 8; i++) {
+      sim.restart(sim.node(2));
+      sim.run(ofSeconds(2));
+      publish(sim.node(2), 1, 20);
+      allGet(sim, sim.nodes().subList(0, 2), i, ofSeconds(1));
+    }
+  }
+
+  @Test
+  void rollingDeploymentReportsNothingAndEndsWithoutRepairs() {
+    Simulation sim = new Simulation(1).signing().nodes(8).run(ofSeconds(5));
+    for (int i = 3; i < 8; i++) {
+      publish(sim.node(i), 2, 20);
+      sim.node(i).leave();
+      sim.run(ofSeconds(1));
+      sim.stop(sim.node(i));
+      sim.add();
+      sim.run(ofSeconds(3));
+    }
+    sim.run(ofSeconds(10));
+    long digests = sim.node(0).stats().sent(MessageType.JOURNAL_DIGEST);
+    sim.run(ofSeconds(90));
+    assertThat(sim.running()).allSatisfy(node -> assertThat(node.messages().missed()).isEmpty());
+    assertThat(sim.node(0).stats().sent(MessageType.JOURNAL_DIGEST)).isEqualTo(digests);
+  }
+
+  @Test
+  void nodeThatJoinsLongAfterItsStartIsToldThatItWasAway() {
+    Simulation sim = Clusters.grown(1, 3);
+    SimNode late = sim.add();
+    sim.partition(Clusters.others(sim, late), List.of(late));
+    sim.run(Duration.ofMinutes(11));
+    sim.heal();
+    sim.runUntilConverged(ofSeconds(60));
+    assertThat(late.messages().missed())
+        .extracting(MissedMessages::reason)
+        .containsExactly(Reason.AWAY);
+  }
 }
