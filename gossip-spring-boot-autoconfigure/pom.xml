@@ -136,6 +136,12 @@
       <artifactId>spring-webmvc</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <!-- The payload of messages. -->
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <optional>true</optional>
+    </dependency>
 
     <!-- The health classes carry its annotations; javac warns of constants it cannot find. -->
     <dependency>

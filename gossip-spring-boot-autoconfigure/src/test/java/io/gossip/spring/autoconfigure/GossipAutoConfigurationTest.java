@@ -97,13 +97,14 @@ class GossipAutoConfigurationTest {
   }
 
   @Test
-  void withGossipSwitchedOffThereIsNoBean() {
+  void withGossipSwitchedOffOnlyLocalMessagesRemain() {
     application
         .withPropertyValues("gossip.enabled=false")
         .run(
             context -> {
               assertThat(context).hasNotFailed().doesNotHaveBean(GossipNode.class);
-              assertThat(gossipBeans(context)).isEmpty();
+              assertThat(gossipBeans(context))
+                  .containsExactlyInAnyOrder("gossipClusterMessages", "gossipMessageDelivery");
             });
   }
 

@@ -6,13 +6,17 @@ import com.sun.net.httpserver.HttpServer;
 import io.gossip.spring.event.GossipEvent;
 import io.gossip.spring.event.MemberFailedEvent;
 import io.gossip.spring.event.MemberLeftEvent;
+import io.gossip.spring.message.ClusterMessage;
+import io.gossip.spring.message.ClusterMessages;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +41,7 @@ class TestClusterTest {
   @Autowired private TestCluster cluster;
   @Autowired private DiscoveryClient discovery;
   @Autowired private Shop shop;
+  @Autowired private ClusterMessages messages;
   @Autowired private @LoadBalanced RestClient.Builder client;
 
   private HttpServer pricing;
@@ -99,15 +104,30 @@ class TestClusterTest {
     first.leave();
   }
 
+  @Test
+  void aMessageOfTheTestReachesTheListenersOfTheApplication() {
+    messages.publish(new PriceChanged("apple"));
+    assertThat(shop.changed).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("apple");
+  }
+
   private URI address() {
     return URI.create("http://127.0.0.1:" + pricing.getAddress().getPort());
   }
+
+  @ClusterMessage("price-changed")
+  record PriceChanged(String item) {}
 
   @SpringBootConfiguration
   @EnableAutoConfiguration
   static class Shop {
 
     final List<GossipEvent> events = new CopyOnWriteArrayList<>();
+    final CompletableFuture<String> changed = new CompletableFuture<>();
+
+    @EventListener
+    void priceChanged(PriceChanged message) {
+      changed.complete(message.item());
+    }
 
     @EventListener
     void heard(GossipEvent event) {

@@ -1,0 +1,61 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.GossipNode;
+import io.gossip.spring.message.ChildContextStart;
+import io.gossip.spring.message.ClusterMessages;
+import io.gossip.spring.message.LocalMessages;
+import io.gossip.spring.message.MessageDelivery;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+
+/**
+ * The bean {@link ClusterMessages}, and the delivery of messages to listeners. Both exist without a
+ * node as well, so that an application that publishes starts with {@code gossip.enabled=false}.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass(GossipNode.class)
+public final class GossipMessagesAutoConfiguration {
+
+  @Bean
+  @Conditional(OnNotServedByParent.class)
+  MessageDelivery gossipMessageDelivery(
+      ObjectProvider<GossipNode> nodes, ApplicationContext context) {
+    GossipNode node = nodes.getIfAvailable();
+    return new MessageDelivery(node == null ? new LocalMessages() : node.messages(), context);
+  }
+
+  @Bean
+  @ConditionalOnBean(value = MessageDelivery.class, search = SearchStrategy.CURRENT)
+  @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  ClusterMessages gossipClusterMessages(MessageDelivery delivery) {
+    return delivery::publish;
+  }
+
+  @Bean
+  @ConditionalOnMissingBean(value = MessageDelivery.class, search = SearchStrategy.CURRENT)
+  static ChildContextStart gossipChildContextStart(ApplicationContext context) {
+    return new ChildContextStart(context);
+  }
+
+  /** Matches in the context of the node, and where no parent delivers messages. */
+  static final class OnNotServedByParent extends AnyNestedCondition {
+
+    OnNotServedByParent() {
+      super(ConfigurationPhase.REGISTER_BEAN);
+    }
+
+    @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
+    static final class OwnNode {}
+
+    @ConditionalOnMissingBean(MessageDelivery.class)
+    static final class NoDelivery {}
+  }
+}

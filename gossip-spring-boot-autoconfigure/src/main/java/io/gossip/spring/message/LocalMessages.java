@@ -1,0 +1,90 @@
+package io.gossip.spring.message;
+
+import io.gossip.Messages;
+import io.gossip.Subscription;
+import io.gossip.membership.NodeId;
+import io.gossip.message.MessageListener;
+import io.gossip.message.MessageRefusedException;
+import io.gossip.message.MessageRefusedException.Reason;
+import io.gossip.message.MessageStats;
+import io.gossip.message.Publication;
+import io.gossip.message.ReceivedMessage;
+import io.gossip.spring.batch.Background;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The messages of an application without a node. As in a cluster of one member, they arrive in
+ * order, on another thread, and have a limited size.
+ */
+public final class LocalMessages implements Messages {
+
+  static final int MAX_WAITING = 10_000;
+  private static final NodeId SELF = new NodeId("local");
+
+  private final List<MessageListener> listeners = new CopyOnWriteArrayList<>();
+  private final Background thread = new Background("gossip-local-messages");
+  private long published;
+  private long delivered;
+  private long refused;
+
+  @Override
+  public synchronized Publication publish(String name, byte[] payload) {
+    ReceivedMessage message = new ReceivedMessage(SELF, true, name, payload, Duration.ZERO);
+    if (message.size() > MAX_BYTES) {
+      refused++;
+      throw new MessageRefusedException(
+          Reason.TOO_LARGE,
+          Duration.ZERO,
+          String.format(
+              Locale.ROOT,
+              "%s has %,d bytes, a message has room for %,d: publish where to find it instead",
+              name,
+              message.size(),
+              MAX_BYTES));
+    }
+    if (waiting() >= MAX_WAITING) {
+      refused++;
+      throw new MessageRefusedException(
+          Reason.TOO_MANY,
+          Duration.ofSeconds(1),
+          name
+              + " cannot be published, because "
+              + MAX_WAITING
+              + " messages wait for a listener: publish less, or do slow work on another thread");
+    }
+    published++;
+    thread.start();
+    thread.soon(() -> deliver(message));
+    return new Publication(0, 0, CompletableFuture.completedStage(null));
+  }
+
+  @Override
+  public Subscription subscribe(MessageListener listener) {
+    listeners.add(listener);
+    return () -> listeners.remove(listener);
+  }
+
+  @Override
+  public synchronized MessageStats stats() {
+    return new MessageStats(
+        published, delivered, 0, refused, Duration.ZERO, Duration.ZERO, waiting(), 0);
+  }
+
+  private int waiting() {
+    return (int) (published - delivered);
+  }
+
+  private void deliver(ReceivedMessage message) {
+    try {
+      listeners.forEach(listener -> listener.onMessage(message));
+    } finally {
+      synchronized (this) {
+        delivered++;
+      }
+    }
+  }
+}
