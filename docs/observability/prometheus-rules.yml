@@ -455,6 +455,7 @@ groups:
         expr: >-
           sum by (gossip_cluster, application, instance) (increase(gossip_listeners_failed_total[15m]))
           + sum by (gossip_cluster, application, instance) (increase(gossip_events_dispatch_seconds_count{outcome="failure"}[15m])) > 0
+          or sum by (gossip_cluster, application, instance) (increase(gossip_cluster_messages_total{event="listener-failed"}[15m])) > 0
         labels:
           severity: info
         annotations:
@@ -463,6 +464,15 @@ groups:
             {{ $value | humanize }} exceptions within 15 minutes. The log has the stack trace. Other listeners of the same event may not have been
             called.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplistenersfail
+      - alert: GossipMessagesMissed
+        expr: sum by (gossip_cluster, application, instance) (increase(gossip_cluster_messages_total{event=~"missed|unreadable"}[10m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.application }} has missed messages'
+          description: >-
+            Its log says why. Data that it keeps up to date by messages is stale, unless it loads the data again on a MessagesMissedEvent.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipmessagesmissed
       - alert: GossipEngineFault
         expr: increase(gossip_engine_faults_total[15m]) > 0
         labels:

@@ -126,7 +126,8 @@ final class DescriptorFactory {
             services.services().size() - counts.size(),
             Math.max(0, notCalled.size() - GossipDescriptor.MAX_GROUPS)),
         convergence(report.swim().convergence()),
-        lastMinute(report.swim().lastMinute()));
+        lastMinute(report.swim().lastMinute()),
+        explanations.messages().get());
   }
 
   private GossipDescriptor.Convergence convergence(SwimReport.Convergence convergence) {

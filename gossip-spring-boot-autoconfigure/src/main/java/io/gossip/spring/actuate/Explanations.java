@@ -3,6 +3,7 @@ package io.gossip.spring.actuate;
 import io.gossip.membership.Problem;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.explain.CallReasons;
+import io.gossip.spring.message.MessageCounts;
 import io.gossip.spring.quarantine.Quarantine;
 import java.util.List;
 import java.util.function.Supplier;
@@ -18,4 +19,5 @@ public record Explanations(
     Supplier<List<Problem>> problems,
     CallReasons reasons,
     @Nullable FlapScores scores,
-    @Nullable Quarantine quarantine) {}
+    @Nullable Quarantine quarantine,
+    Supplier<MessageCounts> messages) {}

@@ -1,6 +1,7 @@
 package io.gossip.spring.actuate;
 
 import io.gossip.spring.explain.NotCalled;
+import io.gossip.spring.message.MessageCounts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param omitted how many more members, zones and services there are
  * @param convergence how many members have the same view, and how changes of this node spread
  * @param lastMinute what was counted within the last minute
+ * @param messages what this application has done with messages
  */
 public record GossipDescriptor(
     String cluster,
@@ -51,7 +53,8 @@ public record GossipDescriptor(
     Map<String, List<NotCalled>> notCalled,
     Omitted omitted,
     Convergence convergence,
-    LastMinute lastMinute)
+    LastMinute lastMinute,
+    MessageCounts messages)
     implements OperationResponseBody {
 
   /**

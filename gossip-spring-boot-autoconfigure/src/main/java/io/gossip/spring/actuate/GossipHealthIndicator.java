@@ -7,10 +7,12 @@ import io.gossip.membership.Problem;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
+import io.gossip.spring.message.MessageCounts;
 import io.gossip.swim.SwimReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -28,6 +30,7 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
   private final ApplicationProblems problems;
   private final GossipProperties.Health properties;
   private final @Nullable OwnCertificate certificate;
+  private final Supplier<MessageCounts> messages;
 
   /**
    * Checks this node.
@@ -39,13 +42,15 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
       Reports reports,
       ApplicationProblems problems,
       GossipProperties.Health properties,
-      @Nullable OwnCertificate certificate) {
+      @Nullable OwnCertificate certificate,
+      Supplier<MessageCounts> messages) {
     super("Gossip health check failed");
     this.node = node;
     this.reports = reports;
     this.problems = problems;
     this.properties = properties;
     this.certificate = certificate;
+    this.messages = messages;
   }
 
   @Override
@@ -65,6 +70,7 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
         view,
         node.protection(),
         certificate == null ? null : certificate.notAfter());
+    HealthDetails.addMessages(builder, messages.get());
     Status status = status(swim, view);
     builder.status(status);
     List<Problem> present = problems.current();

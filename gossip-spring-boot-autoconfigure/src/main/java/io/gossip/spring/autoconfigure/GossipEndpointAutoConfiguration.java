@@ -14,6 +14,8 @@ import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.lifecycle.GossipLeaveLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.message.MessageCounts;
+import io.gossip.spring.message.MessageDelivery;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.GossipServices;
 import java.util.Locale;
@@ -46,7 +48,10 @@ public final class GossipEndpointAutoConfiguration {
       CallReasons reasons,
       ObjectProvider<FlapScores> scores,
       ObjectProvider<Quarantine> quarantine,
-      ObjectProvider<OwnCertificate> certificate) {
+      ObjectProvider<OwnCertificate> certificate,
+      ObjectProvider<MessageDelivery> delivery) {
+    MessageDelivery messages = delivery.getIfAvailable();
+
     return new GossipEndpoint(
         node,
         reports,
@@ -54,7 +59,11 @@ public final class GossipEndpointAutoConfiguration {
         leaving,
         services,
         new Explanations(
-            problems::current, reasons, scores.getIfAvailable(), quarantine.getIfAvailable()),
+            problems::current,
+            reasons,
+            scores.getIfAvailable(),
+            quarantine.getIfAvailable(),
+            () -> MessageCounts.of(node.messages(), messages)),
         certificate.getIfAvailable());
   }
 

@@ -6,6 +6,8 @@ import io.gossip.spring.actuate.GossipHealthIndicator;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
+import io.gossip.spring.message.MessageCounts;
+import io.gossip.spring.message.MessageDelivery;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -29,8 +31,16 @@ public final class GossipHealthContributorAutoConfiguration {
       Reports reports,
       ApplicationProblems problems,
       GossipProperties properties,
-      ObjectProvider<OwnCertificate> certificate) {
+      ObjectProvider<OwnCertificate> certificate,
+      ObjectProvider<MessageDelivery> delivery) {
+    MessageDelivery messages = delivery.getIfAvailable();
+
     return new GossipHealthIndicator(
-        node, reports, problems, properties.health(), certificate.getIfAvailable());
+        node,
+        reports,
+        problems,
+        properties.health(),
+        certificate.getIfAvailable(),
+        () -> MessageCounts.of(node.messages(), messages));
   }
 }

@@ -5,18 +5,22 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.ClusterTag;
 import io.gossip.spring.actuate.GossipEventMeters;
 import io.gossip.spring.actuate.GossipMeterBinder;
+import io.gossip.spring.actuate.MessageMeters;
 import io.gossip.spring.actuate.ProblemMeters;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.event.DispatchTimes;
 import io.gossip.spring.event.GossipEventPublisher;
 import io.gossip.spring.explain.ApplicationProblems;
+import io.gossip.spring.message.MessageCounts;
+import io.gossip.spring.message.MessageDelivery;
 import io.gossip.spring.quarantine.Quarantine;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -50,6 +54,12 @@ public final class GossipMetricsAutoConfiguration {
   @Bean
   ProblemMeters gossipProblemMeters(ApplicationProblems problems) {
     return new ProblemMeters(problems);
+  }
+
+  @Bean
+  MessageMeters gossipMessageMeters(GossipNode node, ObjectProvider<MessageDelivery> delivery) {
+    MessageDelivery messages = delivery.getIfAvailable();
+    return new MessageMeters(() -> MessageCounts.of(node.messages(), messages));
   }
 
   @Bean

@@ -1,4 +1,4 @@
-// Problems, figures, services, seeds and this node.
+// Problems, figures, services, seeds, this node and its messages.
 
 import { byId, el, facts, keyed, setAttribute, setHidden, setText } from "./dom.js";
 import { MARKS, statusOf } from "./map.js";
@@ -212,5 +212,24 @@ export function showNode(cluster) {
     ["suspicions in the last minute", `${lastMinute.suspicions} raised here; ${lastMinute.falseSuspicions} refuted, whoever raised them`],
     ["deaths in the last minute", `${lastMinute.deaths} declared here; ${lastMinute.falseDeaths} came back, whoever declared them`],
     ["accusations of this node refuted", lastMinute.refutations],
+  ]);
+}
+
+/** The counts of messages, once there are any. The rare ones are shown only above 0. */
+export function showMessages(messages) {
+  const { published, delivered, missed, refused } = messages ?? {}; // an older instance behind the same address has none
+  const isUsed = published + delivered + missed + refused > 0;
+  setHidden(byId("messages").parentElement, !isUsed);
+  facts(byId("messages"), !isUsed ? [] : [
+    ["published", published],
+    ["delivered", delivered],
+    ["missed", missed === 1 ? "once" : `${missed} times`],
+    ["refused", refused],
+    ["lag", `${messages.lagMillis} ms`],
+    ["unknown name", messages.unknown || null],
+    ["unreadable", messages.unreadable || null],
+    ["listener failed", messages.listenerFailed || null],
+    ["waiting", messages.waiting || null],
+    ["members too old", messages.tooOld || null],
   ]);
 }

@@ -3,7 +3,7 @@
 import { Problem, readCluster, Signals } from "./api.js";
 import { addToCharts } from "./charts.js";
 import { byId, el, setAttribute, setHidden, setText } from "./dom.js";
-import { showNode, showProblems, showSeeds, showServices, showTiles } from "./lists.js";
+import { showMessages, showNode, showProblems, showSeeds, showServices, showTiles } from "./lists.js";
 import { find, MARKS, showMap } from "./map.js";
 import { closeMember, openMember, refreshMember, shownMember } from "./member.js";
 import { compare, spoken, Timeline } from "./timeline.js";
@@ -88,6 +88,7 @@ function show(now) {
   showServices(now);
   showSeeds(now);
   showNode(now);
+  showMessages(now.messages);
   addToCharts(now);
   timeline.seen(changes);
   cluster = now;

@@ -16,6 +16,8 @@ import io.gossip.spring.explain.CallReasons;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.lifecycle.LocalServiceSettings;
 import io.gossip.spring.lifecycle.ServiceDefinition;
+import io.gossip.spring.message.LocalMessages;
+import io.gossip.spring.message.MessageCounts;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
@@ -124,7 +126,12 @@ class DescriptorFactoryTest {
         new CallReasons(
             new GossipServices(() -> alone, true), Avoidance::byAllCallers, scores, null);
     return new DescriptorFactory(
-        NOW, NOW, none, null, new Explanations(List::of, reasons, scores, null));
+        NOW,
+        NOW,
+        none,
+        null,
+        new Explanations(
+            List::of, reasons, scores, null, () -> MessageCounts.of(new LocalMessages(), null)));
   }
 
   /**

@@ -27,6 +27,15 @@ class DashboardExplanationsTest {
   }
 
   @Test
+  void messagesAreShownWithoutTheRareCountsThatAreZero(Browser browser, Stub stub) {
+    open(browser, stub);
+    awaitText(
+        browser,
+        "#messages",
+        "published 12 delivered 40 missed once refused 2 lag 7 ms unknown name 3");
+  }
+
+  @Test
   void twoProblemsOfOneKindAreBothShown(Browser browser, Stub stub) {
     stub.problems(
         new Problem("LISTENER_BLOCKED", "shop-1", "A blocks", "Fix A"),

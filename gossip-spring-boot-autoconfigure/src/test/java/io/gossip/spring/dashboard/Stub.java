@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.gossip.spring.actuate.GossipDescriptor;
 import io.gossip.spring.explain.NotCalled;
+import io.gossip.spring.message.MessageCounts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -377,7 +378,8 @@ final class Stub implements AutoCloseable {
             4d,
             2.1,
             4),
-        new GossipDescriptor.LastMinute(60, 130 + 30 * wave, 120 + 40 * wave, 2, 2, 1, 3, 0, 2, 0));
+        new GossipDescriptor.LastMinute(60, 130 + 30 * wave, 120 + 40 * wave, 2, 2, 1, 3, 0, 2, 0),
+        new MessageCounts(12, 40, 1, 2, 3, 0, 0, 0, 0, 7));
   }
 
   private static int count(List<GossipDescriptor.Member> members, String state) {
