@@ -32,6 +32,11 @@ final class Guide {
               curl %s   the cluster as an inventory sees it
               curl %s   health, with the part called gossip
 
+            Change a price, and every shop knows:
+
+              curl -X PUT %s
+              curl %s
+
             Kill one, watch it disappear, and bring it back:
 
               kill -9 %d
@@ -49,6 +54,8 @@ final class Guide {
                     Instance.SHOP.url("/services"),
                     Instance.INVENTORY_1.url("/actuator/gossip"),
                     Instance.SHOP.url("/actuator/health"),
+                    Instance.PRICING.url("/price/apple/0.49"),
+                    Instance.SHOP.url("/prices"),
                     target.pid(),
                     startCommand(target.instance(), classPath),
                     loadCommand(classPath)))

@@ -69,7 +69,8 @@ class AheadOfTimeTest {
     int first = freePort();
     int second = freePort();
     start(CLASSES, List.of(), InventoryApplication.class, freePort(), first, second);
-    start(CLASSES, List.of(), PricingApplication.class, freePort(), second, first);
+    int pricing = freePort();
+    start(CLASSES, List.of(), PricingApplication.class, pricing, second, first);
 
     List<String> ahead = new ArrayList<>(List.of("-Dspring.aot.enabled=true"));
     Path cache = folder.resolve("classes.cache");
@@ -89,6 +90,13 @@ class AheadOfTimeTest {
         .until(() -> get(port, "/order/apple").contains("inventoryInstance"));
     assertThat(get(port, "/actuator/gossip")).contains("\"zone\":\"north\"");
     assertThat(get(port, "/actuator/gossipkeys")).contains("\"settled\":true");
+
+    assertThat(get(port, "/prices")).contains("\"apple\":5.99");
+    URI change = URI.create("http://127.0.0.1:" + pricing + "/price/apple/0.49");
+    HTTP.send(
+        HttpRequest.newBuilder(change).PUT(HttpRequest.BodyPublishers.noBody()).build(),
+        BodyHandlers.discarding());
+    await().until(() -> get(port, "/prices").contains("\"apple\":0.49"));
   }
 
   /**
