@@ -153,11 +153,10 @@ class NodeMessagesTest {
                 refused.members().members().size() == 3
                     && picky.stats().dropped(SwimStats.Drop.FILTERED) > 0);
     refused.messages().publish("n", "x");
-    await()
-        .until(
-            () ->
-                picky.stats().received(MessageType.JOURNAL_DIGEST) > 0
-                    || picky.stats().sent(MessageType.JOURNAL_DIGEST) > 0);
+    await().until(() -> picky.stats().received(MessageType.JOURNAL_ENTRY) > 0);
+    long probes = picky.stats().count(SwimStats.Counter.PROBES);
+    await("longer than a gap is waited for")
+        .until(() -> picky.stats().count(SwimStats.Counter.PROBES) > probes + 7);
     assertThat(refused.leave())
         .succeedsWithin(Duration.ofSeconds(10))
         .extracting(SpreadResult::informed)

@@ -38,15 +38,17 @@ final class JournalRepair {
   private final RandomGenerator random;
   private final Journals journals;
   private final RepairQueue queue;
+  private final Publisher publisher;
   private final TokenBucket comparisons = new TokenBucket(4, 2);
 
   /** Limits the comparisons of the same two roots, which may differ as long as the views do. */
   private final Map<Long, TokenBucket> repeatsByDifference = new LinkedHashMap<>();
 
-  JournalRepair(EngineContext context, Journals journals, RepairQueue queue) {
+  JournalRepair(EngineContext context, Journals journals, Publisher publisher, RepairQueue queue) {
     this.random = context.random();
     this.journals = journals;
     this.queue = queue;
+    this.publisher = publisher;
   }
 
   /** Sends this node's root to a member, without waiting for the next ping. */
@@ -135,7 +137,11 @@ final class JournalRepair {
     List<JournalEntry> messages = new ArrayList<>();
     long expired = now - Journal.LIFE_NANOS;
     for (Journal journal : journals.between(digest.from(), digest.to())) {
-      if (markers.size() < MOST_MESSAGES && (journal.term != 0 || journal.hasGap())) {
+      // If each member fetched what waits for its broadcast, no bandwidth would be left for that.
+      boolean isOnItsWay = journal.isOwn && publisher.hasUnsent();
+      if (markers.size() < MOST_MESSAGES
+          && !isOnItsWay
+          && (journal.term != 0 || journal.hasGap())) {
         // A member that names a journal has had its markers, and needs the messages after them.
         Long version = held.get(journal.publisher);
         journal.addLacking(

@@ -59,7 +59,7 @@ public final class Messaging {
     this.outbox = outbox;
     this.journals = new Journals(context, tombstones, signatures);
     this.publisher = new Publisher(context, self, journals, broadcasts);
-    this.repair = new JournalRepair(context, journals, new RepairQueue(context, outbox));
+    this.repair = new JournalRepair(context, journals, publisher, new RepairQueue(context, outbox));
     this.gaps = new Gaps(context, journals, repair, selector, outbox);
     this.absences = new Absences(context, journals, selector, repair);
   }

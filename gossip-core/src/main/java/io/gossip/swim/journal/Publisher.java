@@ -127,6 +127,11 @@ final class Publisher {
     return !unconfirmed.isEmpty() && receivers() > 0;
   }
 
+  /** Returns whether messages wait for their broadcast. */
+  boolean hasUnsent() {
+    return !unsent.isEmpty();
+  }
+
   private int receivers() {
     return list.activeCount() - list.withoutBroadcasts() - (list.self().isActive() ? 1 : 0);
   }

@@ -44,6 +44,7 @@ public final class Broadcasts {
   /** The broadcasts of each share that may be under way at this node. */
   private static final int MOST_UNDER_WAY = 64;
 
+  private static final int MOST_WAITING = 8;
   private static final int MOST_REMEMBERED = 64;
   private static final long LONGEST_WAIT_NANOS = 30_000_000_000L;
 
@@ -82,11 +83,9 @@ public final class Broadcasts {
     return Outbox.countFitting(messages, outbox.room(list.self()) - OVERHEAD);
   }
 
-  /** Returns whether one more broadcast is within the limits now. */
+  /** Returns whether one more broadcast can be sent now. */
   public boolean hasRoomFor(long now, News news) {
-    return outbox.shares().room(now, news.share()) > 0
-        && underWay(news.share()).size() < MOST_UNDER_WAY
-        && OVERHEAD + news.bytes(now + LONGEST_WAIT_NANOS) <= outbox.largestPacket();
+    return outbox.shares().room(now, news.share()) > 0 && isWithinLimits(now, news);
   }
 
   /**
@@ -166,7 +165,7 @@ public final class Broadcasts {
       answer(now, sender, range, RangeStatus.DECLINED, 1);
     } else if (parts.isEmpty()) {
       answer(now, sender, range, RangeStatus.DONE, 1);
-    } else if (hasRoomFor(now, news)) {
+    } else if (hasRoomFor(now, news) || mayWait(now, news)) {
       passOn(now, sender, range, news, parts);
     } else {
       stats.add(Counter.BROADCASTS_CAPPED);
@@ -195,6 +194,19 @@ public final class Broadcasts {
   /** Ends all broadcasts, because this node has to be silent. */
   public void cancelAll() {
     underWay.values().forEach(each -> each.forEach(Broadcast::cancel));
+  }
+
+  /** A few messages wait for bandwidth here: their sender is likely to have even less. */
+  private boolean mayWait(long now, News news) {
+    return news.share() == Share.MESSAGES
+        && isWithinLimits(now, news)
+        && underWay(Share.MESSAGES).stream().filter(Broadcast::lacksBandwidth).count()
+            < MOST_WAITING;
+  }
+
+  private boolean isWithinLimits(long now, News news) {
+    return underWay(news.share()).size() < MOST_UNDER_WAY
+        && OVERHEAD + news.bytes(now + LONGEST_WAIT_NANOS) <= outbox.largestPacket();
   }
 
   private void passOn(

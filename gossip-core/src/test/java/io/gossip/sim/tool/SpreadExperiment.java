@@ -150,7 +150,7 @@ public final class SpreadExperiment implements Callable<Integer> {
     return row;
   }
 
-  /** Plays real engines that gossip, but hardly probe, make no repairs and have no eager rounds. */
+  /** Plays real engines that gossip, but hardly probe, make no repairs and no broadcasts. */
   private void engines(int nodes, int fanout, Way way, double[] row) {
     List<String> scenario =
         List.of(

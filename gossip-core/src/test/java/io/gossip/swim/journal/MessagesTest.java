@@ -80,6 +80,16 @@ class MessagesTest {
   }
 
   @Test
+  void repairsDoNotSlowDownABurst() {
+    inClustersOf(
+        16,
+        sim -> {
+          publish(sim.node(0), 250, 100);
+          allGet(sim, sim.nodes(), 250, ofMillis(2_500));
+        });
+  }
+
+  @Test
   void busyPublisherLeavesTheOthersTheirShare() {
     inClustersOf(
         5,
