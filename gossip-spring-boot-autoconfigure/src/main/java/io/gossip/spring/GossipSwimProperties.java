@@ -34,8 +34,10 @@ import org.springframework.util.unit.DataSize;
  * @param partitionHold Longest time for which the silent members of a zone that is cut off are not
  *     declared dead. 0 turns this off.
  * @param gossipInterval Time between two gossip rounds while there is news.
- * @param eagerInterval Time between two gossip rounds while there is urgent news.
- * @param eagerRounds Number of rounds for urgent news in one burst.
+ * @param eagerInterval Average time between two broadcasts of urgent news in the whole cluster,
+ *     after a burst. Further news waits for gossip rounds.
+ * @param eagerRounds Number of broadcasts of urgent news that the whole cluster may make in one
+ *     burst.
  * @param gossipFanout Number of members that receive news in one gossip round.
  * @param crossZoneShare Share of the members in a gossip round that are in other zones, if this
  *     node has a zone.
