@@ -114,6 +114,18 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Switched off for tests in their application.properties. -->
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-bus</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- One event of it, which tells the port. -->
       <groupId>org.springframework.grpc</groupId>
       <artifactId>spring-grpc-core</artifactId>
@@ -163,6 +175,12 @@
     <dependency>
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-starter-openfeign</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- The bus needs it to start. -->
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-messaging</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -3,6 +3,8 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
+import io.gossip.spring.bus.GossipBusProperties;
+import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -32,6 +34,8 @@ final class RefreshExemption implements EnvironmentPostProcessor {
     exempt.add(GossipProperties.class.getName());
     exempt.add(GossipInstanceProperties.class.getName());
     exempt.add(GossipSwimProperties.class.getName());
+    exempt.add(GossipBusProperties.class.getName());
+    exempt.add(GossipSettingsProperties.class.getName());
     environment
         .getPropertySources()
         .addFirst(

@@ -3,6 +3,8 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
+import io.gossip.spring.bus.GossipBusProperties;
+import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,9 +30,16 @@ final class UnknownProperties implements SmartInitializingSingleton {
   /** The records that the properties in {@code gossip.*} are bound to, by prefix. */
   private static final Map<String, Class<?>> BOUND =
       Map.of(
-          "gossip", GossipProperties.class,
-          "gossip.instance", GossipInstanceProperties.class,
-          "gossip.swim", GossipSwimProperties.class);
+          "gossip",
+          GossipProperties.class,
+          "gossip.bus",
+          GossipBusProperties.class,
+          "gossip.settings",
+          GossipSettingsProperties.class,
+          "gossip.instance",
+          GossipInstanceProperties.class,
+          "gossip.swim",
+          GossipSwimProperties.class);
 
   private static final ConfigurationPropertyName GOSSIP = ConfigurationPropertyName.of("gossip");
 

@@ -39,6 +39,8 @@ record IsolatedTests() implements ContextCustomizer {
           "127.0.0.1",
           "gossip.advertise.host",
           "127.0.0.1",
+          "gossip.bus.refresh-when-missed", // Spring pauses the contexts of tests
+          "false",
           "gossip.join.fail-fast",
           "false",
           "gossip.join.min-members",
