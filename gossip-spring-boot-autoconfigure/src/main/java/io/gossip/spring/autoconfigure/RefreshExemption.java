@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.GossipCacheProperties;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
@@ -32,6 +33,7 @@ final class RefreshExemption implements EnvironmentPostProcessor {
     Set<String> exempt = new LinkedHashSet<>();
     Collections.addAll(exempt, environment.getProperty(PROPERTY, DEFAULT_EXEMPTION).split(",", -1));
     exempt.add(GossipProperties.class.getName());
+    exempt.add(GossipCacheProperties.class.getName());
     exempt.add(GossipInstanceProperties.class.getName());
     exempt.add(GossipSwimProperties.class.getName());
     exempt.add(GossipBusProperties.class.getName());

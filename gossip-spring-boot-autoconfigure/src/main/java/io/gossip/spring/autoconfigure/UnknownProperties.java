@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.GossipCacheProperties;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
@@ -36,6 +37,8 @@ final class UnknownProperties implements SmartInitializingSingleton {
           GossipBusProperties.class,
           "gossip.settings",
           GossipSettingsProperties.class,
+          "gossip.cache",
+          GossipCacheProperties.class,
           "gossip.instance",
           GossipInstanceProperties.class,
           "gossip.swim",

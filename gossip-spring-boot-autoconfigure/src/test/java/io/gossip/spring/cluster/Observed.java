@@ -39,7 +39,9 @@ final class Observed implements AutoCloseable {
     cluster.plain("stock");
     application =
         cluster.web(
-            "shop", "management.metrics.tags." + APPLICATION + "=${spring.application.name}");
+            "shop",
+            "gossip.cache.names=prices",
+            "management.metrics.tags." + APPLICATION + "=${spring.application.name}");
     Cluster.awaitMembers(application, 2);
     await()
         .atMost(Cluster.PATIENCE)

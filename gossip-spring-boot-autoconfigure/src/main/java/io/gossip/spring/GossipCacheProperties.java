@@ -1,0 +1,22 @@
+package io.gossip.spring;
+
+import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The properties {@code gossip.cache.*}.
+ *
+ * @param names Local caches whose evictions reach the caches of the same name on all members.
+ * @param clearOnFailure Whether to clear a listed cache when another member that has it fails. Its
+ *     last evictions may be lost.
+ */
+@ConfigurationProperties("gossip.cache")
+public record GossipCacheProperties(
+    @DefaultValue List<String> names, @DefaultValue("true") boolean clearOnFailure) {
+
+  /** Drops blank and repeated names. */
+  public GossipCacheProperties {
+    names = names.stream().map(String::strip).filter(name -> !name.isEmpty()).distinct().toList();
+  }
+}

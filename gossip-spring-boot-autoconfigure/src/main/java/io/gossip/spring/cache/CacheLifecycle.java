@@ -1,0 +1,86 @@
+package io.gossip.spring.cache;
+
+import io.gossip.GossipNode;
+import io.gossip.Subscription;
+import io.gossip.spring.lifecycle.GossipLifecycle;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Connects the listed caches to the node. It starts right after the node and stops right before it,
+ * so that the evictions of the last requests are told.
+ */
+public final class CacheLifecycle
+    implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+
+  /** Twice the time that one of 64 members waits for its share of the cluster's rate. */
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private final SharedCaches caches;
+  private final GossipNode node;
+  private final ListableBeanFactory beans;
+  private final boolean clearOnFailure;
+  private final List<Subscription> subscriptions = new ArrayList<>();
+  private volatile boolean running;
+
+  /**
+   * Creates the lifecycle.
+   *
+   * @param clearOnFailure whether to clear the caches that a failed member had
+   */
+  public CacheLifecycle(
+      SharedCaches caches, GossipNode node, ListableBeanFactory beans, boolean clearOnFailure) {
+    this.caches = caches;
+    this.node = node;
+    this.beans = beans;
+    this.clearOnFailure = clearOnFailure;
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    if (caches.names().isEmpty()) {
+      return;
+    }
+    CacheNames.check(caches.names(), beans);
+    node.put(EvictionReceiver.STATE_KEY, EvictionReceiver.announcement(caches.names()));
+    EvictionReceiver receiver = new EvictionReceiver(caches);
+    subscriptions.add(node.messages().subscribe(receiver));
+    if (clearOnFailure) {
+      subscriptions.add(node.subscribe(receiver));
+    }
+  }
+
+  @Override
+  public void start() {
+    // No eviction has reached the values that were stored until now.
+    caches.names().forEach(name -> caches.apply(Eviction.clear(name)));
+    caches.sender().start(node.messages());
+    running = true;
+  }
+
+  @Override
+  public void stop() {
+    running = false;
+    caches.sender().stop(PATIENCE);
+  }
+
+  @Override
+  public void destroy() {
+    subscriptions.forEach(Subscription::close);
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+
+  @Override
+  public int getPhase() {
+    return GossipLifecycle.PHASE + 1;
+  }
+}

@@ -1,0 +1,118 @@
+package io.gossip.spring.cache;
+
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** The check of {@code gossip.cache.names} against the caches of the application. */
+final class CacheNames {
+
+  private static final Logger log = LoggerFactory.getLogger(CacheNames.class);
+
+  private CacheNames() {}
+
+  /**
+   * Asks each manager for each listed cache, which wraps it.
+   *
+   * @throws InvalidGossipPropertyException if a cache cannot exist or is not local
+   */
+  static void check(Set<String> names, ListableBeanFactory beans) {
+    List<CacheManager> managers =
+        beans.getBeansOfType(CacheManager.class, false, true).values().stream()
+            .filter(manager -> CacheManagers.isOfApplication(manager.getClass()))
+            .toList();
+    if (managers.isEmpty()) {
+      log.warn(
+          "{} is {}, but has no effect, because no CacheManager is a bean: add"
+              + " spring-boot-starter-cache and @EnableCaching",
+          SharedCaches.PROPERTY,
+          names);
+      return;
+    }
+    Set<String> known = new TreeSet<>();
+    managers.forEach(manager -> known.addAll(manager.getCacheNames()));
+    names.forEach(name -> checkLocal(name, managers, known));
+    if (!known.containsAll(names)) {
+      known.addAll(inAnnotations(beans));
+    }
+    for (String name : names) {
+      if (!known.contains(name)) {
+        log.warn(
+            "{} has '{}', but annotations and cache managers name only {}: correct the name. If"
+                + " only your code uses this cache, declare it, as with spring.cache.cache-names",
+            SharedCaches.PROPERTY,
+            name,
+            known);
+      }
+    }
+  }
+
+  private static void checkLocal(String name, List<CacheManager> managers, Set<String> known) {
+    List<Cache> found =
+        managers.stream()
+            .map(manager -> manager.getCache(name))
+            .filter(Objects::nonNull)
+            .map(CacheTypes::undecorated)
+            .toList();
+    if (found.isEmpty()) {
+      throw new InvalidGossipPropertyException(
+          SharedCaches.PROPERTY,
+          name,
+          "must name caches of the application, which has "
+              + known
+              + " (correct the name, or add it to spring.cache.cache-names)");
+    }
+    if (found.stream().noneMatch(SharedCache.class::isInstance)) {
+      Cache cache = found.get(0);
+      throw new InvalidGossipPropertyException(
+          SharedCaches.PROPERTY,
+          name,
+          CacheTypes.entries(cache) == null
+              ? "must name local caches (Caffeine or ConcurrentMapCache), not a "
+                  + cache.getClass().getName()
+                  + " (remove the name: a cache on a server needs no messages)"
+              : "must name caches whose manager can get a proxy (this one was created too early:"
+                  + " inject it into post-processors with @Lazy)");
+    }
+  }
+
+  /** Spring has read these annotations already, and answers from its memory. */
+  private static Set<String> inAnnotations(ListableBeanFactory beans) {
+    Set<String> names = new TreeSet<>();
+    for (CacheOperationSource source : beans.getBeansOfType(CacheOperationSource.class).values()) {
+      for (String bean : beans.getBeanDefinitionNames()) {
+        Class<?> type = beans.getType(bean, false);
+        if (type != null && !type.getName().startsWith("org.springframework.")) {
+          addNames(source, ClassUtils.getUserClass(type), names);
+        }
+      }
+    }
+    return names;
+  }
+
+  private static void addNames(CacheOperationSource source, Class<?> type, Set<String> names) {
+    try {
+      for (Method method : ReflectionUtils.getAllDeclaredMethods(type)) {
+        Collection<CacheOperation> operations = source.getCacheOperations(method, type);
+        if (operations != null) {
+          operations.forEach(operation -> names.addAll(operation.getCacheNames()));
+        }
+      }
+    } catch (IllegalStateException e) {
+      log.debug("The methods of {} cannot be read", type, e);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.gossip.spring.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.Messages;
+import io.gossip.Subscription;
+import io.gossip.membership.NodeId;
+import io.gossip.message.MessageListener;
+import io.gossip.message.MessageRefusedException;
+import io.gossip.message.MessageStats;
+import io.gossip.message.Publication;
+import io.gossip.message.ReceivedMessage;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+
+/** The caches of two members, in virtual time. What the first one publishes arrives at once. */
+final class CachePair implements Messages {
+
+  final List<List<Eviction>> published = new ArrayList<>();
+  final SharedCaches here;
+  final SharedCaches there;
+  final EvictionReceiver receiver;
+  final Queue<MessageRefusedException.Reason> refusals = new ArrayDeque<>();
+  CompletableFuture<Void> held = new CompletableFuture<>();
+  int tooOld;
+  private final List<Runnable> timers = new ArrayList<>();
+  private long now;
+
+  CachePair(String... names) {
+    here = new SharedCaches(List.of(names), () -> now, (task, delay) -> timers.add(task));
+    there = new SharedCaches(List.of(names), () -> now, (task, delay) -> timers.add(task));
+    receiver = new EvictionReceiver(there);
+  }
+
+  static CachePair started(String... names) {
+    CachePair pair = new CachePair(names);
+    pair.here.sender().start(pair);
+    return pair;
+  }
+
+  static CacheManager proxy(SharedCaches caches, CacheManager manager) {
+    return (CacheManager)
+        new CacheManagers(caches).postProcessAfterInitialization(manager, "manager");
+  }
+
+  static Cache cache(CacheManager manager, String name) {
+    return Objects.requireNonNull(manager.getCache(name));
+  }
+
+  static Cache cache(SharedCaches caches, String name) {
+    return cache(proxy(caches, new ConcurrentMapCacheManager()), name);
+  }
+
+  static Set<Object> keys(Cache cache) {
+    return Set.copyOf(Objects.requireNonNull(CacheTypes.entries(cache)).keySet());
+  }
+
+  static List<Eviction> prices(String... keys) {
+    return List.of(new Eviction("prices", List.of(keys)));
+  }
+
+  void passSecond() {
+    now += 1_000_000_000;
+    List<Runnable> due = List.copyOf(timers);
+    timers.clear();
+    due.forEach(Runnable::run);
+  }
+
+  void deliver(boolean own, String name, byte[] payload) {
+    receiver.onMessage(new ReceivedMessage(new NodeId("here"), own, name, payload, Duration.ZERO));
+  }
+
+  @Override
+  public Publication publish(String name, byte[] payload) {
+    assertThat(name.length() + payload.length).isLessThanOrEqualTo(MAX_BYTES);
+    if (!refusals.isEmpty()) {
+      throw new MessageRefusedException(refusals.remove(), Duration.ofMillis(1), "refused");
+    }
+    published.add(Objects.requireNonNull(Eviction.read(payload)));
+    deliver(false, name, payload);
+    return new Publication(1, tooOld, held);
+  }
+
+  @Override
+  public Subscription subscribe(MessageListener listener) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public MessageStats stats() {
+    throw new UnsupportedOperationException();
+  }
+}
