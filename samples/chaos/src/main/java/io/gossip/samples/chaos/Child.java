@@ -92,8 +92,13 @@ public final class Child {
 
   /** Tells the process to begin. */
   void go() {
+    tell("go");
+  }
+
+  /** Writes a line to the input of the process. */
+  void tell(String line) {
     try {
-      process.outputWriter().write("go\n");
+      process.outputWriter().write(line + "\n");
       process.outputWriter().flush();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -17,6 +17,7 @@ final class NamespacePair implements AutoCloseable {
   static final String FAR_HOST = "10.98.76.2";
   private static final String NEAR_MAC = "02:00:00:00:98:01";
   private static final String FAR_MAC = "02:00:00:00:98:02";
+  private static final String NO_MAC = "02:00:00:00:98:ff";
 
   private final String near = "chaos-" + ProcessHandle.current().pid() + "-near";
   private final String far = "chaos-" + ProcessHandle.current().pid() + "-far";
@@ -72,6 +73,12 @@ final class NamespacePair implements AutoCloseable {
   void cutConnection() {
     // The link stays up, but packets no longer find their address and are dropped silently.
     ip("-n", far, "addr", "flush", "dev", "eth0");
+  }
+
+  /** Loses all packets in both directions, or no longer. Both sides keep their addresses. */
+  void losePackets(boolean lose) {
+    ip("-n", near, "neigh", "replace", FAR_HOST, "lladdr", lose ? NO_MAC : FAR_MAC, "dev", "eth0");
+    ip("-n", far, "neigh", "replace", NEAR_HOST, "lladdr", lose ? NO_MAC : NEAR_MAC, "dev", "eth0");
   }
 
   private static void ip(String... args) {
