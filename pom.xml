@@ -76,8 +76,8 @@
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
     <!-- Filled in by JaCoCo, in the profile coverage. -->
     <argLine/>
-    <!-- A module's own options of the JVM that tests run in. -->
-    <test-jvm/>
+    <!-- Options of the JVM that tests run in. Most start applications, and none runs for long. -->
+    <test-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test-jvm>
   </properties>
 
   <dependencyManagement>

@@ -16,6 +16,8 @@
   <properties>
     <!-- Scenarios of minutes: CONTRIBUTING.md says how to run them. -->
     <excludedGroups>long</excludedGroups>
+    <!-- With the usual inlining, the JIT compiler takes as much CPU time as the simulations. -->
+    <test-jvm>-XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500</test-jvm>
     <!-- With -Pbench: what exec:exec@cluster is told. -->
     <cluster>--members 64 --rounds 5</cluster>
     <!-- With -Pbench: what exec:exec@attack is told. -->

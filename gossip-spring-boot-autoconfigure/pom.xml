@@ -14,8 +14,6 @@
   <description>Auto-configuration of a gossip node for Spring Boot and Spring Cloud.</description>
 
   <properties>
-    <!-- Applications are started again and again, and none runs for long. -->
-    <test-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test-jvm>
     <!-- Kept from the class path of tests. To run SecuredDashboardTest by its name: -Dkept-out=x:x -->
     <kept-out>org.springframework.boot:spring-boot-security</kept-out>
   </properties>

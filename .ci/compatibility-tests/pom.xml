@@ -19,7 +19,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <test-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test-jvm>
   </properties>
 
   <dependencies>
