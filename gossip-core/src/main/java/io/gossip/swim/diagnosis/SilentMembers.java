@@ -47,6 +47,9 @@ final class SilentMembers {
    * Returns the cut; {@code null} if there is none. It lasts until most members are back or gone.
    */
   @Nullable Problem check(long now) {
+    if (silentSince.isEmpty() && list.zones().suspects() == 0 && list.departedCount() == 0) {
+      return null;
+    }
     Map<Peer, Long> silent = new LinkedHashMap<>();
     for (Peer peer : list.all()) {
       if (isSilent(now, peer)) {
