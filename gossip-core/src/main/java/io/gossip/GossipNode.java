@@ -25,15 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node of a gossip cluster: it finds the other members, notices which of them fail, and shares
@@ -55,11 +51,6 @@ public final class GossipNode implements AutoCloseable {
 
   private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(4);
   private static final long LISTENERS_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  /** Time beyond the leave time-out in which a close waits for the result of the leave. */
-  private static final long LEAVE_SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-  private static final Logger log = LoggerFactory.getLogger(GossipNode.class);
 
   private final ShellStats shellStats = new ShellStats();
   private final EventDispatcher dispatcher;
@@ -406,7 +397,7 @@ public final class GossipNode implements AutoCloseable {
       try {
         Shell running = shell;
         if (running != null) {
-          awaitLeave(running);
+          running.leaveAndWait();
           halt();
         }
       } finally {
@@ -426,27 +417,6 @@ public final class GossipNode implements AutoCloseable {
     }
     lifecycle.lock();
     return true;
-  }
-
-  private void awaitLeave(Shell running) {
-    SwimReport.Phase phase = running.phase();
-    if (phase == SwimReport.Phase.CONFLICT || phase == SwimReport.Phase.LEFT) {
-      return;
-    }
-    CompletableFuture<BroadcastProgress.Result> leaving = running.leave();
-    if (running.isIoThread()) {
-      return;
-    }
-    try {
-      long timeout = settings.swim().leaveTimeout().toNanos() + LEAVE_SLACK_NANOS;
-      leaving.get(timeout, TimeUnit.NANOSECONDS);
-    } catch (TimeoutException e) {
-      log.debug("Gossip node {} closes before the result of its leave is known", id(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("the future of a leave must not fail", e);
-    }
   }
 
   private void halt() {

@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * NodeDriver} does the work, on the event loop.
  */
 public final class Shell {
+
+  /** Time beyond the leave time-out in which a close waits for the result of the leave. */
+  private static final long LEAVE_SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final Logger log = LoggerFactory.getLogger(Shell.class);
 
@@ -268,6 +273,28 @@ public final class Shell {
     messages.refuseFurther();
     driver.execute(driver::leave);
     return driver.left();
+  }
+
+  /** Leaves the cluster. Waits for the result, but not on the I/O thread. */
+  public void leaveAndWait() {
+    SwimReport.Phase phase = phase();
+    if (phase == SwimReport.Phase.CONFLICT || phase == SwimReport.Phase.LEFT) {
+      return;
+    }
+    CompletableFuture<BroadcastProgress.Result> leaving = leave();
+    if (isIoThread()) {
+      return;
+    }
+    try {
+      leaving.get(
+          settings.swim().leaveTimeout().toNanos() + LEAVE_SLACK_NANOS, TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      log.debug("Gossip node {} closes before the result of its leave is known", settings.id(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the future of a leave must not fail", e);
+    }
   }
 
   /** Closes sockets and threads. Waits for at most this time, and not at all on the I/O thread. */
