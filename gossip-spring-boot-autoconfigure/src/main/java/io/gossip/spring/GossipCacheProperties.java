@@ -8,8 +8,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The properties {@code gossip.cache.*}.
  *
  * @param names Local caches whose evictions reach the caches of the same name on all members.
- * @param clearOnFailure Whether to clear a listed cache when another member that has it fails. Its
- *     last evictions may be lost.
+ * @param clearOnFailure Whether to clear a listed cache when another member that has it fails or
+ *     returns, and when this member gets contact to the cluster. Evictions may be lost then.
  */
 @ConfigurationProperties("gossip.cache")
 public record GossipCacheProperties(

@@ -4,13 +4,17 @@ import io.gossip.MembershipListener;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.NodeId;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the evictions of other members, and clears a cache for which one may be lost. */
 final class EvictionReceiver implements MessageListener, MembershipListener {
@@ -22,6 +26,9 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
   private static final String ANY = "*";
 
   private final SharedCaches caches;
+
+  /** What failed members had announced, as long as the node remembers them. */
+  private final Map<NodeId, String> failed = new HashMap<>();
 
   EvictionReceiver(SharedCaches caches) {
     this.caches = caches;
@@ -57,25 +64,39 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
     clearAll(CacheCounts.Clear.MISSED);
   }
 
-  /** A member that dies between its commit and its message leaves no gap that others could see. */
+  /**
+   * A member that dies between its commit and its message leaves no gap that others could see.
+   * Behind a cut, that may happen long after it was declared dead, so the end of a cut clears, too.
+   */
   @Override
   public void onEvent(MembershipEvent event, Membership view) {
-    if (event instanceof MembershipEvent.Failed) {
-      clearCachesOf(event.member());
+    Member member = event.member();
+    if (event instanceof MembershipEvent.Failed && member.state().containsKey(STATE_KEY)) {
+      failed.put(member.id(), member.state().get(STATE_KEY));
+      clearAnnounced(failed.get(member.id()));
+    } else if (event instanceof MembershipEvent.Joined) {
+      clearAnnounced(failed.remove(member.id()));
+    } else if (event instanceof MembershipEvent.Forgotten) {
+      failed.remove(member.id());
     } else if (event instanceof MembershipEvent.Restarted restarted) {
-      clearCachesOf(restarted.previous());
+      clearAnnounced(restarted.previous().state().get(STATE_KEY));
+    } else if (event instanceof MembershipEvent.Connected) {
+      clearAll(CacheCounts.Clear.MISSED);
     }
   }
 
   @Override
   public void onResync(Membership view, int dropped) {
+    failed.clear();
     if (dropped > 0) {
       clearAll(CacheCounts.Clear.FAILURE);
     }
   }
 
-  private void clearCachesOf(Member member) {
-    String announced = member.state().getOrDefault(STATE_KEY, "");
+  private void clearAnnounced(@Nullable String announced) {
+    if (announced == null) {
+      return;
+    }
     for (String name : caches.names()) {
       if (announced.equals(ANY) || announced.contains(hash(name))) {
         clear(name, CacheCounts.Clear.FAILURE);

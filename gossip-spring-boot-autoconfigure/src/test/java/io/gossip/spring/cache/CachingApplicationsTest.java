@@ -75,6 +75,10 @@ class CachingApplicationsTest {
           .contains("has 'pirces', but annotations and cache managers name only [prices]")
           .doesNotContain("has 'prices'", "not eligible");
       Cluster.awaitMembers(writer, 2);
+      CacheCounts counts = reader.getBean(CacheManagers.class).caches().counts();
+      await("the clears at the first contact")
+          .atMost(Cluster.PATIENCE)
+          .until(() -> counts.clears(CacheCounts.Clear.MISSED) == 2);
       CacheManager manager = reader.getBean(CaffeineCacheManager.class);
       Cache prices = cache(manager, "prices");
       List.of(1L, 1L, 2L).forEach(reader.getBean(Shop.class)::price);
@@ -116,11 +120,21 @@ class CachingApplicationsTest {
                           .filter(member -> member.state().containsKey(EvictionReceiver.STATE_KEY))
                           .count()
                       == 2);
+      await("the clears at the second contact")
+          .atMost(Cluster.PATIENCE)
+          .until(() -> counts.clears(CacheCounts.Clear.MISSED) == 4);
       cache(manager, "users").put(1L, "the writer has no such cache");
-      assertThat(keys(prices)).containsExactly(-1L);
+      prices.put(1L, "its eviction may die with the writer");
       Cluster.node(writer).stop();
       awaitKeys(prices);
       assertThat(keys(cache(manager, "users"))).containsExactly(1L);
+
+      prices.put(1L, "stored while the writer was thought dead");
+      Cluster.node(writer).start();
+      awaitKeys(prices);
+      await("one clear for the failure and one for the return")
+          .atMost(Cluster.PATIENCE)
+          .until(() -> counts.clears(CacheCounts.Clear.FAILURE) == 2);
     }
   }
 

@@ -51,6 +51,12 @@ public final class StaleReads implements Callable<Integer> {
   @CommandLine.Option(names = "--repeat", description = "Runs of each fault.")
   int repeat = 1;
 
+  @CommandLine.Option(
+      names = "--kill-after",
+      description =
+          "Milliseconds from a change during a cut to the kill. With 0, its message may be lost.")
+  int killAfterMillis;
+
   @CommandLine.Option(names = "--set", description = "A property of the instances, as name=value.")
   List<String> settings = new ArrayList<>();
 
@@ -145,6 +151,7 @@ public final class StaleReads implements Callable<Integer> {
               group.change(1, 0);
               group.change(FAR, 1);
               if (trouble == Trouble.CUT_KILL || trouble == Trouble.CUT_START_KILL) {
+                ProcessGroup.pause(killAfterMillis);
                 group.remove(1).kill();
               }
             });
