@@ -56,7 +56,7 @@ public final class Absences {
     if (nanos > SHORT_NANOS) {
       drainedAt = now + DRAIN_NANOS;
       wasLongPause = nanos > Journal.LIFE_NANOS;
-      timers.whileStaying(drainedAt, this::greetAny);
+      timers.whileStaying(drainedAt, then -> greetAny(then, 2));
     }
     if (nanos > Journal.LIFE_NANOS) {
       journals.dropContent(now);
@@ -77,7 +77,10 @@ public final class Absences {
   void check(long now, Phase phase) {
     if (phase == Phase.JOINED && !hasJoined) {
       hasJoined = true;
-      timers.whileStaying(now + DRAIN_NANOS, this::greetAny);
+      // Not all at once, when many have started together.
+      timers.whileStaying(
+          now + 1 + Long.remainderUnsigned(list.self().handle, SHORT_NANOS),
+          then -> greetAny(then, 1));
     }
     MembershipList.Return back = list.takeReturn();
     if (back != null && back.awayNanos() > SHORT_NANOS) {
@@ -97,8 +100,8 @@ public final class Absences {
     }
   }
 
-  private void greetAny(long now) {
-    selector.pick(2, Peer::hasBroadcasts).forEach(member -> greet(now, member));
+  private void greetAny(long now, int count) {
+    selector.pick(count, Peer::hasBroadcasts).forEach(member -> greet(now, member));
   }
 
   private void greet(long now, Peer member) {

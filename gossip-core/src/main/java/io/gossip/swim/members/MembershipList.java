@@ -194,6 +194,12 @@ public final class MembershipList {
     return following;
   }
 
+  /** The active members before {@code to} in the order of handles: those that watch it. */
+  public List<Peer> preceding(Peer to, int count) {
+    List<Peer> ring = following(to, active.size());
+    return ring.subList(Math.max(0, ring.size() - count), ring.size());
+  }
+
   /**
    * The members with handles from {@code from} to {@code to}, in ascending (unsigned) order of
    * handles.

@@ -236,8 +236,9 @@ public final class Broadcast implements PendingPings.Sender {
   }
 
   private void send(long now, Part part) {
-    boolean isNew = part.unanswered == 0; // more likely to be answered than a repetition
-    if (packetsLeft <= (isNew ? -SPARE_PACKETS : 0) && !isCounted) {
+    // Where most members answer, a new range is worth more than a repetition.
+    boolean isPromising = part.unanswered == 0 && reachedByFinished >= parts.size();
+    if (packetsLeft <= (isPromising ? -SPARE_PACKETS : 0) && !isCounted) {
       part.due = now + ASK_AGAIN_NANOS;
       return;
     }

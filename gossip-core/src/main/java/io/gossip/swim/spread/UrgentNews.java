@@ -13,7 +13,6 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Timers;
-import io.gossip.swim.suspicion.CrashQuorum;
 import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.wire.Message;
 import io.gossip.wire.Update;
@@ -44,6 +43,7 @@ public final class UrgentNews {
   private final SwimStats stats;
   private final Broadcasts broadcasts;
   private final boolean isEnabled;
+  private final int watchers;
   private final TokenBucket livenessBudget;
   private final TokenBucket changesBudget;
   private final Timers timers;
@@ -58,6 +58,7 @@ public final class UrgentNews {
     this.timers = context.timers();
     SwimConfig config = context.config();
     this.isEnabled = config.has(Rule.EAGER_GOSSIP) && config.mode() != GossipMode.PULL;
+    this.watchers = config.watchLinks();
     double perSecond = 1e9 / config.eagerInterval().toNanos();
     this.livenessBudget = new TokenBucket(config.eagerRounds(), perSecond);
     this.changesBudget = new TokenBucket(config.eagerRounds(), perSecond);
@@ -80,7 +81,7 @@ public final class UrgentNews {
     for (Update update : rumors.takeUrgent()) {
       Peer subject = list.find(update.handle());
       if (isEnabled && subject != null && update instanceof Update.Suspect) {
-        tellFollowersFirst(now, subject, update);
+        tellWatchersFirst(now, subject, update);
       } else if (isEnabled) {
         forAll.add(update);
       }
@@ -89,13 +90,13 @@ public final class UrgentNews {
   }
 
   /**
-   * The members that follow a crashed one find the crash in the same moment. Together they prove
-   * it, and the others need only the news of the death.
+   * The members that watch a crashed one find the crash in the same moment. Together they prove it,
+   * and the others need only the news of the death.
    */
-  private void tellFollowersFirst(long now, Peer suspect, Update accusation) {
-    for (Peer follower : list.following(suspect, CrashQuorum.FOLLOWERS)) {
-      if (follower != list.self()) {
-        broadcasts.tell(now, News.of(List.of(accusation)), follower);
+  private void tellWatchersFirst(long now, Peer suspect, Update accusation) {
+    for (Peer watcher : list.preceding(suspect, watchers)) {
+      if (watcher != list.self()) {
+        broadcasts.tell(now, News.of(List.of(accusation)), watcher);
       }
     }
     timers.whileStaying(

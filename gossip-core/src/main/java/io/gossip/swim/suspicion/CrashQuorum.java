@@ -1,6 +1,7 @@
 package io.gossip.swim.suspicion;
 
 import io.gossip.membership.MemberStatus;
+import io.gossip.swim.members.CompactTrailEntry.Note;
 import io.gossip.swim.members.Isolation;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
@@ -22,7 +23,7 @@ public final class CrashQuorum {
    * The number of members that probe an accused member themselves: those that follow it in the
    * order of handles.
    */
-  public static final int FOLLOWERS = 3;
+  private static final int FOLLOWERS = 3;
 
   private static final int SMALL_CLUSTER = 128;
 
@@ -73,12 +74,14 @@ public final class CrashQuorum {
 
   /**
    * Returns whether this node has to broadcast these accusations, because it has found the crash
-   * itself. Where members sign, all of them may do that, so only the followers broadcast it.
+   * itself. Where members sign, all of them may do that, so only its neighbours broadcast it.
    */
   boolean isFirstToTell(Peer peer, List<Update.Charge> charges) {
     for (Update.Charge charge : charges) {
       if (charge.accuser() == list.self().handle && charge.evidence().showsCrash()) {
-        return !confirmationPolicy.requiresSeveralObservers() || isFollowerOf(peer);
+        return !confirmationPolicy.requiresSeveralObservers()
+            || isFollowerOf(peer)
+            || list.preceding(peer, FOLLOWERS).contains(list.self());
       }
     }
     return false;
@@ -118,5 +121,17 @@ public final class CrashQuorum {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns whether this node has to broadcast a death. All members may prove a crash from the same
+   * accusations.
+   */
+  boolean broadcastsDeath(Peer peer, List<Update.Charge> charges, Note how) {
+    return switch (how) {
+      case PROVEN -> isFollowerOf(peer) || isFirstToTell(peer, charges);
+      case TOLD -> isFirstToTell(peer, charges);
+      default -> true;
+    };
   }
 }

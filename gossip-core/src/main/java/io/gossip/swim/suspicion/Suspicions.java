@@ -419,12 +419,7 @@ public final class Suspicions {
     peer.closeSuspicion(charges);
     list.replace(now, peer, peer.member.with(MemberStatus.DEAD, incarnation));
     order.remove(peer.handle);
-    boolean urgent =
-        switch (how) {
-          case PROVEN -> crashQuorum.isFollowerOf(peer) || crashQuorum.isFirstToTell(peer, charges);
-          case TOLD -> crashQuorum.isFirstToTell(peer, charges);
-          default -> true;
-        };
+    boolean urgent = crashQuorum.broadcastsDeath(peer, charges, how);
     rumors.add(new Update.Dead(peer.handle, incarnation, peer.charges()), urgent);
     if (wasActive) {
       pendingEvents.add(

@@ -318,9 +318,8 @@ class TrailTest {
     assertThat(there)
         .allSatisfy(
             node ->
-                assertThat(watcher.trail(node))
-                    .extracting(TrailEntry::detail)
-                    .containsOnlyOnce(
+                assertThat(last(watcher.trail(node)).detail())
+                    .isEqualTo(
                         "its zone is cut off: for 5 min 0 s no member of it is declared dead for"
                             + " being silent"));
     sim.heal();

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.MemberStatus;
 import io.gossip.sim.Link;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
@@ -139,6 +140,20 @@ class BroadcastTest {
           sim.node(0).messages().publish(20);
           sim.run(ofMillis(120));
           assertThat(sim.node(3).messages().arrivals()).hasSize(1);
+        });
+  }
+
+  @Test
+  void crashIsKnownBeforeAnyGossipRoundAlsoWhereMembersSign() {
+    Seeds.each(
+        SEEDS,
+        seed -> {
+          Simulation sim = new Simulation(seed).signing().nodes(24).run(ofSeconds(10));
+          SimNode victim = sim.node(7);
+          sim.crash(victim);
+          sim.run(ofMillis(150));
+          assertThat(sim.running())
+              .allSatisfy(node -> assertThat(node.status(victim)).isEqualTo(MemberStatus.DEAD));
         });
   }
 }
