@@ -8,7 +8,6 @@ import io.gossip.spring.bus.BusId;
 import io.gossip.spring.bus.BusReceiver;
 import io.gossip.spring.bus.BusRules;
 import io.gossip.spring.bus.BusSender;
-import io.gossip.spring.bus.EnvironmentGuard;
 import io.gossip.spring.bus.GossipBusBridge;
 import io.gossip.spring.bus.GossipBusProperties;
 import io.gossip.spring.bus.LocalBus;
@@ -78,12 +77,6 @@ public final class GossipBusAutoConfiguration {
   @Bean
   static BusId gossipBusId(ConfigurableEnvironment environment, ObjectProvider<GossipNode> node) {
     return new BusId(environment, () -> node.getObject().id());
-  }
-
-  @Bean
-  static EnvironmentGuard gossipBusEnvironmentGuard(
-      ObjectProvider<ServiceMatcher> matcher, ObjectProvider<BusRules> rules) {
-    return new EnvironmentGuard(matcher::getObject, rules::getObject);
   }
 
   @Bean

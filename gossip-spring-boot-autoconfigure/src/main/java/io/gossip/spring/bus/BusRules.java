@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
@@ -82,6 +83,9 @@ public final class BusRules {
       if (reason == null) {
         reason = trial.whyRefused(entry.getKey(), entry.getValue());
       }
+      if (reason == null) {
+        reason = whyMisspelled(entry.getKey());
+      }
       if (reason != null) {
         return reason;
       }
@@ -92,6 +96,17 @@ public final class BusRules {
             + MAX_KEYS
             + " properties in one process: move them to the configuration"
         : null;
+  }
+
+  /** Both spellings would stay in the environment, and the older value could win. */
+  private @Nullable String whyMisspelled(String key) {
+    ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
+    for (String earlier : keysSet) {
+      if (!earlier.equals(key) && ConfigurationPropertyName.adapt(earlier, '.').equals(name)) {
+        return key + " was set before as " + earlier + ": use that spelling";
+      }
+    }
+    return null;
   }
 
   /** Asks the node, because a customizer may have overruled {@code gossip.bind.host}. */

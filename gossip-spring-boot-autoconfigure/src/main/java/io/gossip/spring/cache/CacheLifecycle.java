@@ -57,6 +57,7 @@ public final class CacheLifecycle
 
   @Override
   public void start() {
+    CacheNames.checkManagerOfAnnotations(caches.names(), beans);
     // No eviction has reached the values that were stored until now.
     caches.names().forEach(name -> caches.apply(Eviction.clear(name)));
     caches.sender().start(node.messages());

@@ -12,8 +12,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -56,6 +58,30 @@ final class CacheNames {
             SharedCaches.PROPERTY,
             name,
             known);
+      }
+    }
+  }
+
+  /**
+   * Fails if annotations use a manager that is no bean, as a {@code CachingConfigurer} can make
+   * them do.
+   */
+  static void checkManagerOfAnnotations(Set<String> names, ListableBeanFactory beans) {
+    for (String name : names) {
+      for (CacheAspectSupport aspect : beans.getBeansOfType(CacheAspectSupport.class).values()) {
+        Cache cache =
+            aspect.getCacheResolver() instanceof SimpleCacheResolver resolver
+                ? resolver.getCacheManager().getCache(name)
+                : null;
+        if (cache != null
+            && !(CacheTypes.undecorated(cache) instanceof SharedCache)
+            && CacheTypes.entries(cache) != null) {
+          throw new InvalidGossipPropertyException(
+              SharedCaches.PROPERTY,
+              name,
+              "must name caches of a CacheManager bean, but the annotations use another manager"
+                  + " (let your CachingConfigurer return the bean)");
+        }
       }
     }
   }

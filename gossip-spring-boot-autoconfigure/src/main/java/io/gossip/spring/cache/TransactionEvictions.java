@@ -61,7 +61,7 @@ final class TransactionEvictions implements TransactionSynchronization {
     }
   }
 
-  /** Comes first, so that a message published after the commit arrives after the evictions. */
+  /** Comes first, so that what runs after the commit finds no old value here. */
   @Override
   public int getOrder() {
     return HIGHEST_PRECEDENCE;

@@ -8,6 +8,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindin
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.convert.ApplicationConversionService;
@@ -49,6 +50,10 @@ public final class TrialBinding {
       try {
         binder.bind(prefix, Bindable.of(bean.asBindTarget().getType()));
       } catch (BindException e) {
+        if (e.getCause() instanceof UnboundConfigurationPropertiesException) {
+          return key
+              + " is one element of a list: set the whole list, with commas between the elements";
+        }
         // Other failures prove nothing, because the copy lacks all other properties.
         if (e.getCause() instanceof ConversionFailedException failed) {
           return key + " needs a value of type " + failed.getTargetType().getType().getSimpleName();

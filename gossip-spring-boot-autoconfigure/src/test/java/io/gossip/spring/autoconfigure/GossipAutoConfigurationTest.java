@@ -51,6 +51,7 @@ class GossipAutoConfigurationTest {
               "gossip.cluster-name=test-" + UUID.randomUUID(),
               "gossip.bind.host=127.0.0.1",
               "gossip.bind.port=0",
+              "spring.cloud.bus.enabled=false",
               "gossip.shutdown.drain-delay=0s");
 
   /** Has all auto-configurations on the class path, as an application has. */

@@ -9,17 +9,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
@@ -112,5 +116,17 @@ class CacheManagersTest {
     beans.registerSingleton("manager", proxy);
     CacheNames.check(pair.here.names(), beans);
     return proxy;
+  }
+
+  @Test
+  void annotationsThatUseAManagerThatIsNoBeanFailTheStart() {
+    CacheInterceptor annotations = new CacheInterceptor();
+    annotations.setCacheManager(new ConcurrentMapCacheManager());
+    assertThatThrownBy(
+            () ->
+                CacheNames.checkManagerOfAnnotations(
+                    Set.of("prices"),
+                    new StaticListableBeanFactory(Map.of("annotations", annotations))))
+        .hasMessageContaining("CachingConfigurer");
   }
 }
