@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SelfCheckTest {
 
   @ParameterizedTest
-  @CsvSource({"0.05, 1, 300", "0.1, 1, 100", "0.1, 3, 500", "0.3, 1, 30", "0.3, 3, 30"})
+  @CsvSource({"0.05, 1, 300", "0.1, 1, 100", "0.1, 3, 2000", "0.3, 1, 30", "0.3, 3, 30"})
   void probesFailAsOftenAsTheFormulaSays(double loss, int relays, int seconds) {
     double measured = SelfCheck.failures(loss, relays, 64, Duration.ofSeconds(seconds), 1).rate();
     assertThat(measured).isCloseTo(SelfCheck.formula(loss, relays), Percentage.withPercentage(15));

@@ -2,6 +2,7 @@ package io.gossip.swim.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.MembershipEvent;
 import io.gossip.sim.Effect;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
@@ -149,8 +150,13 @@ class ConvergenceTest {
     SwimReport.Convergence healed = of(owner);
 
     assertThat(cut.holding()).isZero();
-    assertThat(healed.sampled()).isEqualTo(11);
-    assertThat(healed.holding()).isEqualTo(11);
+    // A member that was suspected in the cut counts as one that came after the change.
+    long unsuspected =
+        others.stream()
+            .filter(other -> owner.events(MembershipEvent.Suspected.class, other).isEmpty())
+            .count();
+    assertThat((long) healed.sampled()).isEqualTo(unsuspected).isGreaterThanOrEqualTo(10);
+    assertThat(healed.holding()).isEqualTo(healed.sampled());
   }
 
   @Test
