@@ -17,12 +17,6 @@ import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEve
 
 class BusRulesTest {
 
-  @ConfigurationProperties("shop")
-  record Shop(List<String> hosts, int maxItems) {}
-
-  @EnableConfigurationProperties(Shop.class)
-  static class Application {}
-
   private static @Nullable String whyRefused(BusRules rules, String key) {
     return rules.whyRefused(
         new EnvironmentChangeRemoteApplicationEvent("test", "a", () -> "**", Map.of(key, "7")));
@@ -30,6 +24,11 @@ class BusRulesTest {
 
   @Test
   void valuesThatWouldNotTakeEffectAreRefused() {
+    // Local types get no metadata file, which would hide that of the module.
+    @ConfigurationProperties("shop")
+    record Shop(List<String> hosts, int maxItems) {}
+    @EnableConfigurationProperties(Shop.class)
+    record Application() {}
     new ApplicationContextRunner()
         .withUserConfiguration(Application.class)
         .run(
