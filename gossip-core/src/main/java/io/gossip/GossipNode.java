@@ -9,6 +9,7 @@ import io.gossip.membership.TrailEntry;
 import io.gossip.netty.BroadcastProgress;
 import io.gossip.netty.EventDispatcher;
 import io.gossip.netty.Mailbox;
+import io.gossip.netty.NodeParts;
 import io.gossip.netty.Protection;
 import io.gossip.netty.RunSettings;
 import io.gossip.netty.Shell;
@@ -56,6 +57,7 @@ public final class GossipNode implements AutoCloseable {
   private final EventDispatcher dispatcher;
   private final OwnState state;
   private final Protection protection;
+  private final NodeParts parts;
 
   /** Held during a start or a stop. The I/O thread never waits for it. */
   private final ReentrantLock lifecycle = new ReentrantLock();
@@ -67,16 +69,17 @@ public final class GossipNode implements AutoCloseable {
   private volatile boolean closed;
 
   GossipNode(GossipNodeBuilder builder) {
-    this.protection = NodeSettings.protection(builder);
-    SwimConfig swim = NodeSettings.swim(builder);
+    this.protection = BuilderValues.protection(builder);
+    SwimConfig swim = BuilderValues.swim(builder);
     this.state = new OwnState(builder.state);
-    this.settings = NodeSettings.run(builder, swim, state.current());
+    this.settings = BuilderValues.run(builder, swim, state.current());
     this.dispatcher =
         new EventDispatcher(
             "gossip-" + settings.id() + "-events-",
             builder.eventQueueCapacity,
             shellStats,
-            NodeSettings.unstarted(settings));
+            BuilderValues.unstarted(settings));
+    this.parts = NodeParts.of(settings, dispatcher, protection, shellStats, builder.authorities);
   }
 
   /** Returns a builder with default settings. */
@@ -115,7 +118,7 @@ public final class GossipNode implements AutoCloseable {
     dispatcher.open();
     Shell started = null;
     try {
-      started = Shell.start(settings.run(generation, initial), dispatcher, protection, shellStats);
+      started = Shell.start(settings.run(generation, initial), parts);
     } catch (ShellStartException e) {
       throw e.isPortInUse()
           ? new PortInUseException(settings.bindPort(), settings.portAttempts(), e)
@@ -191,6 +194,21 @@ public final class GossipNode implements AutoCloseable {
   /** Returns where this node publishes messages to all members, and receives theirs. */
   public Messages messages() {
     return new NodeMessages(dispatcher.messages());
+  }
+
+  /** Returns the settings that all members hold together. */
+  public Settings settings() {
+    return new NodeSettings(parts.settings());
+  }
+
+  /** Returns the numbers of this node and of the other members. */
+  public Numbers numbers() {
+    return new NodeNumbers(parts.numbers(), this);
+  }
+
+  /** Returns the members and certificates that must not serve. */
+  public Revocations revocations() {
+    return new NodeRevocations(parts.revocations(), state);
   }
 
   /** Returns how many events wait for the slowest listener; at most the capacity of its queue. */

@@ -1,5 +1,6 @@
 package io.gossip;
 
+import io.gossip.crypto.Authority;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.netty.AddressPreference;
@@ -10,10 +11,12 @@ import io.gossip.netty.Tls;
 import io.gossip.netty.TransportType;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimConfig;
+import io.gossip.wire.TableName;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,6 +45,7 @@ public final class GossipNodeBuilder {
   @Nullable Tls tls;
   @Nullable Signing signing;
   @Nullable MemberFilter filter;
+  final Map<TableName, Authority> authorities = new EnumMap<>(TableName.class);
 
   GossipNodeBuilder() {}
 
@@ -193,6 +197,24 @@ public final class GossipNodeBuilder {
    */
   public GossipNodeBuilder signing(@Nullable Signing identity) {
     this.signing = identity;
+    return this;
+  }
+
+  /**
+   * Takes only settings that this authority has signed; {@code null}, the default, lets each member
+   * write.
+   */
+  public GossipNodeBuilder settingsAuthority(@Nullable Authority authority) {
+    authorities.compute(TableName.SETTINGS, (name, old) -> authority);
+    return this;
+  }
+
+  /**
+   * Holds and enforces the revocations that this authority has signed; {@code null}, the default,
+   * for none.
+   */
+  public GossipNodeBuilder revocationAuthority(@Nullable Authority authority) {
+    authorities.compute(TableName.REVOCATIONS, (name, old) -> authority);
     return this;
   }
 

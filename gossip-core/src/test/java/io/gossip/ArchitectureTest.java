@@ -39,6 +39,8 @@ class ArchitectureTest {
           "sync",
           "spread",
           "journal",
+          "table",
+          "numbers",
           "diagnosis",
           "engine");
 
@@ -126,6 +128,9 @@ class ArchitectureTest {
                   "io.gossip.swim",
                   "io.gossip.swim.engine",
                   "io.gossip.message",
+                  "io.gossip.setting",
+                  "io.gossip.number",
+                  "io.gossip.revocation",
                   "io.gossip.wire",
                   "io.gossip.membership",
                   "io.gossip.crypto"));

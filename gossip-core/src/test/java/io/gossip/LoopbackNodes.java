@@ -1,5 +1,7 @@
 package io.gossip;
 
+import static org.awaitility.Awaitility.await;
+
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
@@ -10,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
@@ -123,5 +126,15 @@ final class LoopbackNodes implements AutoCloseable {
           }
         });
     return heard;
+  }
+
+  /** Waits until all running nodes know each other. */
+  void awaitCluster() {
+    List<GossipNode> running = nodes.stream().filter(GossipNode::isRunning).toList();
+    until(() -> running.stream().allMatch(node -> names(node).size() == running.size()));
+  }
+
+  static void until(Callable<Boolean> condition) {
+    await().pollInterval(Duration.ofMillis(5)).until(condition);
   }
 }

@@ -9,9 +9,12 @@ import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
+import io.gossip.wire.NumberList;
 import io.gossip.wire.Payload;
 import io.gossip.wire.RangeStatus;
 import io.gossip.wire.RefusalReason;
+import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableName;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -125,6 +128,32 @@ final class PlausibleMessages {
               age(choices),
               choices.below(2) == 0,
               List.of(new Message.JournalVersion(anyHandle(choices), version(choices))));
+      case NUMBER_LIST ->
+          new NumberList(
+              choices.below(2) == 0,
+              incarnation(choices),
+              age(choices),
+              List.of(
+                  new NumberList.Line(anyHandle(choices), List.of((short) choices.nextLong()))));
+      case TABLE_ROOT -> new Message.TableRoot(choices.of(TableName.values()), choices.nextLong());
+      case TABLE_ENTRY ->
+          new TableEntry(
+              choices.of(TableName.values()),
+              choices.of(NAMES),
+              choices.below(3) == 0 ? null : choices.of(ZONES),
+              age(choices),
+              choices.of(NAMES),
+              List.of(),
+              null);
+      case TABLE_REQUEST ->
+          new Message.TableRequest(
+              choices.of(TableName.values()), nonce(choices), 0, anyHandle(choices), List.of());
+      case TABLE_PAGE ->
+          new Message.TablePage(
+              choices.of(TableName.values()),
+              nonce(choices),
+              anyHandle(choices),
+              choices.nextLong());
     };
   }
 

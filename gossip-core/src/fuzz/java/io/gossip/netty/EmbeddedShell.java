@@ -62,10 +62,13 @@ public final class EmbeddedShell {
             Transport.of(TransportType.NIO),
             new Sockets(server, datagrams),
             new SeedResolver("fuzz-resolver", stats, LocalPorts.NONE),
-            dispatcher,
             StreamLimits.DEFAULT,
-            new Protection(List.of(), encryption, tls, null, null),
-            stats);
+            NodeParts.of(
+                settings,
+                dispatcher,
+                new Protection(List.of(), encryption, tls, null, null),
+                stats,
+                Map.of()));
     driver.begin();
     initialView = dispatcher.view();
   }

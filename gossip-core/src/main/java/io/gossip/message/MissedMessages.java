@@ -22,7 +22,9 @@ public record MissedMessages(Reason reason, @Nullable NodeId publisher, long cou
     /** This node was paused, stopped or out of contact, and cannot tell what was published. */
     AWAY,
     /** The queue of this listener was full. */
-    SLOW_LISTENER
+    SLOW_LISTENER,
+    /** Their publisher is revoked. */
+    REVOKED
   }
 
   /** Returns what has happened, as a sentence without a full stop. */
@@ -36,6 +38,7 @@ public record MissedMessages(Reason reason, @Nullable NodeId publisher, long cou
       case AWAY ->
           "Messages may have been missed while this node was paused, stopped or out of contact";
       case SLOW_LISTENER -> what + " did not fit into the queue of a slow listener";
+      case REVOKED -> what + " had to be dropped, because that member is revoked";
     };
   }
 }

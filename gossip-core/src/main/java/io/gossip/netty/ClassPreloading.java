@@ -43,21 +43,19 @@ public final class ClassPreloading {
     Member self = settings.self(new InetSocketAddress(loopback, 0));
     Membership view = new Membership(0, 0, self, List.of(self), List.of());
     ShellStats stats = new ShellStats();
+    NodeParts parts =
+        NodeParts.of(
+            settings,
+            new EventDispatcher(NAME, 1, stats, view),
+            new Protection(List.of(), null, null, null, null),
+            stats,
+            Map.of());
     SeedResolver resolver = new SeedResolver(NAME, stats, new LocalPorts(0, 1));
     try {
       Transport transport = Transport.of(type);
       EventLoop loop = transport.newLoop(NAME);
       try {
-        Shell shell =
-            new Shell(
-                settings,
-                transport,
-                loop,
-                resolver,
-                new EventDispatcher(NAME, 1, stats, view),
-                StreamLimits.DEFAULT,
-                new Protection(List.of(), null, null, null, null),
-                stats);
+        Shell shell = new Shell(settings, transport, loop, resolver, StreamLimits.DEFAULT, parts);
         shell.sockets.datagrams().close();
         shell.sockets.streams().close();
       } finally {

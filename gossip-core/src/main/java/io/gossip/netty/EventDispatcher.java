@@ -40,6 +40,7 @@ public final class EventDispatcher {
   private final int capacity;
   private final ShellStats stats;
   private final CopyOnWriteArrayList<Mailbox> mailboxes = new CopyOnWriteArrayList<>();
+  private final List<CallQueue> queues = new CopyOnWriteArrayList<>();
   private final AtomicInteger threads = new AtomicInteger();
   private volatile @Nullable ThreadPoolExecutor executor;
   private volatile Membership view;
@@ -88,8 +89,7 @@ public final class EventDispatcher {
     NodeId id = view.self().id();
     return Stream.concat(
             mailboxes.stream().map(mailbox -> mailbox.watch.check(now, id, mailbox.waiting())),
-            messages.mailboxes.stream()
-                .map(mailbox -> mailbox.watch.check(now, id, mailbox.waiting())))
+            queues.stream().map(queue -> queue.watch.check(now, id, queue.waiting())))
         .filter(Objects::nonNull)
         .toList();
   }
@@ -108,6 +108,20 @@ public final class EventDispatcher {
   public void unsubscribe(Mailbox mailbox) {
     mailbox.close();
     mailboxes.remove(mailbox);
+  }
+
+  /**
+   * Returns a new queue for the calls of a listener of this class. {@link #deliver} starts them.
+   */
+  CallQueue addQueue(Class<?> listener) {
+    CallQueue queue = new CallQueue(listener, stats);
+    queues.add(queue);
+    return queue;
+  }
+
+  void removeQueue(CallQueue queue) {
+    queues.remove(queue);
+    queue.clear();
   }
 
   /**
@@ -206,8 +220,7 @@ public final class EventDispatcher {
     }
     try {
       mailboxes.forEach(mailbox -> mailbox.deliverOn(current));
-      messages.mailboxes.forEach(mailbox -> mailbox.deliverOn(current));
-      messages.receipts.deliverOn(current);
+      queues.forEach(queue -> queue.deliverOn(current));
       isStuck = false;
     } catch (OutOfMemoryError e) {
       if (!isStuck) {

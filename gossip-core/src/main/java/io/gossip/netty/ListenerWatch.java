@@ -23,6 +23,8 @@ public final class ListenerWatch {
           "org.springframework.",
           "io.gossip.netty.Mailbox",
           "io.gossip.netty.Message",
+          "io.gossip.netty.CallQueue",
+          "io.gossip.netty.SettingStore",
           "io.gossip.spring.batch.",
           "io.gossip.spring.message.Message",
           "io.gossip.spring.event.GossipEventPublisher");

@@ -18,11 +18,11 @@ import io.gossip.wire.Protocol;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,16 +42,16 @@ public final class MessageExchange {
   private final int capacity;
   private final ShellStats stats;
   private final long createdAt = System.nanoTime();
-  final List<MessageMailbox> mailboxes = new CopyOnWriteArrayList<>();
 
   /**
    * Completes the futures of publishers on one thread. Each entry is a message that the quota has
    * allowed.
    */
-  final MessageMailbox receipts;
+  private final CallQueue receipts;
 
   // Guarded by this
   private final Map<Long, CompletableFuture<Void>> unconfirmed = new HashMap<>();
+  private final Map<CallQueue, MessageListener> listeners = new LinkedHashMap<>();
   private final TokenBucket logLines = new TokenBucket(10, 1.0 / 6);
   private @Nullable Run run;
   private boolean hasRun;
@@ -70,7 +70,7 @@ public final class MessageExchange {
     this.dispatcher = dispatcher;
     this.capacity = capacity;
     this.stats = stats;
-    this.receipts = new MessageMailbox(message -> {}, Integer.MAX_VALUE, stats);
+    this.receipts = dispatcher.addQueue(MessageExchange.class);
   }
 
   /** Publishes a message, or throws the reason why not. */
@@ -143,15 +143,15 @@ public final class MessageExchange {
   }
 
   /** Calls the listener for each message, until the returned action is run. */
-  public Runnable subscribe(MessageListener listener) {
-    MessageMailbox mailbox = new MessageMailbox(listener, capacity, stats);
-    mailboxes.add(mailbox);
-    return () -> unsubscribe(mailbox);
+  public synchronized Runnable subscribe(MessageListener listener) {
+    CallQueue queue = dispatcher.addQueue(listener.getClass());
+    listeners.put(queue, listener);
+    return () -> unsubscribe(queue);
   }
 
-  private synchronized void unsubscribe(MessageMailbox mailbox) {
-    mailboxes.remove(mailbox);
-    mailbox.clear();
+  private synchronized void unsubscribe(CallQueue queue) {
+    listeners.remove(queue);
+    dispatcher.removeQueue(queue);
   }
 
   /** Returns the counts over all runs. */
@@ -164,7 +164,7 @@ public final class MessageExchange {
         refused,
         totalLag,
         Duration.ofNanos(Math.max(lagOfMinute, lagOfLastMinute)),
-        mailboxes.stream().mapToInt(MessageMailbox::waiting).max().orElse(0),
+        listeners.keySet().stream().mapToInt(CallQueue::waiting).max().orElse(0),
         tooOld(dispatcher.view()));
   }
 
@@ -209,7 +209,7 @@ public final class MessageExchange {
   synchronized void held(long ticket, boolean isHeld) {
     CompletableFuture<Void> held = unconfirmed.remove(ticket);
     if (held != null) {
-      receipts.offer(unused -> complete(held, isHeld));
+      receipts.add(() -> complete(held, isHeld));
       dispatcher.deliver();
     }
   }
@@ -225,13 +225,24 @@ public final class MessageExchange {
     }
   }
 
+  /**
+   * When a queue is full, its messages are dropped, and its listener is told that it has missed
+   * them.
+   */
   private void offer(Consumer<MessageListener> call) {
-    for (MessageMailbox mailbox : mailboxes) {
-      MissedMessages overflow = mailbox.offer(call);
-      if (overflow != null) {
-        count(overflow);
-      }
-    }
+    listeners.forEach(
+        (queue, listener) -> {
+          if (queue.waiting() < capacity) {
+            queue.add(() -> call.accept(listener));
+            return;
+          }
+          MissedMessages overflow =
+              new MissedMessages(MissedMessages.Reason.SLOW_LISTENER, null, 0);
+          stats.add(ShellStats.Counter.EVENTS_DROPPED, queue.waiting() + 1);
+          count(overflow);
+          queue.clear();
+          queue.add(() -> listener.onMissed(overflow));
+        });
     dispatcher.deliver();
   }
 

@@ -5,9 +5,13 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
+import io.gossip.revocation.RevocationList;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
+import io.gossip.swim.TableOutput;
+import io.gossip.wire.NumberList;
+import io.gossip.wire.TableName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -30,6 +34,7 @@ final class NettyOutput implements Output {
   private final SeedResolver resolver;
   private final Protection protection;
   private final MessageExchange messages;
+  private final NodeParts parts;
   private final BiConsumer<Seed, List<InetSocketAddress>> resolved;
   private final Consumer<InetSocketAddress> joiners;
   private final List<MembershipEvent> events = new ArrayList<>();
@@ -45,16 +50,16 @@ final class NettyOutput implements Output {
       Datagrams datagrams,
       Streams streams,
       SeedResolver resolver,
-      Protection protection,
-      MessageExchange messages,
+      NodeParts parts,
       BiConsumer<Seed, List<InetSocketAddress>> resolved,
       Consumer<InetSocketAddress> joiners) {
 
     this.datagrams = datagrams;
     this.streams = streams;
     this.resolver = resolver;
-    this.protection = protection;
-    this.messages = messages;
+    this.parts = parts;
+    this.protection = parts.protection();
+    this.messages = parts.dispatcher().messages();
     this.resolved = resolved;
     this.joiners = joiners;
   }
@@ -154,7 +159,11 @@ final class NettyOutput implements Output {
 
   @Override
   public void received(ReceivedMessage message) {
-    messages.received(message);
+    if (!message.isOwn() && isRevoked(message.publisher())) {
+      messages.missed(new MissedMessages(MissedMessages.Reason.REVOKED, message.publisher(), 1));
+    } else {
+      messages.received(message);
+    }
   }
 
   @Override
@@ -165,5 +174,31 @@ final class NettyOutput implements Output {
   @Override
   public void held(long ticket, boolean isHeld) {
     messages.held(ticket, isHeld);
+  }
+
+  @Override
+  public @Nullable TableOutput table(TableName name) {
+    return parts.table(name);
+  }
+
+  @Override
+  public List<Double> ownNumbers() {
+    return parts.numbers().own();
+  }
+
+  @Override
+  public void numbersReceived(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
+    parts.numbers().received(member, line, ageNanos, lifeNanos);
+  }
+
+  private boolean isRevoked(NodeId id) {
+    RevocationList revoked = protection.revoked();
+    return parts
+        .dispatcher()
+        .view()
+        .find(id)
+        .map(revoked::find)
+        .orElseGet(() -> revoked.find(id))
+        .isPresent();
   }
 }

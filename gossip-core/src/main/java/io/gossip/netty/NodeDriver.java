@@ -49,7 +49,7 @@ final class NodeDriver {
   private final AddressMonitor address;
   private final SourceSocket source;
   private final EventDispatcher dispatcher;
-  private final ShellStats stats;
+  private final NodeParts parts;
   private final long startedAt = System.nanoTime();
   private final WallClock clock = new WallClock(System::currentTimeMillis, now());
   private final Swim swim;
@@ -84,16 +84,16 @@ final class NodeDriver {
       Transport transport,
       Sockets sockets,
       SeedResolver resolver,
-      EventDispatcher dispatcher,
       StreamLimits limits,
-      Protection protection,
-      ShellStats stats) {
+      NodeParts parts) {
+    Protection protection = parts.protection();
+    ShellStats stats = parts.stats();
     this.id = settings.id();
     this.loop = loop;
     this.sockets = sockets;
     this.address = address;
-    this.dispatcher = dispatcher;
-    this.stats = stats;
+    this.dispatcher = parts.dispatcher();
+    this.parts = parts;
     SecureRandom secure = new SecureRandom();
     Signing signing = protection.signing();
     String cluster = settings.swim().cluster();
@@ -108,14 +108,7 @@ final class NodeDriver {
         new Datagrams(source, this, protection, cipher(protection, cluster, secure), stats);
     this.streams = new Streams(loop, transport, limits, stats, this, protection, cluster, secure);
     this.output =
-        new NettyOutput(
-            datagrams,
-            streams,
-            resolver,
-            protection,
-            dispatcher.messages(),
-            this::resolved,
-            this::joinRequested);
+        new NettyOutput(datagrams, streams, resolver, parts, this::resolved, this::joinRequested);
     this.swim =
         new Swim(
             settings.self(address.address()),
@@ -140,7 +133,7 @@ final class NodeDriver {
   /** Registers the handlers and starts the state machine. */
   void begin() {
     dispatcher.begin(numbered(lastView));
-    sockets.streams().pipeline().addLast(new Acceptor(streams, stats));
+    sockets.streams().pipeline().addLast(new Acceptor(streams, parts.stats()));
     sockets.datagrams().pipeline().addLast(datagramHandler());
     sockets.streams().closeFuture().addListener(closed -> socketClosed("TCP"));
     sockets.datagrams().closeFuture().addListener(closed -> socketClosed("UDP"));
@@ -164,6 +157,7 @@ final class NodeDriver {
     input(
         now -> {
           swim.noticePause(now);
+          parts.sweep();
           problems.check(now);
         });
   }
@@ -197,7 +191,7 @@ final class NodeDriver {
   /** Closes the sockets. After this, no input is handled and nothing is sent. */
   void end() {
     stopped = true;
-    dispatcher.messages().end();
+    parts.end();
     departure.end(now(), swim.leaveConfirmed());
     spreading.end(now(), swim.spreadConfirmed());
     if (timer != null) {

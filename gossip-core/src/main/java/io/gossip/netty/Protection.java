@@ -2,9 +2,11 @@ package io.gossip.netty;
 
 import io.gossip.crypto.Keyring;
 import io.gossip.membership.Member;
+import io.gossip.revocation.RevocationList;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ public final class Protection {
   private volatile @Nullable Signing signing;
   private volatile @Nullable Keyring keyring;
   private volatile @Nullable StreamTls tls;
+  private volatile Supplier<RevocationList> revoked = () -> RevocationList.UNKNOWN;
 
   /**
    * Creates the security settings of a node.
@@ -106,6 +109,15 @@ public final class Protection {
   /** Returns the TLS of the streams; {@code null} if they have none. */
   @Nullable StreamTls streamTls() {
     return tls;
+  }
+
+  /** Sets where the revocations come from. */
+  void enforce(Supplier<RevocationList> revocations) {
+    revoked = revocations;
+  }
+
+  RevocationList revoked() {
+    return revoked.get();
   }
 
   /** Returns what was refused, over all runs of the node. */

@@ -92,7 +92,12 @@ public final class Refusals {
     /** A stream without encryption that was opened for another cluster. */
     CLUSTER(
         "are of another cluster",
-        "If the sender should join, set the same gossip.cluster-name at both nodes");
+        "If the sender should join, set the same gossip.cluster-name at both nodes"),
+    /** A setting or a revocation that the authority has not signed. */
+    AUTHORITY(
+        "contain an entry that the authority has not signed",
+        "Give all members the same public keys in gossip.settings.authority and"
+            + " gossip.revocation.authority, and write the entry again");
 
     private final String sentence;
     private final String advice;

@@ -37,7 +37,7 @@ public final class Shell {
   private final Protection protection;
   private final RunSettings settings;
   private final Transport transport;
-  private final MessageExchange messages;
+  private final NodeParts parts;
   final EventLoop loop;
   final Sockets sockets;
   private final SeedResolver resolver;
@@ -50,15 +50,13 @@ public final class Shell {
       Transport transport,
       EventLoop loop,
       SeedResolver resolver,
-      EventDispatcher dispatcher,
       StreamLimits limits,
-      Protection protection,
-      ShellStats stats)
+      NodeParts parts)
       throws ShellStartException {
-    this.protection = protection;
+    this.protection = parts.protection();
     this.settings = settings;
     this.transport = transport;
-    this.messages = dispatcher.messages();
+    this.parts = parts;
     this.loop = loop;
     this.resolver = resolver;
     AddressChooser chooser = new AddressChooser(settings.address(), resolver);
@@ -75,17 +73,7 @@ public final class Shell {
     this.address =
         new AddressMonitor(settings.id(), chooser, chosen, port != null ? port : bound().getPort());
     this.driver =
-        new NodeDriver(
-            settings,
-            address,
-            loop,
-            transport,
-            sockets,
-            resolver,
-            dispatcher,
-            limits,
-            protection,
-            stats);
+        new NodeDriver(settings, address, loop, transport, sockets, resolver, limits, parts);
   }
 
   /**
@@ -93,28 +81,20 @@ public final class Shell {
    *
    * @throws ShellStartException if the node cannot listen, or has no address to announce
    */
-  public static Shell start(
-      RunSettings settings, EventDispatcher dispatcher, Protection protection, ShellStats stats)
-      throws ShellStartException {
-    return start(settings, dispatcher, StreamLimits.DEFAULT, protection, stats);
+  public static Shell start(RunSettings settings, NodeParts parts) throws ShellStartException {
+    return start(settings, StreamLimits.DEFAULT, parts);
   }
 
-  static Shell start(
-      RunSettings settings,
-      EventDispatcher dispatcher,
-      StreamLimits limits,
-      Protection protection,
-      ShellStats stats)
+  static Shell start(RunSettings settings, StreamLimits limits, NodeParts parts)
       throws ShellStartException {
     Transport transport = Transport.of(settings.transport());
     String threadName = "gossip-" + settings.id();
     LocalPorts local = new LocalPorts(settings.bindPort(), settings.portAttempts());
-    SeedResolver resolver = new SeedResolver(threadName + "-resolver", stats, local);
+    SeedResolver resolver = new SeedResolver(threadName + "-resolver", parts.stats(), local);
     EventLoop loop = transport.newLoop(threadName);
     boolean started = false;
     try {
-      Shell shell =
-          new Shell(settings, transport, loop, resolver, dispatcher, limits, protection, stats);
+      Shell shell = new Shell(settings, transport, loop, resolver, limits, parts);
       loop.submit(shell::begin).syncUninterruptibly();
       shell.logStart();
       started = true;
@@ -129,7 +109,7 @@ public final class Shell {
 
   private void begin() {
     driver.begin();
-    messages.begin(driver, settings.swim());
+    parts.begin(driver, settings.swim());
   }
 
   private void logStart() {
@@ -270,7 +250,7 @@ public final class Shell {
    *     leave time-out, or when the node is stopped
    */
   public CompletableFuture<BroadcastProgress.Result> leave() {
-    messages.refuseFurther();
+    parts.refuseFurther();
     driver.execute(driver::leave);
     return driver.left();
   }
@@ -300,7 +280,7 @@ public final class Shell {
   /** Closes sockets and threads. Waits for at most this time, and not at all on the I/O thread. */
   public void stop(long nanos) {
     long deadline = System.nanoTime() + nanos;
-    messages.refuseFurther();
+    parts.refuseFurther();
     if (loop.inEventLoop()) {
       driver.end();
     } else {

@@ -1,5 +1,6 @@
 package io.gossip.netty;
 
+import io.gossip.revocation.CertificateId;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
@@ -130,7 +131,12 @@ final class TlsVerifier extends ChannelDuplexHandler {
   private String problem(ChannelHandlerContext ctx) {
     SSLSession session = ctx.pipeline().get(SslHandler.class).engine().getSession();
     try {
-      return PeerCertificate.problem((X509Certificate) session.getPeerCertificates()[0], tls);
+      X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
+      return protection
+          .revoked()
+          .find(CertificateId.of(certificate))
+          .map(entry -> "its certificate is revoked until " + entry.until())
+          .orElseGet(() -> PeerCertificate.problem(certificate, tls));
     } catch (SSLPeerUnverifiedException e) {
       return tls.mutual() ? "it shows no certificate" : ""; // a client that needs none
     }

@@ -1,8 +1,6 @@
 package io.gossip.wire;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,13 +63,7 @@ public record JournalEntry(
     if (isMarker()) {
       return payload;
     }
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(name.getBytes(StandardCharsets.UTF_8));
-      digest.update((byte) 0);
-      return new Payload(digest.digest(payload.bytes()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return new Payload(
+        Sha256.of(name.getBytes(StandardCharsets.UTF_8), new byte[1], payload.bytes()));
   }
 }

@@ -59,5 +59,23 @@ public final class Limits {
   /** The number of sums in a {@link Message.JournalRoot} that has more than one. */
   public static final int JOURNAL_BUCKETS = 32;
 
+  /** Bytes of UTF-8 in the key of a {@link TableEntry}. */
+  public static final int TABLE_KEY_BYTES = 256;
+
+  /** Bytes of its key and value together. A signed entry then fits the smallest datagram. */
+  public static final int TABLE_ENTRY_BYTES = 900;
+
+  /** The highest stamp of a {@link TableEntry}, which JSON still holds exactly. */
+  public static final long MAX_STAMP = (1L << 53) - 1;
+
+  /** The earlier writes that a {@link TableEntry} lists. */
+  public static final int REPLACED_WRITES = 4;
+
+  /** The hashes in a {@link Message.TableRequest}. */
+  public static final int TABLE_HASHES = 48;
+
+  /** The numbers of one member. */
+  public static final int NUMBERS = 4;
+
   private Limits() {}
 }

@@ -33,7 +33,12 @@ public sealed interface Message
         Message.RangeAck,
         Message.JournalRoot,
         JournalEntry,
-        Message.JournalDigest {
+        Message.JournalDigest,
+        Message.TableRoot,
+        TableEntry,
+        Message.TableRequest,
+        Message.TablePage,
+        NumberList {
 
   // Failure detection, SWIM §3 and Lifeguard
 
@@ -201,4 +206,26 @@ public sealed interface Message
 
   /** One line of a {@link JournalDigest}: the sender needs no entry up to this version. */
   record JournalVersion(long publisher, long version) {}
+
+  // Tables
+
+  /** The sum of the {@linkplain TableEntry#hash hashes} of all entries in the sender's table. */
+  record TableRoot(TableName table, long sum) implements Message {}
+
+  /**
+   * Asks for the entries with hashes from {@code from} to {@code to}, both included, compared as
+   * unsigned numbers.
+   *
+   * @param held the hashes in this range that the sender has already
+   */
+  record TableRequest(TableName table, long nonce, long from, long to, List<Long> held)
+      implements Message {}
+
+  /**
+   * Answers a {@link TableRequest}, behind the entries in the same packet.
+   *
+   * @param last the hash up to which the request is answered
+   * @param sum as in {@link TableRoot}
+   */
+  record TablePage(TableName table, long nonce, long last, long sum) implements Message {}
 }

@@ -101,6 +101,14 @@ final class MessageReader {
               in.varint(Limits.MAX_AGE_MILLIS),
               (in.int8() & 1) != 0,
               journalVersions(in));
+      case NUMBER_LIST -> NumberList.read(in);
+      case TABLE_ROOT -> new Message.TableRoot(TableName.read(in), in.int64());
+      case TABLE_ENTRY -> TableFormat.readEntry(in);
+      case TABLE_REQUEST ->
+          new Message.TableRequest(
+              TableName.read(in), in.int64(), in.int64(), in.int64(), sums(in));
+      case TABLE_PAGE ->
+          new Message.TablePage(TableName.read(in), in.int64(), in.int64(), in.int64());
     };
   }
 
@@ -146,7 +154,7 @@ final class MessageReader {
     return in.skipMarker(MessageWriter.SIGNED);
   }
 
-  private static @Nullable Signature signature(ByteSource in) throws MalformedPacketException {
+  static @Nullable Signature signature(ByteSource in) throws MalformedPacketException {
     return isSigned(in) ? new Signature(in.bytes(Signature.BYTES)) : null;
   }
 

@@ -19,7 +19,7 @@ final class MessageRules {
   /** Returns a description of the first broken rule, or {@code null} if the message breaks none. */
   static @Nullable String violation(Message message) {
     return switch (MessageType.of(message)) {
-      case PING, WRONG_TARGET, JOIN, PAGE_REQUEST, PAGE -> null;
+      case PING, WRONG_TARGET, JOIN, PAGE_REQUEST, PAGE, TABLE_ROOT, TABLE_PAGE -> null;
       case ACK -> version(((Message.Ack) message).held());
       case PING_REQ -> handle(((Message.PingReq) message).target());
       case RELAYED_ACK -> handle(((Message.RelayedAck) message).target());
@@ -50,6 +50,9 @@ final class MessageRules {
       case JOURNAL_ROOT -> JournalRules.violation((Message.JournalRoot) message);
       case JOURNAL_ENTRY -> JournalRules.violation((JournalEntry) message);
       case JOURNAL_DIGEST -> JournalRules.violation((Message.JournalDigest) message);
+      case NUMBER_LIST -> ((NumberList) message).violation();
+      case TABLE_ENTRY -> TableFormat.violation((TableEntry) message);
+      case TABLE_REQUEST -> TableFormat.violation((Message.TableRequest) message);
     };
   }
 

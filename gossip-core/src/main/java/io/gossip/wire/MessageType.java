@@ -31,7 +31,12 @@ public enum MessageType {
   RANGE_ACK(57),
   JOURNAL_ROOT(64),
   JOURNAL_ENTRY(65),
-  JOURNAL_DIGEST(66);
+  JOURNAL_DIGEST(66),
+  NUMBER_LIST(72),
+  TABLE_ROOT(80),
+  TABLE_ENTRY(81),
+  TABLE_REQUEST(82),
+  TABLE_PAGE(83);
 
   private static final @Nullable MessageType[] BY_CODE = new @Nullable MessageType[256];
 
@@ -108,6 +113,16 @@ public enum MessageType {
       return JOURNAL_ENTRY;
     } else if (message instanceof Message.JournalDigest) {
       return JOURNAL_DIGEST;
+    } else if (message instanceof NumberList) {
+      return NUMBER_LIST;
+    } else if (message instanceof Message.TableRoot) {
+      return TABLE_ROOT;
+    } else if (message instanceof TableEntry) {
+      return TABLE_ENTRY;
+    } else if (message instanceof Message.TableRequest) {
+      return TABLE_REQUEST;
+    } else if (message instanceof Message.TablePage) {
+      return TABLE_PAGE;
     }
     throw new AssertionError(message);
   }

@@ -126,6 +126,11 @@ final class MessageWriter {
       case JOURNAL_ROOT -> ((Message.JournalRoot) message).sums().forEach(to::int64);
       case JOURNAL_ENTRY -> journalEntry((JournalEntry) message, to);
       case JOURNAL_DIGEST -> journalDigest((Message.JournalDigest) message, to);
+      case NUMBER_LIST -> ((NumberList) message).write(to);
+      case TABLE_ROOT -> TableFormat.write((Message.TableRoot) message, to);
+      case TABLE_ENTRY -> TableFormat.write((TableEntry) message, to);
+      case TABLE_REQUEST -> TableFormat.write((Message.TableRequest) message, to);
+      case TABLE_PAGE -> TableFormat.write((Message.TablePage) message, to);
     }
   }
 
@@ -153,7 +158,7 @@ final class MessageWriter {
     }
   }
 
-  private static void signature(@Nullable Signature signature, ByteSink to) {
+  static void signature(@Nullable Signature signature, ByteSink to) {
     if (signature != null) {
       to.int8(SIGNED);
       signature.write(to);

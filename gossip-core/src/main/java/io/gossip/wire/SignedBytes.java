@@ -90,6 +90,12 @@ public final class SignedBytes {
         });
   }
 
+  /** Returns the statement of an authority that it has written this entry. */
+  public static byte[] tableEntry(long cluster, TableEntry entry) {
+    return bytes(
+        "gossip-table-v1", cluster, sink -> TableFormat.write(entry.withSignature(null), sink));
+  }
+
   /** The part of a statement that follows its text and the cluster. */
   private interface Content {
     void write(ByteSink to);

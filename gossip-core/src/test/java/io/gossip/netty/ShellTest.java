@@ -34,6 +34,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
@@ -366,7 +367,9 @@ class ShellTest {
         new EventDispatcher(
             "shell-test-", 10, stats, new Membership(0, 0, self, List.of(self), List.of()));
     dispatcher.open();
-    shell = Shell.start(settings, dispatcher, limits, protection, stats);
+    shell =
+        Shell.start(
+            settings, limits, NodeParts.of(settings, dispatcher, protection, stats, Map.of()));
   }
 
   private Socket connect() throws IOException {

@@ -27,7 +27,9 @@ class GoldenVectorsTest {
           "LEFT_STATEMENT",
           "STATE_STATEMENT",
           "CHARGE_STATEMENT",
-          "ENTRY_STATEMENT");
+          "ENTRY_STATEMENT",
+          "TABLE_STATEMENT",
+          "STORED_PROOF");
 
   private static final Map<String, String> VECTORS = vectors();
 
@@ -76,6 +78,8 @@ class GoldenVectorsTest {
         SignedBytes.accusationBytes(
             Samples.CLUSTER, Samples.BOB, 3, Samples.ALICE, Evidence.REFUSED));
     statements.put("ENTRY_STATEMENT", SignedBytes.entry(Samples.CLUSTER, Samples.ENTRY));
+    statements.put("TABLE_STATEMENT", SignedBytes.tableEntry(Samples.CLUSTER, Samples.SETTING));
+    statements.put("STORED_PROOF", EntryProof.of(Samples.SETTING));
     statements.forEach(
         (name, bytes) ->
             assertThat(HexFormat.ofDelimiter(" ").formatHex(bytes))

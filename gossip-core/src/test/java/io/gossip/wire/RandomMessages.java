@@ -80,6 +80,26 @@ public final class RandomMessages {
           new Message.JournalRoot(
               random.longs(random.nextBoolean() ? 1 : Limits.JOURNAL_BUCKETS).boxed().toList());
       case JOURNAL_ENTRY -> journalEntry();
+      case NUMBER_LIST ->
+          new NumberList(
+              random.nextBoolean(),
+              random.nextInt(),
+              random.nextLong(Limits.MAX_AGE_MILLIS),
+              List.of(
+                  NumberList.Line.of(
+                      random.nextLong() | 1,
+                      random.doubles(random.nextInt(5), -1e9, 1e9).boxed().toList())));
+      case TABLE_ROOT -> new Message.TableRoot(table(), random.nextLong());
+      case TABLE_ENTRY -> tableEntry();
+      case TABLE_REQUEST ->
+          new Message.TableRequest(
+              table(),
+              random.nextLong(),
+              random.nextLong(),
+              -1,
+              random.longs(random.nextInt(Limits.TABLE_HASHES + 1)).boxed().toList());
+      case TABLE_PAGE ->
+          new Message.TablePage(table(), random.nextLong(), random.nextLong(), random.nextLong());
       case JOURNAL_DIGEST ->
           new Message.JournalDigest(
               0,
@@ -240,5 +260,20 @@ public final class RandomMessages {
       text.append(bytes <= maxBytes ? letter : "");
     }
     return text.toString();
+  }
+
+  private TableName table() {
+    return random.nextBoolean() ? TableName.SETTINGS : TableName.REVOCATIONS;
+  }
+
+  private TableEntry tableEntry() {
+    TableEntry entry =
+        new TableEntry(table(), "key" + random.nextInt(9), null, 0, "first", List.of(), null);
+    for (int i = random.nextInt(7); i > 0; i--) {
+      entry =
+          entry.next(
+              "ä".repeat(random.nextInt(440)), random.nextLong(Limits.MAX_STAMP / 2), "writer" + i);
+    }
+    return entry.withSignature(random.nextBoolean() ? Samples.SIGNATURE : null);
   }
 }

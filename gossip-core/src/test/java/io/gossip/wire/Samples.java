@@ -92,9 +92,17 @@ final class Samples {
         new Message.RangeAck(NONCE, RangeStatus.DONE, 8),
         new Message.JournalRoot(List.of(NONCE)),
         ENTRY,
-        new Message.JournalDigest(
-            0, -1, 90_000, true, List.of(new Message.JournalVersion(BOB, 4))));
+        new Message.JournalDigest(0, -1, 90_000, true, List.of(new Message.JournalVersion(BOB, 4))),
+        new NumberList(false, 7, 150, List.of(NumberList.Line.of(BOB, List.of(412.0, Double.NaN)))),
+        new Message.TableRoot(TableName.SETTINGS, 9),
+        SETTING,
+        new Message.TableRequest(TableName.SETTINGS, 1, 0, -1, List.of(9L)),
+        new Message.TablePage(TableName.REVOCATIONS, 1, -1, 9));
   }
+
+  static final TableEntry SETTING =
+      new TableEntry(TableName.SETTINGS, "limit", "4", 100, "alice", List.of(), null)
+          .next("5", 200, "bob");
 
   static final OwnerKey OWNER = new OwnerKey(ascending(OwnerKey.BYTES), true);
   static final Signature SIGNATURE = new Signature(ascending(Signature.BYTES));

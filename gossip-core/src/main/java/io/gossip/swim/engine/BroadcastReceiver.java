@@ -6,19 +6,23 @@ import io.gossip.swim.journal.Messaging;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
+import io.gossip.swim.numbers.NumberRounds;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.spread.UrgentNews;
+import io.gossip.swim.table.Tables;
 import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Message;
+import io.gossip.wire.NumberList;
+import io.gossip.wire.TableEntry;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles what protocol version 2 has added to datagrams: ranges and journals. Their sender may
- * have left or been declared dead; its messages still count.
+ * Handles what protocol version 2 has added to datagrams: ranges, journals, tables and numbers.
+ * Their sender may have left or been declared dead; its messages still count.
  */
 final class BroadcastReceiver {
 
@@ -27,14 +31,23 @@ final class BroadcastReceiver {
   private final Broadcasts broadcasts;
   private final UrgentNews urgentNews;
   private final Messaging messaging;
+  private final Tables tables;
+  private final NumberRounds numbers;
 
   BroadcastReceiver(
-      EngineContext context, Broadcasts broadcasts, UrgentNews urgentNews, Messaging messaging) {
+      EngineContext context,
+      Broadcasts broadcasts,
+      UrgentNews urgentNews,
+      Messaging messaging,
+      Tables tables,
+      NumberRounds numbers) {
     this.list = context.list();
     this.stats = context.stats();
     this.broadcasts = broadcasts;
     this.urgentNews = urgentNews;
     this.messaging = messaging;
+    this.tables = tables;
+    this.numbers = numbers;
   }
 
   static boolean handles(Message message) {
@@ -42,10 +55,12 @@ final class BroadcastReceiver {
         || message instanceof Message.RangeAck
         || message instanceof Message.JournalRoot
         || message instanceof JournalEntry
-        || message instanceof Message.JournalDigest;
+        || message instanceof Message.JournalDigest
+        || message instanceof NumberList
+        || Tables.handles(message);
   }
 
-  /** Returns whether a packet belongs to a broadcast or to the repair of journals. */
+  /** Returns whether a packet has only to do with broadcasts, journals, tables or numbers. */
   static boolean isOnlyNews(List<Message> packet) {
     return !packet.isEmpty()
         && handles(packet.get(packet.size() - 1))
@@ -96,6 +111,7 @@ final class BroadcastReceiver {
   private void fromMember(long now, Peer sender, List<Message> messages) {
     Message.Range range = null;
     List<Long> sums = null;
+    boolean isForTables = false;
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (message instanceof Message.Range given) {
@@ -108,13 +124,17 @@ final class BroadcastReceiver {
         messaging.entryReceived(now, sender, entry);
       } else if (message instanceof Message.JournalDigest digest) {
         messaging.digestReceived(now, sender, digest);
+      } else if (message instanceof NumberList values) {
+        numbers.received(now, sender, values);
+      } else {
+        isForTables |= Tables.handles(message);
       }
     }
+    if (isForTables) {
+      tables.packet(now, sender, messages);
+    }
     if (range != null) {
-      News news =
-          messages.get(0) instanceof JournalEntry
-              ? messaging.accepted(messages)
-              : urgentNews.accepted(now, messages);
+      News news = accepted(now, messages);
       if (news != null && range.waitMillis() == 0 && urgentNews.isFlooded(now, news)) {
         broadcasts.endHere(now, sender, range);
       } else {
@@ -124,5 +144,17 @@ final class BroadcastReceiver {
     if (sums != null) {
       messaging.rootReceived(now, sender, sums);
     }
+  }
+
+  private @Nullable News accepted(long now, List<Message> messages) {
+    Message first = messages.get(0);
+    if (first instanceof JournalEntry) {
+      return messaging.accepted(messages);
+    } else if (first instanceof TableEntry) {
+      return tables.accepted(messages);
+    } else if (first instanceof NumberList values) {
+      return numbers.accepted(now, values);
+    }
+    return urgentNews.accepted(now, messages);
   }
 }

@@ -38,6 +38,7 @@ import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Tombstones;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.members.VersionedState;
+import io.gossip.swim.numbers.NumberRounds;
 import io.gossip.swim.probe.FailureReports;
 import io.gossip.swim.probe.IncomingWatchLinks;
 import io.gossip.swim.probe.ProbePaths;
@@ -68,6 +69,7 @@ import io.gossip.swim.suspicion.Suspicions;
 import io.gossip.swim.sync.AntiEntropy;
 import io.gossip.swim.sync.LeaveQueries;
 import io.gossip.swim.sync.Reconnecting;
+import io.gossip.swim.table.Tables;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.PacketSizeProbes;
 import io.gossip.swim.transmit.PacketSizes;
@@ -131,6 +133,8 @@ public final class Components {
   final Broadcasts broadcasts;
   final UrgentNews urgentNews;
   final Messaging messaging;
+  final Tables tables;
+  final NumberRounds numbers;
   final Reconnecting reconnecting;
   final Receiver receiver;
   final StreamReceiver streamReceiver;
@@ -304,6 +308,8 @@ public final class Components {
     broadcasts = new Broadcasts(context, selector, roundTrips, outbox);
     urgentNews = new UrgentNews(context, broadcasts);
     messaging = new Messaging(context, self, tombstones, signatures, selector, broadcasts, outbox);
+    tables = new Tables(context, self, source, broadcasts, outbox);
+    numbers = new NumberRounds(context, messaging.absences, broadcasts, outbox);
     leaving = new Leaving(context, self, incomingLinks, new Announcement(config, broadcasts));
     stateBroadcast = new Announcement(config, broadcasts);
     reconnecting =
@@ -322,7 +328,7 @@ public final class Components {
             relays,
             reconnecting,
             antiEntropy,
-            new BroadcastReceiver(context, broadcasts, urgentNews, messaging),
+            new BroadcastReceiver(context, broadcasts, urgentNews, messaging, tables, numbers),
             source,
             convergence);
     streamReceiver =
@@ -381,6 +387,8 @@ public final class Components {
     admission.begin(now);
     diagnosis.begin(now);
     messaging.start(now);
+    tables.start();
+    numbers.stateChanged(now);
     seeds.begin(now);
   }
 
@@ -391,6 +399,7 @@ public final class Components {
     packetSizeProbes.repeatTrials(now);
     departedCleanup.forgetOld(now);
     messaging.sweep(now);
+    numbers.sweep(now);
     self.purge(now, config.tombstoneRetention().toNanos());
   }
 

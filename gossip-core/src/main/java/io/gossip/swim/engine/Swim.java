@@ -17,15 +17,18 @@ import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
+import io.gossip.swim.TableInput;
 import io.gossip.swim.journal.Journals;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.StateLimits;
 import io.gossip.swim.members.Timers;
 import io.gossip.wire.Limits;
+import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -221,6 +224,7 @@ public final class Swim {
   public void update(long now, Map<String, @Nullable String> changes) {
     enter(now);
     components.self.write(now, changes);
+    components.numbers.stateChanged(now);
     settle(now);
   }
 
@@ -242,6 +246,13 @@ public final class Swim {
   public void publish(long now, long ticket, String name, byte[] payload) {
     enter(now);
     components.messaging.publish(now, ticket, name, payload);
+    settle(now);
+  }
+
+  /** Passes an input to a table that this node {@linkplain Output#table holds}. */
+  public void table(long now, TableName name, ObjLongConsumer<TableInput> input) {
+    enter(now);
+    input.accept(components.tables.input(name), now);
     settle(now);
   }
 
@@ -316,11 +327,14 @@ public final class Swim {
       components.urgentNews.arm(now);
       components.rounds.arm(now);
     }
-    if (!components.messaging.hasUnconfirmed()) {
+    if (components.self.isLeaving()
+        && !components.messaging.hasUnconfirmed()
+        && !components.tables.hasUnconfirmed()) {
       components.leaving.endIfKnown();
     }
     components.reporter.updatePhase(now);
     components.messaging.settle(now);
+    components.tables.settle(now);
     components.pendingEvents.flush(output);
   }
 

@@ -65,7 +65,7 @@ public final class Absences {
   }
 
   /** Returns whether packets may have waited during a pause, so that their ages are too low. */
-  boolean isDraining(long now) {
+  public boolean isDraining(long now) {
     return now < drainedAt;
   }
 

@@ -4,7 +4,6 @@ import io.gossip.swim.MessageQuota;
 import io.gossip.swim.Output;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.spread.Broadcast;
@@ -34,7 +33,6 @@ final class Publisher {
   /** A message that too few members are known to hold. */
   private record Unconfirmed(long ticket, Journal.Kept message, Set<Peer> holders) {}
 
-  private final MembershipList list;
   private final Timers timers;
   private final Output output;
   private final LocalMember self;
@@ -47,7 +45,7 @@ final class Publisher {
   private boolean isLeaving;
 
   Publisher(EngineContext context, LocalMember self, Journals journals, Broadcasts broadcasts) {
-    this.list = context.list();
+
     this.timers = context.timers();
     this.output = context.output();
     this.self = self;
@@ -61,7 +59,8 @@ final class Publisher {
 
   void publish(long now, long ticket, String name, Payload payload) {
     Journal.Kept message = journals.append(now, name, payload);
-    if (receivers() == 0 && (self.phase() == Phase.ALONE || self.phase() == Phase.JOINED)) {
+    if (broadcasts.receivers() == 0
+        && (self.phase() == Phase.ALONE || self.phase() == Phase.JOINED)) {
       output.held(ticket, true);
       return;
     }
@@ -94,14 +93,14 @@ final class Publisher {
       unsent.clear();
       unconfirmed.forEach(each -> unsent.add(each.message));
     }
-    if (!isTimerSet && !unsent.isEmpty() && receivers() > 0) {
+    if (!isTimerSet && !unsent.isEmpty() && broadcasts.receivers() > 0) {
       isTimerSet = true;
       timers.whileMember(now + BandwidthShares.RETRY_NANOS, this::send);
     }
   }
 
   private void confirm(Peer member, Predicate<Journal.Kept> has) {
-    int needed = Math.max(1, Math.min(HOLDERS, receivers()));
+    int needed = Math.max(1, Math.min(HOLDERS, broadcasts.receivers()));
     for (Iterator<Unconfirmed> each = unconfirmed.iterator(); each.hasNext(); ) {
       Unconfirmed next = each.next();
       if (has.test(next.message)) {
@@ -124,7 +123,7 @@ final class Publisher {
 
   /** Returns whether messages could be lost if this node stopped now. */
   boolean isNeeded() {
-    return !unconfirmed.isEmpty() && receivers() > 0;
+    return !unconfirmed.isEmpty() && broadcasts.receivers() > 0;
   }
 
   /** Returns whether messages wait for their broadcast. */
@@ -132,14 +131,12 @@ final class Publisher {
     return !unsent.isEmpty();
   }
 
-  private int receivers() {
-    return list.activeCount() - list.withoutBroadcasts() - (list.self().isActive() ? 1 : 0);
-  }
-
   /** Messages that have to wait for bandwidth share packets. */
   private void send(long now) {
     isTimerSet = false;
-    while (!unsent.isEmpty() && receivers() > 0 && (last == null || !last.lacksBandwidth())) {
+    while (!unsent.isEmpty()
+        && broadcasts.receivers() > 0
+        && (last == null || !last.lacksBandwidth())) {
       List<Journal.Kept> batch = unsent.subList(0, countFitting(now));
       List<Journal.Kept> sent = List.copyOf(batch);
       News news = newsOf(sent);

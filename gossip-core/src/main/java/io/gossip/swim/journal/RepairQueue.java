@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  * The packets of repairs that wait for bandwidth, or for the proof that their receiver is at its
  * address (ADR 10). What waits too long is dropped: the next comparison finds the same.
  */
-final class RepairQueue implements PendingPings.Sender {
+public final class RepairQueue implements PendingPings.Sender {
 
   private static final int MOST_WAITING = 64;
   private static final int MOST_PACKETS = 4;
@@ -43,7 +43,7 @@ final class RepairQueue implements PendingPings.Sender {
   private final List<Waiting> waiting = new ArrayList<>();
   private long timerDue = Long.MAX_VALUE;
 
-  RepairQueue(EngineContext context, Outbox outbox) {
+  public RepairQueue(EngineContext context, Outbox outbox) {
     this.timers = context.timers();
     this.pings = context.pings();
     this.random = context.random();
@@ -52,7 +52,7 @@ final class RepairQueue implements PendingPings.Sender {
   }
 
   /** Queues messages, in place of those that wait for the same member with the same subject. */
-  void add(long now, Peer to, long subject, LongFunction<List<? extends Message>> content) {
+  public void add(long now, Peer to, long subject, LongFunction<List<? extends Message>> content) {
     for (int i = 0; i < waiting.size(); i++) {
       Waiting same = waiting.get(i);
       if (same.to == to && same.subject == subject) {

@@ -80,7 +80,17 @@ public final class Broadcasts {
 
   /** Returns how many of the first messages go into one broadcast. */
   public int countFitting(List<? extends Message> messages) {
-    return Outbox.countFitting(messages, outbox.room(list.self()) - OVERHEAD);
+    return Outbox.countFitting(messages, room());
+  }
+
+  /** Returns the bytes of news that go into one broadcast. */
+  public int room() {
+    return outbox.room(list.self()) - OVERHEAD;
+  }
+
+  /** Returns the number of other active members that pass ranges on. */
+  public int receivers() {
+    return list.activeCount() - list.withoutBroadcasts() - (list.self().isActive() ? 1 : 0);
   }
 
   /** Returns whether one more broadcast can be sent now. */
@@ -106,7 +116,7 @@ public final class Broadcasts {
               ? ranges.divide(now, self, 0, -1, LEAST_FIRST_PARTS)
               : near);
     }
-    if (news.share() != Share.MESSAGES && (list.withoutBroadcasts() > 0 || !self.hasBroadcasts())) {
+    if (news.share().isAboutMembers() && (list.withoutBroadcasts() > 0 || !self.hasBroadcasts())) {
       for (Peer old :
           selector.pickRare(
               waitNanos > 0 ? OLD_MEMBERS_COUNTED : OLD_MEMBERS,
@@ -198,10 +208,9 @@ public final class Broadcasts {
 
   /** A few messages wait for bandwidth here: their sender is likely to have even less. */
   private boolean mayWait(long now, News news) {
-    return news.share() == Share.MESSAGES
+    return !news.share().isAboutMembers()
         && isWithinLimits(now, news)
-        && underWay(Share.MESSAGES).stream().filter(Broadcast::lacksBandwidth).count()
-            < MOST_WAITING;
+        && underWay(news.share()).stream().filter(Broadcast::lacksBandwidth).count() < MOST_WAITING;
   }
 
   private boolean isWithinLimits(long now, News news) {

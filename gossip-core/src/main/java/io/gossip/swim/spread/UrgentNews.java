@@ -169,7 +169,7 @@ public final class UrgentNews {
    * better.
    */
   public boolean isFlooded(long now, News news) {
-    return news.share() != Share.MESSAGES && budget(news).level(now) < -FLOOD;
+    return news.share().isAboutMembers() && budget(news).level(now) < -FLOOD;
   }
 
   /**

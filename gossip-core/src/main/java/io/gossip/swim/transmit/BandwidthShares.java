@@ -15,8 +15,18 @@ public final class BandwidthShares {
     LIVENESS,
     /** New members and changes of state. They leave room for one datagram. */
     CHANGES,
-    /** Published messages. They get what the others leave, and at least a quarter of the rate. */
-    MESSAGES
+    /** Writes of tables. They leave room for two datagrams, and beyond that count as messages. */
+    TABLES,
+    /**
+     * Messages, numbers, and repairs of journals and tables. They get what the others leave, and at
+     * least a quarter of the rate.
+     */
+    MESSAGES;
+
+    /** Returns whether all protocol versions know such news, and gossip carries it too. */
+    public boolean isAboutMembers() {
+      return this == LIVENESS || this == CHANGES;
+    }
   }
 
   /** The time after which a sender that found no room looks again. */
@@ -61,6 +71,7 @@ public final class BandwidthShares {
         switch (share) {
           case LIVENESS -> Math.max(level, departures.level(now));
           case CHANGES -> level - datagram;
+          case TABLES -> Math.max(level - 2 * datagram, room(now, Share.MESSAGES));
           case MESSAGES -> Math.max(leftOver.level(now), Math.min(level, messages.level(now)));
         };
   }
@@ -73,7 +84,7 @@ public final class BandwidthShares {
 
   /** Counts a packet of a share. */
   void spend(long now, Share share, int bytes) {
-    if (share == Share.MESSAGES) {
+    if (share == Share.MESSAGES || (share == Share.TABLES && !membership.has(now, 2 * datagram))) {
       if (!leftOver.has(now, 1) && messages.has(now, 1)) {
         membership.spend(now, bytes);
       }

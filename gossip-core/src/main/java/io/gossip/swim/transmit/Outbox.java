@@ -16,10 +16,13 @@ import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.Protocol;
+import io.gossip.wire.TableName;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +55,7 @@ public final class Outbox {
   private final Dissemination.Offer offerToSameView = this::putUnlessInViewHash;
   private final Dissemination.Offer offerDepartures = this::putDeparture;
   private long journalRoot;
+  private final Map<TableName, Message> tableRoots = new EnumMap<>(TableName.class);
 
   public Outbox(EngineContext context, PacketSizes packetSizes, LocalHealth health) {
     this.packetSizes = packetSizes;
@@ -83,6 +87,11 @@ public final class Outbox {
   /** Sets the root that pings carry from now on; 0 for none. */
   public void setJournalRoot(long root) {
     journalRoot = root;
+  }
+
+  /** Sets the root of a table that pings carry from now on. */
+  public void setTableRoot(Message.TableRoot root) {
+    tableRoots.put(root.table(), root);
   }
 
   /** The size limit in bytes of any packet. */
@@ -135,6 +144,9 @@ public final class Outbox {
     put(message);
     if (journalRoot != 0 && message instanceof Message.Ping && to.hasBroadcasts()) {
       put(new Message.JournalRoot(List.of(journalRoot)));
+    }
+    if (!tableRoots.isEmpty() && message instanceof Message.Ping && to.hasBroadcasts()) {
+      tableRoots.values().forEach(this::put);
     }
     piggyback(now, to);
     flush(now, to.address());

@@ -59,14 +59,14 @@ public final class VerificationBudget {
   private final TokenBucket unproven = new TokenBucket(ALL, ALL_PER_SECOND);
   private final TokenBucket mayAskMember = new TokenBucket(ASKS_PER_SECOND, ASKS_PER_SECOND);
 
-  VerificationBudget(PacketOrigin source, SwimStats stats, Output output) {
+  public VerificationBudget(PacketOrigin source, SwimStats stats, Output output) {
     this.source = source;
     this.stats = stats;
     this.output = output;
   }
 
   /** Records that a signature in the current packet is not from the member that it names. */
-  void recordFailure() {
+  public void recordFailure() {
     TokenBucket bucket = failures.remove(source.key());
     if (bucket == null) {
       bucket = new TokenBucket(EACH, EACH_PER_SECOND);

@@ -9,6 +9,8 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Meters for messages, refusals and failures: one for each constant of the enum that counts them.
@@ -20,10 +22,23 @@ final class TrafficMeters {
   private TrafficMeters() {}
 
   static void bind(GossipNode node, MeterRegistry registry) {
-    for (MessageType type : MessageType.values()) {
-      message(node, registry, "sent", type, n -> n.totalStats().sent(type));
-      message(node, registry, "received", type, n -> n.totalStats().received(type));
-    }
+    Stream.of(MessageType.values())
+        .collect(Collectors.groupingBy(TrafficMeters::kind))
+        .forEach(
+            (kind, types) -> {
+              message(
+                  node,
+                  registry,
+                  "sent",
+                  kind,
+                  n -> types.stream().mapToLong(n.totalStats()::sent).sum());
+              message(
+                  node,
+                  registry,
+                  "received",
+                  kind,
+                  n -> types.stream().mapToLong(n.totalStats()::received).sum());
+            });
     for (Drop reason : Drop.values()) {
       FunctionCounter.builder("gossip.messages.dropped", node, n -> n.totalStats().dropped(reason))
           .description(DROPPED)
@@ -41,16 +56,21 @@ final class TrafficMeters {
     }
   }
 
+  /** The types beyond membership share one tag for each mechanism, so that there are few series. */
+  private static String kind(MessageType type) {
+    return type.code() < MessageType.RANGE.code() ? tag(type) : tag(type).split("-", 2)[0];
+  }
+
   private static void message(
       GossipNode node,
       MeterRegistry registry,
       String direction,
-      MessageType type,
+      String kind,
       ToDoubleFunction<GossipNode> count) {
     FunctionCounter.builder("gossip.messages", node, count)
         .description("Messages in packets, by type")
         .tag("direction", direction)
-        .tag("type", tag(type))
+        .tag("type", kind)
         .register(registry);
   }
 

@@ -24,6 +24,8 @@ public final class MessagesMissedEvent extends ApplicationEvent {
     PUBLISHER_GONE,
     /** This node was paused, stopped or out of contact, and cannot tell what was published. */
     AWAY,
+    /** Their publisher is revoked. */
+    REVOKED,
     /** Too many messages waited for the listeners. */
     SLOW_LISTENER,
     /** A message has arrived, but does not fit this application's record. */
@@ -43,6 +45,7 @@ public final class MessagesMissedEvent extends ApplicationEvent {
           case EXPIRED -> Reason.EXPIRED;
           case PUBLISHER_GONE -> Reason.PUBLISHER_GONE;
           case AWAY -> Reason.AWAY;
+          case REVOKED -> Reason.REVOKED;
           case SLOW_LISTENER -> Reason.SLOW_LISTENER;
         };
     this.publisher = missed.publisher();

@@ -1,0 +1,76 @@
+package io.gossip;
+
+import io.gossip.setting.Setting;
+import io.gossip.setting.SettingsListener;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a cluster: keys and values that all members hold, also after their writer has
+ * gone. The newest write of a key wins. Thread-safe.
+ *
+ * <p>A node takes part only if it refuses unencrypted packets, or listens on loopback. Where
+ * members sign, it also needs {@link GossipNodeBuilder#settingsAuthority}.
+ */
+public interface Settings {
+
+  /** Returns the values that this node holds, ordered by key. Unmodifiable. */
+  Map<String, String> values();
+
+  /** Returns the last write of each key, deletions included, ordered by key. Unmodifiable. */
+  List<Setting> entries();
+
+  /** Sets one key; see {@link #update}. */
+  default CompletionStage<Void> set(String key, String value) {
+    return update(Map.of(key, value));
+  }
+
+  /** Deletes one key; see {@link #update}. */
+  default CompletionStage<Void> remove(String key) {
+    return update(Collections.singletonMap(key, null));
+  }
+
+  /**
+   * Changes settings here at once, and tells all members. Never waits for the network. Others may
+   * get the keys one by one.
+   *
+   * @param changes new values by key; {@code null} deletes the key
+   * @return completes when two other members hold the changes, or all if there are fewer. It fails
+   *     if that takes ten seconds or the node stops; the changes then still spread from here when
+   *     they can
+   * @throws SettingRefusedException if one of the changes is not allowed
+   */
+  CompletionStage<Void> update(Map<String, @Nullable String> changes);
+
+  /** Returns why the configuration of this node does not let it hold settings, with the remedy. */
+  Optional<String> whyClosed();
+
+  /** Returns why this node may not write, with the remedy. */
+  Optional<String> whyReadOnly();
+
+  /**
+   * Adds stored {@link #entries}, where they are newer than what this node holds. Can be called at
+   * any time.
+   *
+   * @return those that are refused: edited, not signed by the authority, or all if this node holds
+   *     no settings
+   */
+  List<Setting> restore(Collection<Setting> stored);
+
+  /**
+   * Asks a member for its settings as soon as this node has joined. Without this call they arrive
+   * about a second later.
+   *
+   * @return completes when they are here, or when there is no member that could have any; not while
+   *     seeds are still being asked
+   */
+  CompletionStage<Void> fetch();
+
+  /** Calls the listener after each change from now on, this node's own included. */
+  Subscription subscribe(SettingsListener listener);
+}

@@ -1,0 +1,82 @@
+package io.gossip.netty;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls of the application that run in order, one at a time, on the threads of the {@link
+ * EventDispatcher}. Its owner bounds their number.
+ */
+final class CallQueue {
+  private static final Logger log = LoggerFactory.getLogger(CallQueue.class);
+
+  final ListenerWatch watch;
+  private final ShellStats stats;
+  private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private boolean draining;
+
+  CallQueue(Class<?> listener, ShellStats stats) {
+    this.watch = new ListenerWatch(listener);
+    this.stats = stats;
+  }
+
+  synchronized int waiting() {
+    return waiting.size();
+  }
+
+  synchronized void clear() {
+    waiting.clear();
+  }
+
+  synchronized void add(Runnable call) {
+    waiting.add(call);
+  }
+
+  /** Adds a call unless the same one still waits. */
+  synchronized void addOnce(Runnable call) {
+    if (!waiting.contains(call)) {
+      waiting.add(call);
+    }
+  }
+
+  /**
+   * Starts the calls, unless they are in progress. Without a thread for them, they go on waiting.
+   */
+  synchronized void deliverOn(Executor executor) {
+    if (!draining && !waiting.isEmpty()) {
+      try {
+        executor.execute(this::drain);
+        draining = true;
+      } catch (RejectedExecutionException e) {
+        log.debug("The gossip node stops; listeners are called after its next start", e);
+      }
+    }
+  }
+
+  private void drain() {
+    for (Runnable call = next(); call != null; call = next()) {
+      watch.begin();
+      try {
+        call.run();
+      } catch (Throwable e) { // other languages throw checked exceptions
+        stats.add(ShellStats.Counter.LISTENER_FAILURES);
+        log.error(
+            "A listener threw an exception. It does not get this message or change again, and is"
+                + " called with the next one. Correct the listener",
+            e);
+      } finally {
+        watch.end();
+      }
+    }
+  }
+
+  private synchronized @Nullable Runnable next() {
+    Runnable call = waiting.poll();
+    draining = call != null;
+    return call;
+  }
+}

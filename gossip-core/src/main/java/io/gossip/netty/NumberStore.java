@@ -1,0 +1,118 @@
+package io.gossip.netty;
+
+import io.gossip.membership.Member;
+import io.gossip.membership.NodeId;
+import io.gossip.number.MemberNumber;
+import io.gossip.swim.NumberNames;
+import io.gossip.wire.Limits;
+import io.gossip.wire.NumberList;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The numbers of this node, and the latest ones of other members. Thread-safe. */
+public final class NumberStore {
+  /** Its time is that of {@link System#nanoTime}. */
+  private record Received(long generation, NumberList.Line line, long sentAt, long lifeNanos) {}
+
+  private final EventDispatcher dispatcher;
+  private final Map<NodeId, Received> others = new ConcurrentHashMap<>();
+  private final List<String> ownNames = new CopyOnWriteArrayList<>();
+  private final Map<String, Double> own = new ConcurrentHashMap<>();
+
+  NumberStore(EventDispatcher dispatcher) {
+    this.dispatcher = dispatcher;
+  }
+
+  /**
+   * Sets a number of this node.
+   *
+   * @param state changes the state of the node, if the name is new
+   */
+  public void set(String name, double value, Consumer<Map<String, @Nullable String>> state) {
+    if (!own.containsKey(name)) {
+      addName(name, state);
+    }
+    own.put(name, value);
+  }
+
+  /** Returns the names of a member's numbers. */
+  public List<String> namesOf(Member member) {
+    return isSelf(member) ? List.copyOf(ownNames) : NumberNames.of(member);
+  }
+
+  /** Returns a number of a member, if a recent value is known. */
+  public Optional<MemberNumber> find(String name, Member member) {
+    if (isSelf(member)) {
+      return number(member, own.getOrDefault(name, Double.NaN), 0);
+    }
+    Received latest = others.get(member.id());
+    int index = NumberNames.of(member).indexOf(name);
+    if (latest == null || latest.generation != member.generation() || index < 0) {
+      return Optional.empty();
+    }
+    long age = System.nanoTime() - latest.sentAt;
+    return age < latest.lifeNanos
+        ? number(member, latest.line.value(index), age)
+        : Optional.empty();
+  }
+
+  List<Double> own() {
+    return ownNames.stream().map(name -> own.getOrDefault(name, Double.NaN)).toList();
+  }
+
+  void received(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
+    others.put(
+        member.id(),
+        new Received(member.generation(), line, System.nanoTime() - ageNanos, lifeNanos));
+  }
+
+  /** Drops what is too old. */
+  void sweep() {
+    long now = System.nanoTime();
+    others.values().removeIf(each -> now - each.sentAt >= each.lifeNanos);
+  }
+
+  private synchronized void addName(String name, Consumer<Map<String, @Nullable String>> state) {
+    if (ownNames.contains(name)) {
+      return;
+    }
+    if (!NumberNames.isValid(name)) {
+      throw new IllegalArgumentException(
+          "the name of a number must have 1 to 32 letters, digits, dots, hyphens or underscores,"
+              + " but was '"
+              + name
+              + "'");
+    }
+    if (ownNames.size() == Limits.NUMBERS) {
+      throw new IllegalArgumentException(
+          "a member has at most "
+              + Limits.NUMBERS
+              + " numbers, so "
+              + name
+              + " cannot be added to "
+              + ownNames
+              + ": leave one out");
+    }
+    List<String> names = new ArrayList<>(ownNames);
+    names.add(name);
+    state.accept(Map.of(NumberNames.KEY, String.join(",", names)));
+    ownNames.add(name);
+  }
+
+  private boolean isSelf(Member member) {
+    return member.id().equals(dispatcher.view().self().id());
+  }
+
+  private static Optional<MemberNumber> number(Member member, double value, long ageNanos) {
+    return Double.isFinite(value)
+        ? Optional.of(new MemberNumber(member, value, Duration.ofNanos(ageNanos)))
+        : Optional.empty();
+  }
+}

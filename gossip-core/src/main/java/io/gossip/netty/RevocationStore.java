@@ -1,0 +1,199 @@
+package io.gossip.netty;
+
+import io.gossip.crypto.Authority;
+import io.gossip.revocation.Revocation;
+import io.gossip.revocation.RevocationList;
+import io.gossip.revocation.RevocationSource;
+import io.gossip.revocation.StoredRevocations;
+import io.gossip.setting.Setting;
+import io.gossip.swim.ListConfirmation;
+import io.gossip.wire.TableName;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out which revocations are in force at a node, from the signed list and from its own source.
+ * Thread-safe.
+ */
+public final class RevocationStore {
+  /** A list, which holds until the next change or the end of an entry. */
+  private record Current(RevocationList list, long changes, Instant since, Instant until) {}
+
+  final TableCopy copy;
+  private final RevocationWriter writer;
+  private final EventDispatcher dispatcher;
+  private final Clock clock;
+  private final Map<CallQueue, Runnable> listeners = new ConcurrentHashMap<>();
+  private final AtomicLong changes = new AtomicLong();
+  private volatile Current current =
+      new Current(RevocationList.UNKNOWN, 0, Instant.MIN, Instant.MAX);
+
+  // Guarded by this
+  private List<Revocation> answer = List.of();
+  private @Nullable Instant askedAt;
+  private @Nullable ListConfirmation confirmation;
+  private @Nullable Instant confirmedAt;
+
+  RevocationStore(
+      String cluster,
+      EventDispatcher dispatcher,
+      Refusals refusals,
+      @Nullable Authority authority,
+      Clock clock) {
+    this.dispatcher = dispatcher;
+    this.clock = clock;
+    this.copy =
+        new TableCopy(
+            TableName.REVOCATIONS,
+            cluster,
+            dispatcher,
+            refusals,
+            authority,
+            member -> true,
+            (before, after) -> changed());
+    this.writer = new RevocationWriter(copy, clock);
+  }
+
+  /** Returns what writes the signed list. */
+  public RevocationWriter writer() {
+    return writer;
+  }
+
+  /** Returns what is in force. */
+  public RevocationList list() {
+    Current known = current;
+    return isValid(known) ? known.list : update();
+  }
+
+  /** Asks a source, and takes its answer. */
+  public void ask(RevocationSource source) throws Exception {
+    Map<String, String> before = copy.values();
+    Instant begin = clock.instant();
+    List<Revocation> entries = List.copyOf(source.revocations());
+    answered(entries, begin);
+    if (copy.canSign() && copy.isRunning()) {
+      writer.replace(before, entries);
+    }
+  }
+
+  /** Returns what has to be stored. */
+  public StoredRevocations stored() {
+    List<Setting> signed = copy.stored();
+    synchronized (this) {
+      return new StoredRevocations(signed, answer, askedAt);
+    }
+  }
+
+  /** Adds what was stored, and returns the signed entries that are refused. */
+  public List<Setting> restore(StoredRevocations stored) {
+    synchronized (this) {
+      if (stored.askedAt() != null
+          && (askedAt == null
+              || (askedAt.isBefore(stored.askedAt())
+                  && !stored.askedAt().isAfter(clock.instant())))) {
+        answered(List.copyOf(stored.answer()), notAfterNow(stored.askedAt()));
+      }
+    }
+    return copy.hasAuthority() ? copy.restore(stored.signed()) : stored.signed();
+  }
+
+  /** Gets the signed list of a member. */
+  public CompletionStage<Void> fetch() {
+    return copy.hasAuthority() ? copy.fetch() : CompletableFuture.completedStage(null);
+  }
+
+  /** Calls the listener until the returned action is run. */
+  public Runnable subscribe(Runnable listener) {
+    CallQueue calls = dispatcher.addQueue(listener.getClass());
+    listeners.put(calls, listener);
+    return () -> {
+      listeners.remove(calls);
+      dispatcher.removeQueue(calls);
+    };
+  }
+
+  /** Tells the listeners if an entry has ended. */
+  void checkEnds() {
+    if (!isValid(current)) {
+      update();
+    }
+  }
+
+  private boolean isValid(Current known) {
+    Instant now = clock.instant();
+    return known.changes == changes.get()
+        && !now.isBefore(known.since)
+        && now.isBefore(known.until);
+  }
+
+  private synchronized void answered(List<Revocation> entries, Instant at) {
+    answer = entries;
+    askedAt = at;
+    changed();
+  }
+
+  private void changed() {
+    changes.incrementAndGet();
+    tellListeners();
+  }
+
+  private void tellListeners() {
+    listeners.forEach(CallQueue::addOnce);
+    dispatcher.deliver();
+  }
+
+  private synchronized RevocationList update() {
+    Current before = current;
+    if (isValid(before)) {
+      return before.list;
+    }
+    long seen = changes.get();
+    Instant now = clock.instant();
+    Map<String, String> values = copy.values();
+    ListConfirmation last = ListConfirmation.in(values);
+    boolean isComplete = last != null && last.confirms(values);
+    if (last != null && isComplete && !last.equals(confirmation)) {
+      confirmation = last;
+      confirmedAt = notAfterNow(Instant.ofEpochMilli(last.millis()));
+    }
+    List<Revocation> entries =
+        Stream.concat(RevocationWriter.read(values).stream(), answer.stream())
+            .filter(entry -> entry.until().isAfter(now))
+            .toList();
+    RevocationList list =
+        new RevocationList(
+            entries,
+            last == null ? 0 : last.revision(),
+            isComplete,
+            confirmedAt == null || (askedAt != null && askedAt.isAfter(confirmedAt))
+                ? askedAt
+                : confirmedAt);
+    current =
+        new Current(
+            list,
+            seen,
+            now,
+            entries.stream()
+                .map(Revocation::until)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX));
+    if (seen == before.changes) {
+      tellListeners();
+    }
+    return list;
+  }
+
+  private Instant notAfterNow(Instant time) {
+    Instant now = clock.instant();
+    return time.isAfter(now) ? now : time;
+  }
+}

@@ -1,0 +1,107 @@
+package io.gossip.swim.table;
+
+import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.TableInput;
+import io.gossip.swim.TableOutput;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.PacketOrigin;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.spread.Broadcasts;
+import io.gossip.swim.spread.News;
+import io.gossip.swim.suspicion.LocalMember;
+import io.gossip.swim.transmit.BandwidthShares.Share;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Message;
+import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableName;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The tables that this node holds. It ignores the messages for other ones. */
+public final class Tables {
+
+  private final EngineContext context;
+  private final LocalMember self;
+  private final PacketOrigin source;
+  private final Broadcasts broadcasts;
+  private final Outbox outbox;
+  private final Map<TableName, Replica> replicas = new EnumMap<>(TableName.class);
+
+  public Tables(
+      EngineContext context,
+      LocalMember self,
+      PacketOrigin source,
+      Broadcasts broadcasts,
+      Outbox outbox) {
+    this.context = context;
+    this.self = self;
+    this.source = source;
+    this.broadcasts = broadcasts;
+    this.outbox = outbox;
+  }
+
+  public static boolean handles(Message message) {
+    return message instanceof Message.TableRoot
+        || message instanceof TableEntry
+        || message instanceof Message.TableRequest
+        || message instanceof Message.TablePage;
+  }
+
+  public void start() {
+    for (TableName name : TableName.values()) {
+      TableOutput output = context.output().table(name);
+      if (output != null) {
+        replicas.put(name, new Replica(context, name, output, self, source, broadcasts, outbox));
+      }
+    }
+  }
+
+  public TableInput input(TableName name) {
+    return Objects.requireNonNull(replicas.get(name), "this node does not hold that table");
+  }
+
+  /** Handles a packet that has messages for tables. */
+  public void packet(long now, Peer sender, List<Message> messages) {
+    replicas.values().forEach(replica -> replica.packet(now, sender, messages));
+    for (Message message : messages) {
+      if (message instanceof TableEntry entry && !replicas.containsKey(entry.table())) {
+        context.stats().drop(Drop.FILTERED);
+      }
+    }
+  }
+
+  /**
+   * Returns what this node passes on for the entries of a broadcast; {@code null} if it has not
+   * accepted one of them.
+   */
+  public @Nullable News accepted(List<Message> packet) {
+    List<TableEntry> own = new ArrayList<>();
+    for (Message message : packet) {
+      if (message instanceof TableEntry entry) {
+        Replica replica = replicas.get(entry.table());
+        TableEntry held = replica == null ? null : replica.accepted(entry);
+        if (held == null) {
+          return null;
+        }
+        own.add(held);
+      }
+    }
+    return new News(Share.TABLES, now -> own);
+  }
+
+  /** It has to be called after every input. */
+  public void settle(long now) {
+    for (Replica replica : replicas.values()) {
+      replica.settle(now, self.phase());
+    }
+  }
+
+  /** Returns whether writes could be lost if this node stopped now. */
+  public boolean hasUnconfirmed() {
+    return replicas.values().stream().anyMatch(Replica::hasUnconfirmed);
+  }
+}

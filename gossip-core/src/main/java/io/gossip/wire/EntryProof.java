@@ -1,0 +1,48 @@
+package io.gossip.wire;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a {@link TableEntry} that people do not read, with its hash. Users store these
+ * bytes, so fields may only be added at the end.
+ */
+public final class EntryProof {
+  private static final int MOST_BYTES = 128;
+
+  private EntryProof() {}
+
+  /** Returns the proof of a valid entry. */
+  public static byte[] of(TableEntry entry) {
+    ByteBuffer bytes = ByteBuffer.allocate(MOST_BYTES);
+    ByteSink to = ByteSink.into(bytes);
+    to.int8(entry.table().code);
+    to.int64(entry.hash());
+    TableFormat.writeReplaced(entry, to);
+    MessageWriter.signature(entry.signature(), to);
+    return Arrays.copyOf(bytes.array(), to.count());
+  }
+
+  /** Returns the entry with these parts; {@code null} if the proof is not theirs. */
+  public static @Nullable TableEntry entry(
+      String key, @Nullable String value, long stamp, String writer, byte[] proof) {
+    ByteSource in = new ByteSource(ByteBuffer.wrap(proof));
+    try {
+      TableName table = TableName.read(in);
+      long hash = in.int64();
+      TableEntry entry =
+          new TableEntry(
+              table,
+              key,
+              value,
+              stamp,
+              writer,
+              TableFormat.readReplaced(in),
+              MessageReader.signature(in));
+      return entry.isValid() && entry.hash() == hash ? entry : null;
+    } catch (MalformedPacketException e) {
+      return null;
+    }
+  }
+}
