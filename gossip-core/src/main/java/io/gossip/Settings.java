@@ -64,7 +64,8 @@ public interface Settings {
 
   /**
    * Asks a member for its settings as soon as this node has joined. Without this call they arrive
-   * about a second later.
+   * about a second later. A node with a private key of the authority then signs again what other
+   * keys have signed.
    *
    * @return completes when they are here, or when there is no member that could have any; not while
    *     seeds are still being asked

@@ -5,16 +5,23 @@ import io.gossip.crypto.SigningKey;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PublicKey;
 import java.util.List;
 
 /** A new key, as its holder and as the other members configure it. */
-record AuthorityKey(Authority holder, Authority others) {
+record AuthorityKey(SigningKey secret, PublicKey key) {
+  Authority holder() {
+    return new Authority(List.of(), secret);
+  }
+
+  Authority others() {
+    return new Authority(List.of(key), null);
+  }
+
   static AuthorityKey generate() {
     try {
       KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-      return new AuthorityKey(
-          new Authority(List.of(), SigningKey.of(pair.getPrivate(), pair.getPublic())),
-          new Authority(List.of(pair.getPublic()), null));
+      return new AuthorityKey(SigningKey.of(pair.getPrivate(), pair.getPublic()), pair.getPublic());
     } catch (GeneralSecurityException e) {
       throw new AssertionError(e);
     }

@@ -188,6 +188,32 @@ class RevocationsTest {
   }
 
   @Test
+  void theFirstMemberWithAnAuthorityDoesNotWaitForTheOthers() {
+    nodes.start("plain");
+    assertThat(holder("a").revocations().fetch()).succeedsWithin(PATIENCE);
+  }
+
+  @Test
+  void aHolderDoesNotConfirmAListOfWhichItLacksAPart() throws Exception {
+    GossipNode a = holder("a");
+    a.revocations().ask(() -> List.of(B, C));
+    a.close();
+    Revocations d = holder("d").revocations();
+    d.restore(
+        new StoredRevocations(a.revocations().stored().signed().subList(1, 3), List.of(), null));
+    d.confirm(Duration.ZERO);
+    assertThat(d.list().isComplete()).isFalse();
+  }
+
+  @Test
+  void anAnswerFromTheFutureIsEnforcedButNotFresh() {
+    Revocations a = nodes.build("a", builder -> builder).revocations();
+    a.restore(new StoredRevocations(List.of(), List.of(B), Instant.now().plusSeconds(3_600)));
+    assertThat(a.list().entries()).containsExactly(B);
+    assertThat(a.list().confirmedAt()).isEmpty();
+  }
+
+  @Test
   void subjectsHaveOneSpelling() {
     assertThat(new Revocation(Kind.SERIAL, "00:0A:FF", Instant.MAX).subject()).isEqualTo("aff");
     assertThat(new Revocation(Kind.CERTIFICATE, "AB:".repeat(31) + "AB", Instant.MAX).subject())

@@ -4,6 +4,7 @@ import static io.gossip.LoopbackNodes.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.crypto.Authority;
 import io.gossip.crypto.SigningKey;
 import io.gossip.netty.Refusals;
 import io.gossip.netty.Signing;
@@ -170,6 +171,27 @@ class SettingsTest {
         nodes.build(
             "staging", builder -> builder.cluster("staging").settingsAuthority(key.others()));
     assertThat(staging.settings().restore(holder.settings().entries())).hasSize(1);
+  }
+
+  @Test
+  void theHolderOfANewKeySignsAgainWhatTheOldKeyHasSigned() {
+    AuthorityKey old = AuthorityKey.generate();
+    AuthorityKey next = AuthorityKey.generate();
+    nodes
+        .start(
+            "a",
+            builder -> builder.settingsAuthority(new Authority(List.of(next.key()), old.secret())))
+        .settings()
+        .set("limit", "5");
+    nodes
+        .start(
+            "b",
+            builder -> builder.settingsAuthority(new Authority(List.of(old.key()), next.secret())))
+        .settings()
+        .fetch();
+    Settings c = nodes.start("c", builder -> builder.settingsAuthority(next.others())).settings();
+    until(() -> c.values().containsKey("limit"));
+    assertThat(c.entries()).extracting(Setting::writer).containsExactly("a");
   }
 
   static void assertRefused(ThrowingCallable write, Reason reason, String words) {

@@ -153,7 +153,8 @@ final class PlausibleMessages {
               choices.of(TableName.values()),
               nonce(choices),
               anyHandle(choices),
-              choices.nextLong());
+              choices.nextLong(),
+              choices.below(2) == 0);
     };
   }
 

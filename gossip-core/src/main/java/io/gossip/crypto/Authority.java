@@ -64,4 +64,11 @@ public final class Authority {
   public boolean hasSigned(byte[] statement, byte[] signature) {
     return trusted.stream().anyMatch(key -> Ed25519.best().verify(key, statement, signature));
   }
+
+  /** Returns whether this node can sign, and a genuine signature is that of another trusted key. */
+  public boolean canReplace(byte[] statement, byte[] signature) {
+    return own != null
+        && trusted.size() > 1
+        && !Ed25519.best().verify(own.publicKey(), statement, signature);
+  }
 }

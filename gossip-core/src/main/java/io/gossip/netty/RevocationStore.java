@@ -7,8 +7,10 @@ import io.gossip.revocation.RevocationSource;
 import io.gossip.revocation.StoredRevocations;
 import io.gossip.setting.Setting;
 import io.gossip.swim.ListConfirmation;
+import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Works out which revocations are in force at a node, from the signed list and from its own source.
@@ -27,6 +31,13 @@ import org.jspecify.annotations.Nullable;
 public final class RevocationStore {
   /** A list, which holds until the next change or the end of an entry. */
   private record Current(RevocationList list, long changes, Instant since, Instant until) {}
+
+  /**
+   * A confirmation from further in the future could be repeated until then, so it does not count.
+   */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
+
+  private static final Logger log = LoggerFactory.getLogger(RevocationStore.class);
 
   final TableCopy copy;
   private final RevocationWriter writer;
@@ -59,7 +70,7 @@ public final class RevocationStore {
             refusals,
             authority,
             member -> true,
-            (before, after) -> changed());
+            this::changed);
     this.writer = new RevocationWriter(copy, clock);
   }
 
@@ -100,7 +111,7 @@ public final class RevocationStore {
           && (askedAt == null
               || (askedAt.isBefore(stored.askedAt())
                   && !stored.askedAt().isAfter(clock.instant())))) {
-        answered(List.copyOf(stored.answer()), notAfterNow(stored.askedAt()));
+        answered(List.copyOf(stored.answer()), stored.askedAt());
       }
     }
     return copy.hasAuthority() ? copy.restore(stored.signed()) : stored.signed();
@@ -141,6 +152,22 @@ public final class RevocationStore {
     changed();
   }
 
+  private void changed(@Nullable TableEntry before, TableEntry after) {
+    String self = dispatcher.view().self().id().value();
+    if (before != null
+        && before.writer().equals(self)
+        && !before.key().equals(ListConfirmation.KEY)
+        && after.conflictsWith(before, self)) {
+      log.warn(
+          "The revocation of {} was changed by this node and by {}, which may not have known of it."
+              + " The change by {} is in force; repeat this node's if that is wrong",
+          after.key(),
+          after.writer(),
+          after.writer());
+    }
+    changed();
+  }
+
   private void changed() {
     changes.incrementAndGet();
     tellListeners();
@@ -161,7 +188,10 @@ public final class RevocationStore {
     Map<String, String> values = copy.values();
     ListConfirmation last = ListConfirmation.in(values);
     boolean isComplete = last != null && last.confirms(values);
-    if (last != null && isComplete && !last.equals(confirmation)) {
+    if (last != null
+        && isComplete
+        && !last.equals(confirmation)
+        && isPlausible(Instant.ofEpochMilli(last.millis()))) {
       confirmation = last;
       confirmedAt = notAfterNow(Instant.ofEpochMilli(last.millis()));
     }
@@ -174,9 +204,10 @@ public final class RevocationStore {
             entries,
             last == null ? 0 : last.revision(),
             isComplete,
-            confirmedAt == null || (askedAt != null && askedAt.isAfter(confirmedAt))
-                ? askedAt
-                : confirmedAt);
+            Stream.concat(Stream.ofNullable(confirmedAt), Stream.ofNullable(askedAt))
+                .filter(this::isPlausible)
+                .max(Comparator.naturalOrder())
+                .orElse(null));
     current =
         new Current(
             list,
@@ -190,6 +221,10 @@ public final class RevocationStore {
       tellListeners();
     }
     return list;
+  }
+
+  private boolean isPlausible(Instant time) {
+    return time.isBefore(clock.instant().plus(CLOCK_TOLERANCE));
   }
 
   private Instant notAfterNow(Instant time) {

@@ -26,8 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class RevocationWriter {
   private static final int MOST_ENTRIES = 1_000;
 
+  /** The time in which repair brings the entries that another holder of the key has confirmed. */
+  private static final long REPAIR_NANOS = 10_000_000_000L;
+
   private final TableCopy copy;
   private final Clock clock;
+  private @Nullable Long incompleteSince;
 
   RevocationWriter(TableCopy copy, Clock clock) {
     this.copy = copy;
@@ -80,12 +84,17 @@ public final class RevocationWriter {
         isComplete());
   }
 
-  /** Confirms the list if it has changed, or if the last confirmation is that old. */
+  /** Confirms the list if the last confirmation is that old, or has not matched it for a while. */
   public synchronized void confirm(Duration interval) {
     ListConfirmation last = ListConfirmation.in(copy.values());
-    if (last == null
-        || Math.abs(clock.millis() - last.millis()) >= interval.toMillis()
-        || !isComplete()) {
+    if (last == null || isComplete()) {
+      incompleteSince = null;
+      if (last == null || Math.abs(clock.millis() - last.millis()) >= interval.toMillis()) {
+        write(Map.of(), true);
+      }
+    } else if (incompleteSince == null) {
+      incompleteSince = System.nanoTime();
+    } else if (System.nanoTime() - incompleteSince >= REPAIR_NANOS) {
       write(Map.of(), true);
     }
   }
@@ -124,7 +133,13 @@ public final class RevocationWriter {
     }
     List<Revocation> present = read(copy.values());
     Map<String, @Nullable String> changes = new LinkedHashMap<>(wanted);
-    present.stream().filter(this::hasEnded).forEach(entry -> changes.putIfAbsent(key(entry), null));
+    // Ended entries stay until their room is needed: this node's clock or list may be wrong.
+    List<Revocation> all = read(copy.valuesAfter(changes));
+    all.stream()
+        .filter(this::hasEnded)
+        .sorted(Comparator.comparing(Revocation::until))
+        .limit(Math.max(0, all.size() - MOST_ENTRIES))
+        .forEach(entry -> changes.put(key(entry), null));
     Map<String, String> after = copy.valuesAfter(changes);
     int count = read(after).size();
     if (count > Math.max(MOST_ENTRIES, present.size())) {

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ObjLongConsumer;
@@ -149,15 +148,8 @@ final class TableCopy implements TableOutput {
     return entries().stream().map(Setting::of).toList();
   }
 
-  /** Returns a new map of the keys that have values, in order. */
-  Map<String, String> values() {
-    Map<String, String> values = new TreeMap<>();
-    for (TableEntry entry : entries()) {
-      if (entry.value() != null) {
-        values.put(entry.key(), entry.value());
-      }
-    }
-    return values;
+  synchronized Map<String, String> values() {
+    return table.values();
   }
 
   /** Returns the values as they would be after these changes. */
@@ -205,6 +197,31 @@ final class TableCopy implements TableOutput {
     if (fetching != null) {
       complete(fetching, true);
       fetching = null;
+    }
+    if (canSign()) {
+      receipts.add(this::signAgain);
+      dispatcher.deliver();
+    }
+  }
+
+  /**
+   * Signs the entries of other trusted keys with this node's, so that those keys can be retired.
+   */
+  private void signAgain() {
+    List<TableEntry> renewed =
+        entries().stream()
+            .filter(
+                entry ->
+                    authority != null
+                        && entry.signature() != null
+                        && authority.canReplace(
+                            SignedBytes.tableEntry(cluster, entry), entry.signature().bytes()))
+            .map(entry -> sign(entry.next(entry.value(), 0, entry.writer())))
+            .toList();
+    synchronized (this) {
+      if (!renewed.isEmpty() && isRunning()) {
+        commit(renewed.stream().filter(this::isNew).toList());
+      }
     }
   }
 

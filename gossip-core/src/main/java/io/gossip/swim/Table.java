@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -89,6 +90,13 @@ public final class Table {
   /** Returns a copy of the entries, ordered by key. */
   public List<TableEntry> entries() {
     return List.copyOf(byKey.values());
+  }
+
+  /** Returns a new map of the keys that have values, in order. */
+  public Map<String, String> values() {
+    Map<String, String> copy = new TreeMap<>();
+    values.forEach(entry -> copy.put(entry.key(), Objects.requireNonNull(entry.value())));
+    return copy;
   }
 
   /** Returns the entries with hashes in this range, by hash. */

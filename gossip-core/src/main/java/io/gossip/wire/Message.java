@@ -226,6 +226,9 @@ public sealed interface Message
    *
    * @param last the hash up to which the request is answered
    * @param sum as in {@link TableRoot}
+   * @param isWhole {@code false} if the sender may still lack entries itself, or does not hold the
+   *     table
    */
-  record TablePage(TableName table, long nonce, long last, long sum) implements Message {}
+  record TablePage(TableName table, long nonce, long last, long sum, boolean isWhole)
+      implements Message {}
 }

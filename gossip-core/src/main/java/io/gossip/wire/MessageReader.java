@@ -108,7 +108,8 @@ final class MessageReader {
           new Message.TableRequest(
               TableName.read(in), in.int64(), in.int64(), in.int64(), sums(in));
       case TABLE_PAGE ->
-          new Message.TablePage(TableName.read(in), in.int64(), in.int64(), in.int64());
+          new Message.TablePage(
+              TableName.read(in), in.int64(), in.int64(), in.int64(), (in.int8() & 1) != 0);
     };
   }
 

@@ -41,6 +41,7 @@ final class TableFormat {
     to.int64(page.nonce());
     to.int64(page.last());
     to.int64(page.sum());
+    to.int8(page.isWhole() ? 1 : 0);
   }
 
   static void writeReplaced(TableEntry entry, ByteSink to) {

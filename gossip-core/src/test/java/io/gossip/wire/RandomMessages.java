@@ -99,7 +99,12 @@ public final class RandomMessages {
               -1,
               random.longs(random.nextInt(Limits.TABLE_HASHES + 1)).boxed().toList());
       case TABLE_PAGE ->
-          new Message.TablePage(table(), random.nextLong(), random.nextLong(), random.nextLong());
+          new Message.TablePage(
+              table(),
+              random.nextLong(),
+              random.nextLong(),
+              random.nextLong(),
+              random.nextBoolean());
       case JOURNAL_DIGEST ->
           new Message.JournalDigest(
               0,

@@ -97,7 +97,7 @@ final class Samples {
         new Message.TableRoot(TableName.SETTINGS, 9),
         SETTING,
         new Message.TableRequest(TableName.SETTINGS, 1, 0, -1, List.of(9L)),
-        new Message.TablePage(TableName.REVOCATIONS, 1, -1, 9));
+        new Message.TablePage(TableName.REVOCATIONS, 1, -1, 9, true));
   }
 
   static final TableEntry SETTING =

@@ -329,7 +329,7 @@ public final class Swim {
     }
     if (components.self.isLeaving()
         && !components.messaging.hasUnconfirmed()
-        && !components.tables.hasUnconfirmed()) {
+        && !components.tables.isNeeded(now)) {
       components.leaving.endIfKnown();
     }
     components.reporter.updatePhase(now);

@@ -98,7 +98,9 @@ public final class NumberRounds {
   }
 
   private void beginRound(long now) {
-    if (now >= nextRoundAt) {
+    if (!Reporters.includes(list.self())) {
+      nextRoundAt = Long.MAX_VALUE;
+    } else if (now >= nextRoundAt) {
       round++;
       isInStep = false;
       report(now);

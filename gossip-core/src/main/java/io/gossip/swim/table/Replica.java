@@ -16,27 +16,21 @@ import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One table at this node, with the parts that keep it equal to those of the other members. */
 final class Replica implements TableInput {
-  /**
-   * Of so many members, the oldest is asked first: it is the least likely to be fetching itself.
-   */
-  private static final int CANDIDATES = 8;
 
   private final MembershipList list;
   private final TableOutput output;
   private final Outbox outbox;
   private final Table table;
-  private final PeerSelector selector;
+  private final TablePages pages;
   private final TablePublisher publisher;
   private final TableRepair repair;
   private final EntryChecks checks;
-  private boolean isFetching;
-  private int fetchAttempts;
+  private final FirstFetch firstFetch;
 
   Replica(
       EngineContext context,
@@ -50,10 +44,11 @@ final class Replica implements TableInput {
     this.output = output;
     this.outbox = outbox;
     this.table = new Table(name, () -> context.stats().drop(Drop.LIMIT));
-    this.selector = new PeerSelector(context);
+    this.pages = new TablePages(context, table, outbox);
     this.publisher = new TablePublisher(context, self, table, output, broadcasts);
     this.repair = new TableRepair(context, table, outbox);
     this.checks = new EntryChecks(context, output, source);
+    this.firstFetch = new FirstFetch(new PeerSelector(context), repair, output);
   }
 
   @Override
@@ -69,25 +64,25 @@ final class Replica implements TableInput {
 
   @Override
   public void fetch() {
-    isFetching = true;
+    firstFetch.begin();
   }
 
   /** Handles the messages of a packet that are for this table. */
   void packet(long now, Peer sender, List<Message> messages) {
     TableName name = table.name();
     if (messages.get(messages.size() - 1) instanceof Message.TablePage page
-        && repair.expects(sender, page)) {
+        && repair.expects(sender, page.nonce())) {
       checks.markProven();
     }
     for (Message message : messages) {
       if (message instanceof TableEntry entry && entry.table() == name) {
-        entryReceived(sender, entry);
+        entryReceived(now, sender, entry);
       } else if (message instanceof Message.TableRoot root && root.table() == name) {
         rootReceived(now, sender, root.sum());
       } else if (message instanceof Message.TableRequest request && request.table() == name) {
-        repair.requestReceived(now, sender, request);
+        pages.requested(now, sender, request, firstFetch.isWhole(now));
       } else if (message instanceof Message.TablePage page && page.table() == name) {
-        repair.pageReceived(now, sender, page);
+        firstFetch.pageReceived(now, sender, repair.pageReceived(now, sender, page));
       }
     }
   }
@@ -97,33 +92,26 @@ final class Replica implements TableInput {
    */
   @Nullable TableEntry accepted(TableEntry entry) {
     TableEntry held = table.find(entry.key());
-    return entry.winsAgainst(held) || !output.trusts(list.self().member) ? null : held;
+    return entry.winsAgainst(held) || !list.self().isActive() || !output.trusts(list.self().member)
+        ? null
+        : held;
   }
 
   void settle(long now, Phase phase) {
     publisher.resume(now);
-    if (isFetching && publisher.isAlone()) {
-      fetched();
-    } else if (isFetching && repair.isIdle() && phase == Phase.JOINED) {
-      selector
-          .pickRare(
-              fetchAttempts++ == 0 ? CANDIDATES : 1,
-              peer -> peer.hasBroadcasts() && output.trusts(peer.member))
-          .stream()
-          .min(Comparator.comparingLong(peer -> peer.member.generation()))
-          .ifPresentOrElse(member -> repair.begin(now, member, this::fetched), this::fetched);
-    }
+    firstFetch.proceed(now, phase);
   }
 
-  boolean hasUnconfirmed() {
-    return publisher.isNeeded();
+  boolean isNeeded(long now) {
+    return publisher.isNeeded() || pages.isNeeded(now);
   }
 
-  private void entryReceived(Peer sender, TableEntry entry) {
+  private void entryReceived(long now, Peer sender, TableEntry entry) {
     if (entry.winsAgainst(table.find(entry.key()))
         && checks.admits(sender, entry)
         && merge(entry)) {
       output.received(entry);
+      repair.entryReceived(now, sender);
     }
   }
 
@@ -142,11 +130,5 @@ final class Replica implements TableInput {
     boolean isNew = table.merge(entry);
     outbox.setTableRoot(new Message.TableRoot(table.name(), table.root()));
     return isNew;
-  }
-
-  private void fetched() {
-    isFetching = false;
-    fetchAttempts = 0;
-    output.fetched();
   }
 }

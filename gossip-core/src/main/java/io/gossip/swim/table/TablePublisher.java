@@ -43,6 +43,7 @@ final class TablePublisher {
   private final Map<Long, Unconfirmed> unconfirmed = new LinkedHashMap<>();
   private @Nullable Broadcast last;
   private boolean isTimerSet;
+  private boolean isRepeating;
 
   TablePublisher(
       EngineContext context,
@@ -65,7 +66,14 @@ final class TablePublisher {
     Unconfirmed write = new Unconfirmed(now, new LinkedHashMap<>());
     entries.forEach(entry -> write.holders.put(entry.key(), new LinkedHashSet<>()));
     unconfirmed.put(ticket, write);
-    repeat(now, ticket);
+    unsent.addAll(write.holders.keySet());
+    if (!isRepeating) {
+      isRepeating = true;
+      timers.always(now + REPEAT_NANOS, this::repeat);
+    }
+    if (!isTimerSet && !self.isInConflict()) {
+      send(now);
+    }
   }
 
   /** Notes that a member has the same table. */
@@ -90,26 +98,26 @@ final class TablePublisher {
   /**
    * Returns whether there is no other member that could hold a table, and none is being looked for.
    */
-  boolean isAlone() {
+  private boolean isAlone() {
     return broadcasts.receivers() == 0
         && (self.phase() == Phase.ALONE || self.phase() == Phase.JOINED);
   }
 
-  private void repeat(long now, long ticket) {
-    Unconfirmed write = unconfirmed.get(ticket);
-    if (write == null) {
-      return;
-    }
-    if (now - write.since >= GIVE_UP_NANOS) {
-      unsent.removeIf(key -> table.find(key) == null);
-      unconfirmed.remove(ticket);
-      output.held(ticket, false);
-      return;
-    }
-    unsent.addAll(write.holders.keySet());
-    timers.always(now + REPEAT_NANOS, then -> repeat(then, ticket));
-    if (!isTimerSet && !self.isInConflict()) {
-      send(now);
+  private void repeat(long now) {
+    new LinkedHashMap<>(unconfirmed)
+        .forEach(
+            (ticket, write) -> {
+              if (now - write.since >= GIVE_UP_NANOS) {
+                unconfirmed.remove(ticket);
+                output.held(ticket, false);
+              } else if (now - write.since >= REPEAT_NANOS) {
+                write.holders.keySet().forEach(unsent::add);
+              }
+            });
+    unsent.removeIf(key -> table.find(key) == null);
+    isRepeating = !unconfirmed.isEmpty();
+    if (isRepeating) {
+      timers.always(now + REPEAT_NANOS, this::repeat);
     }
   }
 

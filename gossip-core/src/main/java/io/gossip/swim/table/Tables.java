@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The tables that this node holds. It ignores the messages for other ones. */
+/** The tables that this node holds. Other ones look empty to members that ask. */
 public final class Tables {
 
   private final EngineContext context;
@@ -70,6 +70,13 @@ public final class Tables {
     for (Message message : messages) {
       if (message instanceof TableEntry entry && !replicas.containsKey(entry.table())) {
         context.stats().drop(Drop.FILTERED);
+      } else if (message instanceof Message.TableRequest request
+          && !replicas.containsKey(request.table())
+          && messages.size() == 1) {
+        outbox.sendBare(
+            now,
+            sender.address(),
+            new Message.TablePage(request.table(), request.nonce(), -1, 0, false));
       }
     }
   }
@@ -101,7 +108,7 @@ public final class Tables {
   }
 
   /** Returns whether writes could be lost if this node stopped now. */
-  public boolean hasUnconfirmed() {
-    return replicas.values().stream().anyMatch(Replica::hasUnconfirmed);
+  public boolean isNeeded(long now) {
+    return replicas.values().stream().anyMatch(replica -> replica.isNeeded(now));
   }
 }

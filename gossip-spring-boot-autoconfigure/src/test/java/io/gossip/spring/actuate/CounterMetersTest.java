@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
 import io.gossip.swim.SwimStats.Counter;
+import io.gossip.wire.MessageType;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +32,8 @@ class CounterMetersTest {
     TrafficMeters.bind(node, registry);
     int expected =
         CounterMeters.ROWS.size()
-            + 2 * io.gossip.wire.MessageType.values().length
+            + 2 * EnumSet.range(MessageType.PING, MessageType.PAGE).size()
+            + 2 * List.of("range", "journal", "number", "table").size()
             + io.gossip.swim.SwimStats.Drop.values().length
             + io.gossip.netty.Refusals.Reason.values().length
             + io.gossip.netty.ShellStats.Counter.values().length
