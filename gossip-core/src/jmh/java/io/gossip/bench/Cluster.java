@@ -1,6 +1,8 @@
 package io.gossip.bench;
 
 import io.gossip.GossipNode;
+import io.gossip.crypto.Authority;
+import io.gossip.crypto.SigningKey;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
@@ -31,6 +33,7 @@ final class Cluster implements AutoCloseable {
   private final Map<NodeId, Long> failed = new ConcurrentHashMap<>();
   private final Set<NodeId> ended = ConcurrentHashMap.newKeySet();
   private final ConcurrentLinkedQueue<String> wrongDeaths = new ConcurrentLinkedQueue<>();
+  private final Authority authority = new Authority(List.of(), SigningKey.generate());
   private int names;
 
   Cluster(InetAddress host) {
@@ -56,6 +59,7 @@ final class Cluster implements AutoCloseable {
             .encryption(ChildNode.encryption())
             .signing(ChildNode.signing())
             .tls(tls)
+            .revocationAuthority(authority)
             .seeds(seeds())
             .build();
     node.subscribe((event, view) -> see(node, event));

@@ -38,13 +38,15 @@ public final class ClusterBenchmark {
   }
 
   /**
-   * Arguments: {@code --members 64 --rounds 5 --only changes,rest,messages,deaths,pauses,silent
-   * --encrypted true --signed true --tls true}.
+   * Arguments: {@code --members 64 --rounds 5 --only
+   * changes,rest,messages,deaths,pauses,knowledge,silent --encrypted true --signed true --tls
+   * true}.
    */
   public static void main(String[] args) {
     int members = 64;
     int rounds = 5;
-    List<String> parts = List.of("changes", "rest", "messages", "deaths", "pauses", "silent");
+    List<String> parts =
+        List.of("changes", "rest", "messages", "deaths", "pauses", "knowledge", "silent");
     for (int i = 0; i < args.length; i += 2) {
       String value = i + 1 < args.length ? args[i + 1] : "";
       switch (args[i]) {
@@ -92,6 +94,9 @@ public final class ClusterBenchmark {
       if (parts.contains("pauses")) {
         paused(2);
         paused(5);
+      }
+      if (parts.contains("knowledge")) {
+        new KnowledgeBenchmark(cluster, table, rounds).run();
       }
       table.value("wrong deaths in all of this", cluster.wrongDeaths(), "", 0);
       cluster.describeWrongDeaths().forEach(System.out::println);

@@ -38,6 +38,11 @@ public final class Expectation {
     awaitAll(List.of(aliveAt(other, address)));
   }
 
+  /** Checks that each has exactly these settings, sums and revocations. */
+  public void knows(String... facts) {
+    nodes.forEach(node -> node.awaitKnowledge(String.join(", ", facts), time));
+  }
+
   /** Checks that each sees a node as dead. */
   public void seesDead(Node other) {
     awaitAll(List.of(new MemberCondition(other, "as dead", seen -> seen.status().equals("DEAD"))));

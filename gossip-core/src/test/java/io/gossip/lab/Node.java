@@ -1,5 +1,6 @@
 package io.gossip.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class Node {
   private volatile CompletableFuture<Void> started = new CompletableFuture<>();
   private volatile boolean linked;
   private volatile String phase = "";
+  private volatile @Nullable String knowledge;
   private volatile @Nullable HostProcess process;
 
   Node(Lab lab, Host host, String id) {
@@ -113,6 +115,11 @@ public final class Node {
     return set("max-members", Integer.toString(count));
   }
 
+  /** Trusts the authority for revocations, and perhaps has its private key. */
+  public Node authority(boolean canSign) {
+    return set("authority", Boolean.toString(canSign));
+  }
+
   /** Uses this clock. */
   public Node clock(WrongClock clock) {
     environment.putAll(clock.environment());
@@ -173,6 +180,23 @@ public final class Node {
             () -> {
               running().tell("phase");
               return phase.equals(wanted);
+            });
+  }
+
+  /** Lets it execute a command of {@link NodeMain}, such as {@code set limit 5}. */
+  public void does(String command) {
+    running().tell(command);
+  }
+
+  /** Waits until its settings, sums and revocations are exactly these. */
+  void awaitKnowledge(String wanted, Duration time) {
+    knowledge = null;
+    await(id)
+        .atMost(time)
+        .untilAsserted(
+            () -> {
+              does("knows");
+              assertThat(knowledge).isEqualTo(wanted);
             });
   }
 
@@ -258,6 +282,7 @@ public final class Node {
         Stream.of(words).skip(3).forEach(step -> events.add(step + " " + member));
       }
       case "STARTED" -> started.complete(null);
+      case "KNOWS" -> knowledge = line.substring("KNOWS ".length());
       case "PHASE" -> phase = words[1];
       case "LINKS" -> linked = words[1].matches("(\\d+)/\\1");
       default -> log.add(line);

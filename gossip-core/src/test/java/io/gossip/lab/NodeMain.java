@@ -12,6 +12,7 @@ import io.gossip.netty.AddressPreference;
 import io.gossip.netty.Encryption;
 import io.gossip.netty.Signing;
 import io.gossip.netty.Tls;
+import io.gossip.revocation.Revocation;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimReport;
 import io.netty.util.NetUtil;
@@ -20,6 +21,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,7 +51,7 @@ final class NodeMain {
     BufferedReader input =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
-      main.execute(line.split(" ", 2));
+      main.execute(line.split(" ", 3));
     }
     Runtime.getRuntime().halt(0); // the test is over, or was killed
   }
@@ -64,6 +67,14 @@ final class NodeMain {
         settings.put("id", words[1]);
         node = start();
       }
+      case "set" -> node.settings().set(words[1], words[2]);
+      case "delete" -> node.settings().remove(words[1]);
+      case "number" -> node.numbers().set(words[1], Double.parseDouble(words[2]));
+      case "revoke" ->
+          node.revocations()
+              .revoke(
+                  Revocation.member(words[1], Instant.now().plusSeconds(Long.parseLong(words[2]))));
+      case "knows" -> say("KNOWS " + knowledge());
       case "phase" -> say("PHASE " + node.phase());
       case "links" -> {
         SwimReport report = node.report().toCompletableFuture().join().swim();
@@ -88,6 +99,10 @@ final class NodeMain {
     }
     if (settings.containsKey("signs")) {
       builder.signing(new Signing(SigningKey.generate(), false, true));
+    }
+    if (settings.containsKey("authority")) {
+      builder.revocationAuthority(
+          SharedAuthority.of(Boolean.parseBoolean(settings.get("authority"))));
     }
     if (settings.containsKey("allowed")) {
       builder.allowedNetworks(List.of(setting("allowed", "").split(",")));
@@ -114,6 +129,16 @@ final class NodeMain {
     started.start();
     say("STARTED" + text(started.members()));
     return started;
+  }
+
+  private String knowledge() {
+    List<String> facts = new ArrayList<>();
+    node.settings().values().forEach((key, value) -> facts.add(key + "=" + value));
+    node.numbers()
+        .names()
+        .forEach(name -> facts.add("sum of " + name + " " + node.numbers().of(name).sum()));
+    node.revocations().list().entries().forEach(entry -> facts.add("revoked " + entry.subject()));
+    return String.join(", ", facts);
   }
 
   private String setting(String name, String otherwise) {

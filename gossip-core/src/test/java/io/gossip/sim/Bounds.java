@@ -5,7 +5,9 @@ import io.gossip.swim.SwimLoad;
 import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
+import io.gossip.wire.NumberList;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.TableEntry;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The limits of what a process may send and hold. B1: no datagram is larger than the budget, and
  * the datagrams of any ten seconds have no more bytes than guaranteed. B2: what a process keeps is
  * in proportion to the number of members. B5: a sender that is not a member gets no answer longer
- * than its question, and a packet of another cluster gets no answer at all. M6: the published
- * messages that a process sends in one second are within its bandwidth.
+ * than its question, and a packet of another cluster gets no answer at all. M6: the table entries,
+ * numbers and published messages that a process sends in one second are within its bandwidth.
  */
 final class Bounds {
   private static final int WINDOW_SECONDS = 10;
@@ -80,7 +82,12 @@ final class Bounds {
       messageBytes = 0;
     }
     for (Message message : messages) {
-      messageBytes += message instanceof JournalEntry ? PacketWriter.sizeOf(message) : 0;
+      messageBytes +=
+          message instanceof JournalEntry
+                  || message instanceof TableEntry
+                  || message instanceof NumberList
+              ? PacketWriter.sizeOf(message)
+              : 0;
     }
     if (messageBytes > config.bandwidth() * 6L / 5 + config.maxPacketSize()) {
       throw new Violation(

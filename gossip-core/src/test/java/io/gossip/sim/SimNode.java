@@ -15,6 +15,7 @@ import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.engine.Swim;
+import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ public final class SimNode {
   private final Swim swim;
   private final Loop loop;
   private final SimMessages messages;
+  private final SimTable settings;
+  private final SimTable revocations;
+  private final SimNumbers numbers;
   private final @Nullable SimCipher cipher;
   private final List<Published> events = new ArrayList<>();
   private final Set<InetSocketAddress> misconductSources = new LinkedHashSet<>();
@@ -72,6 +76,9 @@ public final class SimNode {
     swim =
         new Swim(self, spec.config(), spec.seeds(), world.split(), output, world.sharing(), signer);
     messages = new SimMessages(world, this, swim);
+    settings = new SimTable(world, this, TableName.SETTINGS);
+    revocations = new SimTable(world, this, TableName.REVOCATIONS);
+    numbers = new SimNumbers(world, this);
     loop = new Loop(world, this, swim, sockets, bounds, cipher);
     world
         .historyOfMembers()
@@ -248,6 +255,21 @@ public final class SimNode {
     return messages;
   }
 
+  /** Returns its settings of the cluster. */
+  public SimTable settings() {
+    return settings;
+  }
+
+  /** Returns its revocations. */
+  public SimTable revocations() {
+    return revocations;
+  }
+
+  /** Returns its numbers. */
+  public SimNumbers numbers() {
+    return numbers;
+  }
+
   /** Writes a key of its state. */
   public void put(String key, String value) {
     update(Map.of(key, value));
@@ -357,7 +379,7 @@ public final class SimNode {
     atNextCheck(() -> call("clockSet", (machine, now) -> machine.clockSet(now, wallMillis())));
   }
 
-  private long wallMillis() {
+  long wallMillis() {
     return world.wallMillis() + spec.clockOffset().toMillis();
   }
 

@@ -8,6 +8,9 @@ import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
+import io.gossip.swim.TableOutput;
+import io.gossip.wire.NumberList;
+import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -217,6 +220,21 @@ final class SimOutput implements Output {
   @Override
   public void held(long ticket, boolean isHeld) {
     node.messages().held().put(ticket, isHeld);
+  }
+
+  @Override
+  public TableOutput table(TableName name) {
+    return name == TableName.SETTINGS ? node.settings() : node.revocations();
+  }
+
+  @Override
+  public List<Double> ownNumbers() {
+    return node.numbers().own();
+  }
+
+  @Override
+  public void numbersReceived(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
+    node.numbers().received(member, line, ageNanos, lifeNanos);
   }
 
   private static ByteBuffer copy(ByteBuffer buffer) {

@@ -43,6 +43,7 @@ final class SimWorld {
   private final List<Simulation.Listener> listeners = new ArrayList<>();
   private final List<FalseDeath> falseDeaths = new ArrayList<>();
   final MessageLedger ledger = new MessageLedger();
+  final WriteLedger writes = new WriteLedger();
   private int fullWatchShare = 1;
   private boolean keepsEvents = true;
   private int started;

@@ -34,6 +34,7 @@ final class Swarm {
   final Simulation sim;
   private final Schedule schedule;
   private final MessageLoad messages;
+  private final TableLoad tables;
   private final List<SimNode> leavers =
       new ArrayList<>(); // a starved process handles the call late
   private int newAddresses;
@@ -43,6 +44,7 @@ final class Swarm {
     this.schedule = schedule;
     sim = new Simulation(schedule.seed()).config(schedule.variant()::change);
     messages = new MessageLoad(sim, schedule.seed());
+    tables = new TableLoad(sim, new SplittableRandom(~schedule.seed()));
     schedule.variant().prepare(sim, Math.min(SEEDS, schedule.nodes()));
     if (schedule.variant() == Variant.SEALED) {
       sim.sealing(Keyring.of(Key.random(new SplittableRandom(schedule.seed()))));
@@ -79,6 +81,7 @@ final class Swarm {
         sim.run(wait);
       }
       messages.publishSome();
+      tables.useSome();
       step.fault().strike(this, new SplittableRandom(step.draw()));
     }
   }
@@ -117,6 +120,7 @@ final class Swarm {
     Liveness liveness = new Liveness(sim, config);
     liveness.checkRecovery(this::stopProcessesInConflict);
     messages.checkRepair();
+    tables.checkRepair();
     liveness.checkRest();
     messages.checkFullLoad(sim.running().get(0));
     liveness.checkWriteOf(sim.running().get(0));
@@ -130,6 +134,7 @@ final class Swarm {
     } else {
       checkNetworkChanges(running);
     }
+    tables.forge();
   }
 
   private void checkNetworkChanges(List<SimNode> running) {

@@ -104,6 +104,12 @@ public final class BroadcastExperiment implements Runnable {
         "message",
         node -> node.messages().arrivals().containsKey(round),
         MessageType.JOURNAL_ENTRY);
+    any.settings().write("limit", value);
+    measure(
+        sim,
+        "setting",
+        node -> value.equals(node.settings().values().get("limit")),
+        MessageType.TABLE_ENTRY);
     SimNode leaver = join(sim);
     leaver.leave();
     measure(sim, "leave", node -> node.view().find(leaver.id()).isEmpty(), MessageType.LEFT);
