@@ -301,13 +301,27 @@ public record GossipProperties(
    * @param bypassCache Whether to keep instances of the cluster out of the load balancer's cache,
    *     even if your own list of instances uses it.
    * @param feedback Quarantine of instances that do not answer calls.
+   * @param strategy How an instance is chosen: round-robin, or least-busy by calls under way and
+   *     recent answer times. Your own load balancer has priority.
+   * @param loadNumber Name of the number in which instances announce their load. least-busy uses it
+   *     for instances that it has not called for 10s.
    */
   public record Loadbalancer(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("avoid") Suspect suspect,
       @DefaultValue FlapDamping flapDamping,
       @DefaultValue("true") boolean bypassCache,
-      @DefaultValue Feedback feedback) {}
+      @DefaultValue Feedback feedback,
+      @DefaultValue("round-robin") Strategy strategy,
+      @Nullable String loadNumber) {}
+
+  /** How the load balancer chooses an instance. */
+  public enum Strategy {
+    /** Each in turn, by Spring Cloud's load balancer. */
+    ROUND_ROBIN,
+    /** The less busy of two random instances. */
+    LEAST_BUSY
+  }
 
   /**
    * Quarantine of instances that do not answer calls.
@@ -319,12 +333,15 @@ public record GossipProperties(
    * @param minWait How long a call can wait for an answer before its instance goes into quarantine.
    *     Longer for instances that usually answer slowly. 0 turns this off. 300ms unless set.
    * @param patience Deprecated name of min-wait.
+   * @param phiThreshold Value of phi at which waiting calls put an instance into quarantine, 1 to
+   *     100. Phi is a logarithm to base 10: at 8, the chance of such a wait is 1 in 100 million.
    */
   public record Feedback(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("2s") Duration quarantine,
       @Nullable Duration minWait,
-      @DefaultValue("300ms") Duration patience) {
+      @DefaultValue("300ms") Duration patience,
+      @DefaultValue("8") double phiThreshold) {
 
     /** Returns the value of the former name of {@link #minWait}. */
     @Override

@@ -13,6 +13,7 @@ import io.gossip.membership.TrailEntry;
 import io.gossip.netty.Protection;
 import io.gossip.netty.Refusals;
 import io.gossip.netty.Signing;
+import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.damping.FlapScore;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.explain.NotCalled;
@@ -91,6 +92,7 @@ final class DescriptorFactory {
         explanations.reasons().all(report.swim()).stream()
             .sorted(Comparator.comparing(each -> each.reason() == Avoidance.DEPARTED))
             .toList();
+    List<CalledInstance> calls = explanations.calls().current();
     return new GossipDescriptor(
         report.cluster(),
         view.self().id().value(),
@@ -124,10 +126,12 @@ final class DescriptorFactory {
             selected.size() - shown,
             Math.max(0, zones.size() - GossipDescriptor.MAX_GROUPS),
             services.services().size() - counts.size(),
-            Math.max(0, notCalled.size() - GossipDescriptor.MAX_GROUPS)),
+            Math.max(0, notCalled.size() - GossipDescriptor.MAX_GROUPS),
+            Math.max(0, calls.size() - GossipDescriptor.MAX_GROUPS)),
         convergence(report.swim().convergence()),
         lastMinute(report.swim().lastMinute()),
-        explanations.messages().get());
+        explanations.messages().get(),
+        calls.stream().limit(GossipDescriptor.MAX_GROUPS).toList());
   }
 
   private GossipDescriptor.Convergence convergence(SwimReport.Convergence convergence) {

@@ -1,6 +1,7 @@
 package io.gossip.spring.actuate;
 
 import io.gossip.membership.Problem;
+import io.gossip.spring.calls.CalledInstances;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.explain.CallReasons;
 import io.gossip.spring.message.MessageCounts;
@@ -20,4 +21,5 @@ public record Explanations(
     CallReasons reasons,
     @Nullable FlapScores scores,
     @Nullable Quarantine quarantine,
-    Supplier<MessageCounts> messages) {}
+    Supplier<MessageCounts> messages,
+    CalledInstances calls) {}

@@ -1,5 +1,6 @@
 package io.gossip.spring.actuate;
 
+import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.explain.NotCalled;
 import io.gossip.spring.message.MessageCounts;
 import java.time.Instant;
@@ -33,6 +34,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param convergence how many members have the same view, and how changes of this node spread
  * @param lastMinute what was counted within the last minute
  * @param messages what this application has done with messages
+ * @param calls instances that this application has called lately, at most {@value #MAX_GROUPS}
  */
 public record GossipDescriptor(
     String cluster,
@@ -54,7 +56,8 @@ public record GossipDescriptor(
     Omitted omitted,
     Convergence convergence,
     LastMinute lastMinute,
-    MessageCounts messages)
+    MessageCounts messages,
+    List<CalledInstance> calls)
     implements OperationResponseBody {
 
   /**
@@ -260,8 +263,9 @@ public record GossipDescriptor(
    * @param zones zones
    * @param services services
    * @param notCalled instances that are not called
+   * @param calls instances that were called
    */
-  public record Omitted(int members, int zones, int services, int notCalled) {}
+  public record Omitted(int members, int zones, int services, int notCalled, int calls) {}
 
   /**
    * A member.

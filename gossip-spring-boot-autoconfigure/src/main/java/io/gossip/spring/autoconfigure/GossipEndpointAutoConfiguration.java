@@ -6,6 +6,7 @@ import io.gossip.spring.actuate.GossipEndpoint;
 import io.gossip.spring.actuate.GossipEventsEndpoint;
 import io.gossip.spring.actuate.GossipKeysEndpoint;
 import io.gossip.spring.actuate.Reports;
+import io.gossip.spring.calls.CalledInstances;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.explain.CallReasons;
@@ -18,6 +19,7 @@ import io.gossip.spring.message.MessageCounts;
 import io.gossip.spring.message.MessageDelivery;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.GossipServices;
+import java.util.List;
 import java.util.Locale;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -49,7 +51,8 @@ public final class GossipEndpointAutoConfiguration {
       ObjectProvider<FlapScores> scores,
       ObjectProvider<Quarantine> quarantine,
       ObjectProvider<OwnCertificate> certificate,
-      ObjectProvider<MessageDelivery> delivery) {
+      ObjectProvider<MessageDelivery> delivery,
+      ObjectProvider<CalledInstances> calls) {
     MessageDelivery messages = delivery.getIfAvailable();
 
     return new GossipEndpoint(
@@ -63,7 +66,8 @@ public final class GossipEndpointAutoConfiguration {
             reasons,
             scores.getIfAvailable(),
             quarantine.getIfAvailable(),
-            () -> MessageCounts.of(node.messages(), messages)),
+            () -> MessageCounts.of(node.messages(), messages),
+            calls.getIfAvailable(() -> List::of)),
         certificate.getIfAvailable());
   }
 

@@ -3,18 +3,24 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.calls.CallTable;
+import io.gossip.spring.calls.LeastBusy;
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.external.ClosedAddresses;
 import io.gossip.spring.loadbalancer.CacheBypass;
 import io.gossip.spring.loadbalancer.CallFeedback;
+import io.gossip.spring.loadbalancer.CallTracker;
 import io.gossip.spring.loadbalancer.GatewayCalls;
 import io.gossip.spring.loadbalancer.GossipLoadBalancerClientConfiguration;
 import io.gossip.spring.loadbalancer.LoadBalancerChoice;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.quarantine.ResponseTimes;
 import io.gossip.spring.service.CallerChoice;
+import io.gossip.spring.service.GossipServices;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -28,6 +34,7 @@ import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
@@ -93,11 +100,41 @@ public final class GossipLoadBalancerAutoConfiguration {
       PropertyRules.notNegative("gossip.loadbalancer.feedback.patience", feedback.patience());
       Duration minWait = Objects.requireNonNullElse(feedback.minWait(), feedback.patience());
       PropertyRules.notNegative("gossip.loadbalancer.feedback.min-wait", minWait);
+      double threshold = feedback.phiThreshold();
+      if (!(threshold >= 1 && threshold <= ResponseTimes.MAX_PHI)) {
+        throw new InvalidGossipPropertyException(
+            "gossip.loadbalancer.feedback.phi-threshold",
+            threshold,
+            "must be 1 to " + ResponseTimes.MAX_PHI);
+      }
       return new CallFeedback(
           node,
           quarantine,
-          minWait.isZero() ? null : new ResponseTimes(minWait),
+          minWait.isZero() ? null : new ResponseTimes(minWait, threshold, System::nanoTime),
           closed.getIfAvailable());
+    }
+  }
+
+  /** Follows each call from its start to its end. */
+  @Configuration(proxyBeanMethods = false)
+  @Conditional(OnTrackedCalls.class)
+  static class CallsConfiguration {
+
+    @Bean
+    CallTable gossipCallTable() {
+      return new CallTable(System::nanoTime);
+    }
+
+    @Bean
+    CallTracker gossipCallTracker(
+        CallTable table, GossipServices services, ObjectProvider<CallFeedback> feedback) {
+      return new CallTracker(table, services, feedback.getIfAvailable());
+    }
+
+    @Bean
+    LeastBusy gossipLeastBusy(CallTable table) {
+      return new LeastBusy(
+          table, instance -> Double.NaN, bound -> ThreadLocalRandom.current().nextInt(bound));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -106,8 +143,8 @@ public final class GossipLoadBalancerAutoConfiguration {
     static class GatewayConfiguration {
 
       @Bean
-      GatewayCalls gossipGatewayCalls(CallFeedback feedback) {
-        return new GatewayCalls(feedback::cancelled);
+      GatewayCalls gossipGatewayCalls(CallTracker tracker) {
+        return new GatewayCalls(tracker::cancelled);
       }
     }
   }

@@ -12,8 +12,10 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of failed calls, by their meaning for the instance that was called. */
@@ -51,6 +53,14 @@ enum CallFailure {
       cause = cause.getCause();
     }
     return found;
+  }
+
+  /** Returns whether the caller itself ended the call, and not because of a time-out. */
+  static boolean isCancellation(@Nullable Throwable thrown) {
+    return of(thrown) == NONE
+        && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+            .limit(MAX_CAUSES)
+            .anyMatch(CallFailure::isCancelled);
   }
 
   /** Returns why no connection was opened. It leaves out outer messages, which contain the URL. */

@@ -2,6 +2,7 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.Identity;
+import io.gossip.spring.calls.Call;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.external.ClosedAddresses;
@@ -10,18 +11,15 @@ import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.quarantine.ResponseTimes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.loadbalancer.CompletionContext;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
-import org.springframework.cloud.client.loadbalancer.Response;
 
 /**
  * Uses the results of the load balancer's calls. If an instance could not be reached, or has left
  * calls waiting for much longer than usual, it goes into quarantine, and its member is probed at
  * once for the whole cluster. Any answer shows that the instance works, whatever its HTTP status.
  */
-public final class CallFeedback implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+public final class CallFeedback {
 
   /** Attribute in which Spring Cloud Gateway keeps the instance's answer, once it has begun. */
   static final String ANSWER =
@@ -50,54 +48,45 @@ public final class CallFeedback implements LoadBalancerLifecycle<Object, Object,
     this.closed = closed;
   }
 
-  @Override
-  @SuppressWarnings("rawtypes") // as inherited
-  public boolean supports(Class requestContextClass, Class responseClass, Class serverTypeClass) {
-    return ServiceInstance.class.isAssignableFrom(serverTypeClass);
-  }
-
-  @Override
-  public void onStart(Request<Object> request) {}
-
-  @Override
-  public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {
-    ServiceInstance instance = instance(response);
-    if (instance == null) {
+  void started(ServiceInstance instance, Call call) {
+    if (isIgnored(instance)) {
       return;
     }
     Identity identity = ServiceInstances.identity(instance);
     quarantine.callStarted(identity);
     if (times != null) {
-      for (Identity overdue : times.recordCall(identity, response)) {
-
+      for (Identity overdue : times.recordCall(identity, call)) {
         quarantine.callFailed(
-            overdue, "no answer within " + times.limit(overdue).toMillis() + " ms");
+            overdue, "no answer within " + times.silence(overdue).toMillis() + " ms");
         probe(overdue);
       }
     }
   }
 
-  @Override
-  public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
-    ServiceInstance instance = instance(completion.getLoadBalancerResponse());
-    if (instance == null) {
+  void answered(ServiceInstance instance, @Nullable Call call) {
+    Identity identity = ServiceInstances.identity(instance);
+    quarantine.callSucceeded(identity);
+    if (times != null && call != null) {
+      times.recordAnswer(identity, call.since());
+    } else if (times != null) {
+      times.recordAnswer(identity);
+    }
+  }
+
+  void failed(ServiceInstance instance, @Nullable Call call, @Nullable Throwable thrown) {
+    if (isIgnored(instance)) {
       return;
     }
     Identity identity = ServiceInstances.identity(instance);
-    if (completion.status() == CompletionContext.Status.SUCCESS
-        || wasAnswered(completion.getLoadBalancerRequest())) {
-      quarantine.callSucceeded(identity);
-      if (times != null) {
-        times.recordAnswer(identity);
-      }
-    } else if (completion.status() == CompletionContext.Status.FAILED) {
-      switch (CallFailure.of(completion.getThrowable())) {
-        case UNREACHABLE ->
-            unreachable(instance, identity, CallFailure.describe(completion.getThrowable()));
-        case BROKEN -> probe(identity);
-        case NONE -> cancelled(completion.getLoadBalancerResponse());
-      }
+    switch (CallFailure.of(thrown)) {
+      case UNREACHABLE -> unreachable(instance, identity, CallFailure.describe(thrown));
+      case BROKEN -> probe(identity);
+      case NONE -> cancelled(instance, call);
     }
+  }
+
+  @Nullable Double phi(Identity instance) {
+    return times == null ? null : times.phi(instance);
   }
 
   private void unreachable(ServiceInstance instance, Identity identity, String error) {
@@ -123,10 +112,9 @@ public final class CallFeedback implements LoadBalancerLifecycle<Object, Object,
   }
 
   /** Ends a call to this instance whose result says nothing about the instance. */
-  public void cancelled(@Nullable Response<ServiceInstance> response) {
-    ServiceInstance instance = instance(response);
-    if (response != null && instance != null && times != null) {
-      times.recordCancellation(ServiceInstances.identity(instance), response);
+  void cancelled(ServiceInstance instance, @Nullable Call call) {
+    if (call != null && times != null) {
+      times.recordCancellation(ServiceInstances.identity(instance), call);
     }
   }
 
@@ -138,8 +126,7 @@ public final class CallFeedback implements LoadBalancerLifecycle<Object, Object,
         && context.getClientRequest().getAttributes().containsKey(ANSWER);
   }
 
-  private @Nullable ServiceInstance instance(@Nullable Response<ServiceInstance> response) {
-    ServiceInstance instance = response == null ? null : response.getServer();
-    return instance instanceof GossipServiceInstance || closed != null ? instance : null;
+  private boolean isIgnored(ServiceInstance instance) {
+    return closed == null && !(instance instanceof GossipServiceInstance);
   }
 }

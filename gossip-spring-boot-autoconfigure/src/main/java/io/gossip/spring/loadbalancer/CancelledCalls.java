@@ -17,19 +17,19 @@ import reactor.core.publisher.Mono;
  */
 final class CancelledCalls implements BeanPostProcessor {
 
-  private final ObjectProvider<CallFeedback> feedback;
+  private final ObjectProvider<CallTracker> tracker;
 
-  CancelledCalls(ObjectProvider<CallFeedback> feedback) {
-    this.feedback = feedback;
+  CancelledCalls(ObjectProvider<CallTracker> tracker) {
+    this.tracker = tracker;
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    CallFeedback callFeedback =
-        bean instanceof ReactorServiceInstanceLoadBalancer ? feedback.getIfAvailable() : null;
-    return callFeedback == null
+    CallTracker calls =
+        bean instanceof ReactorServiceInstanceLoadBalancer ? tracker.getIfAvailable() : null;
+    return calls == null
         ? bean
-        : new Watched((ReactorServiceInstanceLoadBalancer) bean, callFeedback::cancelled);
+        : new Watched((ReactorServiceInstanceLoadBalancer) bean, calls::cancelled);
   }
 
   /** A load balancer that reports the chosen instance when a call is cancelled. */

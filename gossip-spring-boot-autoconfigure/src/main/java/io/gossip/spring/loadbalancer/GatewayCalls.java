@@ -11,7 +11,9 @@ import reactor.core.publisher.Mono;
 
 /**
  * Reports calls of Spring Cloud Gateway that were cancelled because the browser closed its
- * connection. The instance that should have answered did not cause this.
+ * connection, or because a circuit breaker answered in their place. The gateway reports neither, so
+ * the end of each exchange is reported here. The instance that should have answered did not cause
+ * this.
  */
 public final class GatewayCalls implements WebFilter {
 
@@ -31,7 +33,7 @@ public final class GatewayCalls implements WebFilter {
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     return chain
         .filter(exchange)
-        .doOnCancel(
-            () -> cancelled.accept(exchange.<Response<ServiceInstance>>getAttribute(CHOICE)));
+        .doFinally(
+            signal -> cancelled.accept(exchange.<Response<ServiceInstance>>getAttribute(CHOICE)));
   }
 }

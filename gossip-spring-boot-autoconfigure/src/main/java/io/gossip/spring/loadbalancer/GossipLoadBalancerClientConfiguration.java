@@ -72,8 +72,13 @@ public final class GossipLoadBalancerClientConfiguration {
   }
 
   @Bean
-  static CancelledCalls gossipCancelledCalls(ObjectProvider<CallFeedback> feedback) {
-    return new CancelledCalls(feedback);
+  static CancelledCalls gossipCancelledCalls(ObjectProvider<CallTracker> tracker) {
+    return new CancelledCalls(tracker);
+  }
+
+  @Bean
+  static DefaultBalancer gossipDefaultBalancer(ConfigurableApplicationContext context) {
+    return new DefaultBalancer(context);
   }
 
   private static boolean isReactive(ConfigurableApplicationContext context) {

@@ -9,28 +9,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how long members usually take to answer calls, and finds those that have left a call
  * waiting for much longer. A host that is gone and a process that is stopped send nothing at all;
  * here a caller notices this before its call times out. Thread-safe.
  *
- * <p>The measured time is that from the first call to a member after its last answer until its next
- * answer. A member is overdue when this time exceeds twice the longest recent one plus a minimum,
- * within limits. The longest recent time shrinks by a quarter with each faster answer, because the
- * first calls to a member that has just started take long. A cancelled call says nothing, and a
- * call that never ends is forgotten with the next answer.
+ * <p>It is an accrual detector: φ is −log₁₀ of the probability that all calls since the member's
+ * last answer still wait, given its {@link AnswerDistribution}. If one call in a hundred is slow,
+ * one slow call gives φ = 2, and four in a row give 8. A cancelled call says nothing, and a call
+ * that never ends is forgotten with the next answer.
  */
 public final class ResponseTimes {
 
   /** Maximum number of remembered members. Beyond it, the one that was called first is dropped. */
   static final int MAX_MEMBERS = 1024;
 
-  /** Limit for a member that has not answered yet, in multiples of the shortest limit. */
-  static final int AT_FIRST = 3;
+  /** Greatest value of φ. */
+  public static final int MAX_PHI = 100;
 
-  /** Longest limit, in multiples of the shortest. */
-  static final int AT_MOST = 30;
+  /** How often φ of a silent member is computed within the least waiting time, at most. */
+  private static final int CHECKS = 10;
 
   /**
    * Maximum number of waiting calls that are recorded for a member. Further ones are later than
@@ -48,13 +48,18 @@ public final class ResponseTimes {
     /** Whether the member has been reported as overdue since its last answer. */
     boolean reported;
 
-    boolean answered;
+    /** When to compute φ next, if calls wait. */
+    long checkAt;
 
-    /** The longest recent time. */
-    long longest;
+    final AnswerDistribution distribution;
+
+    Answers(long assumedNanos) {
+      distribution = new AnswerDistribution(assumedNanos);
+    }
   }
 
   private final long least;
+  private final double threshold;
   private final LongSupplier nanoTime;
   private final LinkedHashMap<Identity, Answers> known = new LinkedHashMap<>();
 
@@ -69,12 +74,10 @@ public final class ResponseTimes {
    * Creates the measurement without any member.
    *
    * @param least how long a call may always wait, even if answers are usually fast
+   * @param threshold the value of φ at which a member is overdue
    */
-  public ResponseTimes(Duration least) {
-    this(least, System::nanoTime);
-  }
-
-  ResponseTimes(Duration least, LongSupplier nanoTime) {
+  public ResponseTimes(Duration least, double threshold, LongSupplier nanoTime) {
+    this.threshold = threshold;
     this.least = least.toNanos();
     this.nanoTime = nanoTime;
   }
@@ -99,27 +102,35 @@ public final class ResponseTimes {
     if (answers == null) {
       answers = add(member);
     }
-    if (answers.waiting.size() < MAX_CALLS) {
+    int count = answers.waiting.size();
+    // Half of the room is kept for calls that add to φ.
+    if (count < MAX_CALLS / 2
+        || (count < MAX_CALLS && areApart(answers.waiting.getLast().since, now))) {
       answers.waiting.add(new Call(call, now));
     }
     if (answers.waiting.size() == 1) {
-      updateNextDue(now + limit(answers));
+      answers.checkAt = now + least;
+      updateNextDue(answers.checkAt);
     }
     return anyWaiting && nextDue - now <= 0 ? overdue(now) : List.of();
   }
 
-  /** Records that a member answered a call, whatever the answer was. */
+  /** Records an answer to a call whose start is not known: the first waiting call is assumed. */
   public synchronized void recordAnswer(Identity member) {
     Answers answers = known.get(member);
-    if (answers == null || answers.waiting.isEmpty()) {
-      return;
+    if (answers != null && !answers.waiting.isEmpty()) {
+      recordAnswer(member, answers.waiting.element().since);
     }
-    // Limited, so that one very late answer does not hide that the next ones are late.
-    long took = Math.min(nanoTime.getAsLong() - answers.waiting.element().since, limit(answers));
-    answers.longest = Math.max(took, answers.longest - answers.longest / 4);
-    answers.answered = true;
-    answers.waiting.clear();
-    answers.reported = false;
+  }
+
+  /** Records that a member answered the call that began at this time, whatever the answer was. */
+  public synchronized void recordAnswer(Identity member, long since) {
+    Answers answers = known.get(member);
+    if (answers != null) {
+      answers.distribution.add(nanoTime.getAsLong(), since);
+      answers.waiting.clear();
+      answers.reported = false;
+    }
   }
 
   /** Records that the caller no longer waits for this call. */
@@ -131,25 +142,45 @@ public final class ResponseTimes {
     }
   }
 
-  /** Returns how long a call to this member may wait before it is overdue. */
-  public synchronized Duration limit(Identity member) {
-    return Duration.ofNanos(limit(known.getOrDefault(member, new Answers())));
+  /** Returns how long the first call since the member's last answer has waited. */
+  public synchronized Duration silence(Identity member) {
+    Answers answers = known.get(member);
+    return answers == null || answers.waiting.isEmpty()
+        ? Duration.ZERO
+        : Duration.ofNanos(nanoTime.getAsLong() - answers.waiting.element().since);
+  }
+
+  /** Returns φ of a member; {@code null} if no call to it is recorded. */
+  public synchronized @Nullable Double phi(Identity member) {
+    Answers answers = known.get(member);
+    return answers == null ? null : phi(nanoTime.getAsLong(), answers);
+  }
+
+  private double phi(long now, Answers answers) {
+    double phi = 0;
+    long counted = Long.MAX_VALUE;
+    for (Call call : answers.waiting) {
+      long waited = now - call.since;
+      if (waited >= least && areApart(waited, counted)) {
+        phi += answers.distribution.phi(waited);
+        counted = waited;
+      }
+    }
+    return Math.min(phi, MAX_PHI);
+  }
+
+  /** Calls that begin together are often slow for the same reason, so they count as one. */
+  private boolean areApart(long earlier, long later) {
+    return later - earlier >= least / 2;
   }
 
   private Answers add(Identity member) {
     if (known.size() >= MAX_MEMBERS) {
       known.remove(known.keySet().iterator().next());
     }
-    Answers answers = new Answers();
+    Answers answers = new Answers(least);
     known.put(member, answers);
     return answers;
-  }
-
-  private long limit(Answers answers) {
-    if (!answers.answered) {
-      return AT_FIRST * least;
-    }
-    return Math.min(2 * answers.longest + least, AT_MOST * least);
   }
 
   private void updateNextDue(long due) {
@@ -169,12 +200,15 @@ public final class ResponseTimes {
       if (answers.waiting.isEmpty() || answers.reported) {
         continue;
       }
-      long due = answers.waiting.element().since + limit(answers);
-      if (due - now <= 0) {
-        answers.reported = true;
+      if (answers.checkAt - now <= 0) {
+        answers.reported = phi(now, answers) >= threshold;
+        long step = Math.max(1, least / CHECKS);
+        answers.checkAt = now + step - (now - answers.waiting.element().since) % step;
+      }
+      if (answers.reported) {
         overdue.add(each.getKey());
       } else {
-        updateNextDue(due);
+        updateNextDue(answers.checkAt);
       }
     }
     return overdue;

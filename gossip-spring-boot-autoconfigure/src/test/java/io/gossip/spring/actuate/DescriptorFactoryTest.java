@@ -131,7 +131,12 @@ class DescriptorFactoryTest {
         none,
         null,
         new Explanations(
-            List::of, reasons, scores, null, () -> MessageCounts.of(new LocalMessages(), null)));
+            List::of,
+            reasons,
+            scores,
+            null,
+            () -> MessageCounts.of(new LocalMessages(), null),
+            List::of));
   }
 
   /**

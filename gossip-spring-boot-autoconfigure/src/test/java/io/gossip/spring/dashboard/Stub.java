@@ -364,7 +364,7 @@ final class Stub implements AutoCloseable {
         all,
         Map.of(),
         notCalled.stream().collect(Collectors.groupingBy(NotCalled::service)),
-        new GossipDescriptor.Omitted(omitted, 0, 0, omittedNotCalled),
+        new GossipDescriptor.Omitted(omitted, 0, 0, omittedNotCalled, 0),
         new GossipDescriptor.Convergence(
             all.size(),
             all.size() - (wave > 0.5 ? 1 : 0),
@@ -379,7 +379,8 @@ final class Stub implements AutoCloseable {
             2.1,
             4),
         new GossipDescriptor.LastMinute(60, 130 + 30 * wave, 120 + 40 * wave, 2, 2, 1, 3, 0, 2, 0),
-        new MessageCounts(12, 40, 1, 2, 3, 0, 0, 0, 0, 7));
+        new MessageCounts(12, 40, 1, 2, 3, 0, 0, 0, 0, 7),
+        List.of());
   }
 
   private static int count(List<GossipDescriptor.Member> members, String state) {

@@ -3,14 +3,17 @@ package io.gossip.spring.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.quarantine.ResponseTimes;
 import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
@@ -23,9 +26,15 @@ import org.springframework.cloud.client.loadbalancer.Response;
 class CallFeedbackTest {
 
   private final Quarantine quarantine = new Quarantine(Duration.ofMinutes(1));
-  private final CallFeedback feedback =
-      new CallFeedback(
-          GossipNode.builder().build(), quarantine, new ResponseTimes(Duration.ofNanos(1)), null);
+  private final CallTracker feedback =
+      new CallTracker(
+          new CallTable(System::nanoTime),
+          new GossipServices(() -> Members.view(Members.member("self", Map.of())), true),
+          new CallFeedback(
+              GossipNode.builder().build(),
+              quarantine,
+              new ResponseTimes(Duration.ofNanos(1), 8, System::nanoTime),
+              null));
 
   @Test
   void aCallThatItsCallerInterruptedDoesNotCount() {

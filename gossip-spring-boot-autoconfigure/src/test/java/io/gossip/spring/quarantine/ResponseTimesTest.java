@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class ResponseTimesTest {
   private static final Identity B = identity("b", 1);
 
   private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 1_000); // the time may overflow
-  private final ResponseTimes times = new ResponseTimes(Duration.ofMillis(LEAST), now::get);
+  private final ResponseTimes times = new ResponseTimes(Duration.ofMillis(LEAST), 8, now::get);
 
   @Test
   void aCallThatWaitsTooLongIsNoticedAtTheNextCallToAnyInstance() {
@@ -40,7 +41,7 @@ class ResponseTimesTest {
     times.recordAnswer(A);
     answer(A, 0);
     times.recordCall(A);
-    pass(ResponseTimes.AT_MOST * LEAST);
+    pass(40 * LEAST);
     assertThat(times.recordCall(B)).containsExactly(A);
   }
 
@@ -82,12 +83,12 @@ class ResponseTimesTest {
   }
 
   @Test
-  void aSlowInstanceHasTwiceItsUsualTime() {
+  void aSlowInstanceHasThreeTimesItsUsualTime() {
     for (int i = 0; i < 10; i++) {
       assertThat(answer(A, 2_000)).isEmpty();
     }
     times.recordCall(A);
-    pass(2 * 2_000 + LEAST - 1);
+    pass(3 * 2_000 - 1);
     assertThat(times.recordCall(A)).isEmpty();
     pass(1);
     assertThat(times.recordCall(A)).containsExactly(A);
@@ -112,28 +113,62 @@ class ResponseTimesTest {
   }
 
   @Test
-  void theWaitingTimeHasAMaximum() {
+  void aLongPollIsOverdueOnlyLongAfterItsUsualTime() {
     for (int i = 0; i < 100; i++) {
       answer(A, 60_000);
     }
     times.recordCall(A);
-    pass(ResponseTimes.AT_MOST * LEAST);
-    assertThat(times.recordCall(B)).containsExactly(A);
+    pass(90_000);
+    assertThat(answer(B, 0)).isEmpty();
+    pass(90_000);
+    assertThat(answer(B, 0)).containsExactly(A);
+  }
+
+  @Test
+  void phiIsTheDecimalLogarithmOfTheShareOfSlowerAnswers() {
+    answerFastAndOnceIn(10_000);
+    times.recordCall(A);
+    pass(LEAST - 1);
+    assertThat(times.phi(A)).isZero();
+    pass(1);
+    assertThat(times.phi(A)).isBetween(2.99, 3.01);
+    pass(1_000_000);
+    assertThat(times.phi(A)).isEqualTo(ResponseTimes.MAX_PHI);
+  }
+
+  @Test
+  void slowCallsThatBeginTogetherCountAsOne() {
+    answerFastAndOnceIn(10_000);
+    for (int i = 0; i < 100; i++) {
+      times.recordCall(A);
+    }
+    pass(10_000);
+    assertThat(times.recordCall(B)).isEmpty();
+  }
+
+  @Test
+  void aLowerThresholdIsReachedSooner() {
+    ResponseTimes strict = new ResponseTimes(Duration.ofMillis(LEAST), 2, now::get);
+    strict.recordCall(A);
+    pass(2 * LEAST);
+    assertThat(strict.recordCall(B)).containsExactly(A);
   }
 
   @Test
   void onePauseOfTenSecondsDoesNotBecomeTheUsualTime() {
-    answer(A, 0);
-    answer(A, 10_000);
-    times.recordCall(A);
-    pass(3 * LEAST);
-    assertThat(times.recordCall(A)).containsExactly(A);
+    answerFastAndOnceIn(10_000);
+    List<Identity> overdue = new ArrayList<>();
+    for (int i = 0; i < 3 * LEAST; i++) {
+      overdue.addAll(times.recordCall(A));
+      pass(1);
+    }
+    assertThat(overdue).containsExactly(A);
   }
 
   @Test
   void anInstanceThatHasNeverAnsweredHasMoreTime() {
     times.recordCall(A);
-    pass(ResponseTimes.AT_FIRST * LEAST - 1);
+    pass(3 * LEAST - 1);
     assertThat(times.recordCall(B)).isEmpty();
     pass(1);
     assertThat(times.recordCall(B)).containsExactly(A);
@@ -176,6 +211,13 @@ class ResponseTimesTest {
     pass(millis);
     times.recordAnswer(member);
     return overdue;
+  }
+
+  private void answerFastAndOnceIn(long millis) {
+    for (int i = 0; i < 1_000; i++) {
+      answer(A, 1);
+    }
+    answer(A, millis);
   }
 
   private static Identity identity(String id, long generation) {

@@ -1,0 +1,144 @@
+package io.gossip.spring.calls;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The calls to one instance, and how busy they show it to be. Guarded by the {@link CallTable}. */
+final class InstanceCalls {
+
+  /** A failure counts as an answer that took this many usual answer times of the service. */
+  private static final int FAILURE_FACTOR = 20;
+
+  /** The usual answer time of a service that has not answered yet. */
+  private static final long ASSUMED_NANOS = Duration.ofMillis(50).toNanos();
+
+  private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int NEWCOMER_ANSWERS = 3;
+  private static final long LATELY_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** An instance that always loses gets one in this many of its calls, to show a recovery. */
+  private static final int TURNS_PER_TRIAL = 20;
+
+  private static final long BETWEEN_TRIALS_NANOS = Duration.ofSeconds(1).toNanos();
+
+  final String service;
+  final RecentTime ofService;
+
+  /** When the instance was last called or compared. */
+  long usedAt;
+
+  private final RecentTime time = new RecentTime(5);
+  private long firstCallAt;
+  private long lastCallAt;
+  private long calls;
+  private long measured;
+  private long failed;
+  private long forgotten;
+  private int underWay;
+  private long lostTurns;
+  private boolean improving;
+
+  /** The value of {@link #failuresUnderWay} at {@link #failedAt}. */
+  private double failures;
+
+  private long failedAt;
+
+  InstanceCalls(String service, RecentTime ofService) {
+    this.service = service;
+    this.ofService = ofService;
+  }
+
+  void begin(long now) {
+    if (calls++ == 0) {
+      firstCallAt = now;
+    }
+    lastCallAt = now;
+    lostTurns = 0;
+    underWay++;
+  }
+
+  void end(long now, long tookNanos, Call.End end) {
+    underWay--;
+    switch (end) {
+      case ANSWERED -> {
+        ofService.add((double) tookNanos);
+        measure((double) tookNanos);
+      }
+      case FAILED -> {
+        failures = failuresUnderWay(now) + 1;
+        failedAt = now;
+        failed++;
+        measure(Math.max((double) tookNanos, FAILURE_FACTOR * usualNanos()));
+        improving = false;
+      }
+      case CANCELLED -> {
+        if (tookNanos > answerNanos(now)) { // the answer would have taken at least this long
+          measure((double) tookNanos);
+        }
+      }
+    }
+  }
+
+  void forget() {
+    underWay--;
+    forgotten++;
+  }
+
+  /** Notes that another instance is less busy, and returns whether to try this one all the same. */
+  boolean loseTurn(long now) {
+    lostTurns++;
+    boolean rested = calls == 0 || now - lastCallAt >= BETWEEN_TRIALS_NANOS;
+    if ((improving && underWay == 0) || (rested && lostTurns >= TURNS_PER_TRIAL)) {
+      improving = false;
+      lostTurns = 0;
+      return true;
+    }
+    return false;
+  }
+
+  double underWay(long now) {
+    return underWay + failuresUnderWay(now);
+  }
+
+  double answerNanos(long now) {
+    boolean newcomer =
+        failed == 0 && measured < NEWCOMER_ANSWERS && now - firstCallAt < NEWCOMER_NANOS;
+    return newcomer || !time.isKnown() ? usualNanos() : Math.max(1, time.nanos());
+  }
+
+  boolean wasCalledLately(long now) {
+    return calls > 0 && now - lastCallAt < LATELY_NANOS;
+  }
+
+  CalledInstance describe(String id, @Nullable Double phi) {
+    return new CalledInstance(
+        service,
+        id,
+        calls,
+        failed,
+        forgotten,
+        underWay,
+        time.isKnown() ? time.nanos() / 1e6 : null,
+        phi);
+  }
+
+  private void measure(double tookNanos) {
+    measured++;
+    time.add(tookNanos);
+    improving = tookNanos * LeastBusy.MARGIN < time.nanos();
+  }
+
+  /**
+   * Returns how many failed calls would still be under way, had they been slow answers. Without
+   * them, an instance that fails at once would look idle beside busy ones.
+   */
+  private double failuresUnderWay(long now) {
+    return failed == 0
+        ? 0
+        : failures * Math.exp((failedAt - now) / (FAILURE_FACTOR * usualNanos()));
+  }
+
+  private double usualNanos() {
+    return ofService.isKnown() ? Math.max(1, ofService.nanos()) : (double) ASSUMED_NANOS;
+  }
+}

@@ -1,0 +1,96 @@
+package io.gossip.spring.calls;
+
+import io.gossip.membership.Identity;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The choice of the less busy of two random instances, by (calls under way + 1) × recent answer
+ * time. Thread-safe.
+ *
+ * <p>The first instance has the turn, and loses it only if the second is clearly better. So
+ * instances that are about equal share the calls evenly, or by their weights.
+ */
+public final class LeastBusy {
+
+  /** The factor by which an instance must be better to take the turn of another. */
+  static final double MARGIN = 1.5;
+
+  private final CallTable table;
+  private final ToDoubleFunction<Identity> load;
+  private final IntUnaryOperator random;
+
+  /**
+   * Creates the choice.
+   *
+   * @param load returns the load that an instance announces, in any unit; NaN if there is none
+   * @param random returns a number from 0 to below its argument
+   */
+  public LeastBusy(CallTable table, ToDoubleFunction<Identity> load, IntUnaryOperator random) {
+    this.table = table;
+    this.load = load;
+    this.random = random;
+  }
+
+  /**
+   * Returns the instance to call.
+   *
+   * @param instances at least one; an object that is listed n times has the weight n
+   */
+  public <T> T choose(String service, List<T> instances, Function<T, Identity> identity) {
+    T first = instances.get(random.applyAsInt(instances.size()));
+    int weight = weight(instances, first);
+    if (weight == instances.size()) {
+      return first;
+    }
+    T second = other(instances, first, random.applyAsInt(instances.size() - weight));
+    double weightRatio = (double) weight / weight(instances, second);
+    return keepsTurn(service, identity.apply(first), identity.apply(second), weightRatio)
+        ? first
+        : second;
+  }
+
+  private static <T> int weight(List<T> instances, T instance) {
+    int count = 0;
+    for (T each : instances) {
+      count += each == instance ? 1 : 0;
+    }
+    return count;
+  }
+
+  private static <T> T other(List<T> instances, T except, int index) {
+    int passed = 0;
+    for (T each : instances) {
+      if (each != except && passed++ == index) {
+        return each;
+      }
+    }
+    return except; // the owner of the list has shortened it meanwhile
+  }
+
+  private boolean keepsTurn(
+      String service, Identity firstId, Identity secondId, double weightRatio) {
+    double firstLoad = load.applyAsDouble(firstId);
+    double secondLoad = load.applyAsDouble(secondId);
+    synchronized (table) {
+      long now = table.expire();
+      InstanceCalls first = table.instance(now, service, firstId);
+      InstanceCalls second = table.instance(now, service, secondId);
+      double firstCost = (first.underWay(now) + 1) * first.answerNanos(now);
+      // Calls count in proportion to the weight, but a greater weight alone wins no further turns.
+      double secondCost =
+          (second.underWay(now) * weightRatio + Math.max(1, weightRatio)) * second.answerNanos(now);
+      firstCost *= first.wasCalledLately(now) ? 1 : loadFactor(firstLoad, secondLoad);
+      secondCost *= second.wasCalledLately(now) ? 1 : loadFactor(secondLoad, firstLoad);
+      return firstCost <= MARGIN * secondCost || first.loseTurn(now);
+    }
+  }
+
+  /** Returns a load relative to the mean of both, from 0.5 to 2; 1 if they cannot be compared. */
+  private static double loadFactor(double own, double other) {
+    double factor = 2 * own / (own + other);
+    return own >= 0 && other >= 0 && Double.isFinite(factor) ? Math.max(0.5, factor) : 1;
+  }
+}

@@ -1,0 +1,163 @@
+package io.gossip.spring.loadbalancer;
+
+import io.gossip.membership.Identity;
+import io.gossip.spring.calls.Call;
+import io.gossip.spring.calls.CallTable;
+import io.gossip.spring.calls.CalledInstance;
+import io.gossip.spring.calls.CalledInstances;
+import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.discovery.ServiceInstances;
+import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.GossipServices;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.client.ClientHttpResponse;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/** Passes the start and the end of each load-balanced call to the table and to the feedback. */
+public final class CallTracker
+    implements LoadBalancerLifecycle<Object, Object, ServiceInstance>, CalledInstances {
+
+  private static final boolean WEB_MVC =
+      ClassUtils.isPresent(
+          "org.springframework.web.servlet.function.ServerResponse",
+          CallTracker.class.getClassLoader());
+
+  private final CallTable table;
+  private final GossipServices services;
+  private final @Nullable CallFeedback feedback;
+
+  /**
+   * Creates the tracker.
+   *
+   * @param feedback {@code null} if calls put no instance into quarantine
+   */
+  public CallTracker(CallTable table, GossipServices services, @Nullable CallFeedback feedback) {
+    this.table = table;
+    this.services = services;
+    this.feedback = feedback;
+  }
+
+  @Override
+  @SuppressWarnings("rawtypes") // as inherited
+  public boolean supports(Class requestContextClass, Class responseClass, Class serverTypeClass) {
+    return ServiceInstance.class.isAssignableFrom(serverTypeClass);
+  }
+
+  @Override
+  public void onStart(Request<Object> request) {}
+
+  @Override
+  public void onStartRequest(Request<Object> request, Response<ServiceInstance> choice) {
+    ServiceInstance instance = instance(choice);
+    if (instance == null) {
+      return;
+    }
+    Call call =
+        table.begin(service(instance), ServiceInstances.identity(instance), request, choice);
+    if (feedback != null) {
+      feedback.started(instance, call);
+    }
+  }
+
+  @Override
+  public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
+    Response<ServiceInstance> choice = completion.getLoadBalancerResponse();
+    ServiceInstance instance = instance(choice);
+    if (choice == null || instance == null) {
+      return;
+    }
+    Request<Object> request = completion.getLoadBalancerRequest();
+    if (completion.status() == CompletionContext.Status.SUCCESS
+        || CallFeedback.wasAnswered(request)) {
+      Call call =
+          table.end(
+              request,
+              choice,
+              isError(completion.getClientResponse()) ? Call.End.FAILED : Call.End.ANSWERED);
+      if (feedback != null) {
+        feedback.answered(instance, call);
+      }
+    } else {
+      Throwable thrown = completion.getThrowable();
+      Call call =
+          table.end(
+              request,
+              choice,
+              CallFailure.isCancellation(thrown) ? Call.End.CANCELLED : Call.End.FAILED);
+      if (feedback != null) {
+        feedback.failed(instance, call, thrown);
+      }
+    }
+  }
+
+  /** Ends the call with this choice because nobody waits for it, unless it has ended already. */
+  public void cancelled(@Nullable Response<ServiceInstance> choice) {
+    ServiceInstance instance = instance(choice);
+    if (choice == null || instance == null) {
+      return;
+    }
+    Call call = table.end(null, choice, Call.End.CANCELLED);
+    if (feedback != null) {
+      feedback.cancelled(instance, call);
+    }
+  }
+
+  @Override
+  public List<CalledInstance> current() {
+    return table.describe(instance -> feedback == null ? null : feedback.phi(instance));
+  }
+
+  /** Returns the chosen instance. The gateway for Web MVC hides it in a wrapper without an id. */
+  private @Nullable ServiceInstance instance(@Nullable Response<ServiceInstance> choice) {
+    ServiceInstance instance = choice == null ? null : choice.getServer();
+    return instance == null ? null : unwrap(instance);
+  }
+
+  /** Returns the identity under which calls to this instance are recorded. */
+  Identity identity(ServiceInstance instance) {
+    return ServiceInstances.identity(unwrap(instance));
+  }
+
+  private ServiceInstance unwrap(ServiceInstance instance) {
+    if (!(instance instanceof GossipServiceInstance)) {
+      for (GossipInstance member : services.instances(service(instance))) {
+        if (member.service().port() == instance.getPort()
+            && member.service().uriHost().equals(instance.getHost())) {
+          return new GossipServiceInstance(member);
+        }
+      }
+    }
+    return instance;
+  }
+
+  private static String service(ServiceInstance instance) {
+    return Objects.requireNonNullElse(instance.getServiceId(), "");
+  }
+
+  private static boolean isError(@Nullable Object answer) {
+    if (answer instanceof ResponseData data) {
+      return isErrorStatus(data.getHttpStatus());
+    }
+    if (WEB_MVC && answer instanceof ServerResponse routed) {
+      return isErrorStatus(routed.statusCode());
+    }
+    // Blocking clients pass on the response itself only if they could not read its status.
+    return answer instanceof ClientHttpResponse;
+  }
+
+  private static boolean isErrorStatus(@Nullable HttpStatusCode status) {
+    return status != null
+        && (status.is5xxServerError() || status.isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS));
+  }
+}
