@@ -12,6 +12,9 @@ final class InstanceCalls {
   /** The usual answer time of a service that has not answered yet. */
   private static final long ASSUMED_NANOS = Duration.ofMillis(50).toNanos();
 
+  /** Shorter times count as this one: they show which instance was called last, not its load. */
+  private static final double SHORTEST_NANOS = 1e6;
+
   private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
   private static final int NEWCOMER_ANSWERS = 3;
   private static final long LATELY_NANOS = Duration.ofSeconds(10).toNanos();
@@ -36,6 +39,7 @@ final class InstanceCalls {
   private long forgotten;
   private int underWay;
   private long lostTurns;
+  private double credit;
   private boolean improving;
 
   /** The value of {@link #failuresUnderWay} at {@link #failedAt}. */
@@ -53,6 +57,7 @@ final class InstanceCalls {
       firstCallAt = now;
     }
     lastCallAt = now;
+    credit = 0;
     lostTurns = 0;
     underWay++;
   }
@@ -84,13 +89,20 @@ final class InstanceCalls {
     forgotten++;
   }
 
-  /** Notes that another instance is less busy, and returns whether to try this one all the same. */
-  boolean loseTurn(long now) {
+  /**
+   * Notes that another instance is less busy, and returns whether to try this one all the same.
+   *
+   * @param closeness 1 if it lost narrowly, down to 0
+   */
+  boolean loseTurn(long now, double closeness) {
     lostTurns++;
+    // An idle instance that is only a little slower needs calls to warm up its code and caches.
+    credit += underWay == 0 ? Math.pow(closeness, 3) : 0;
     boolean rested = calls == 0 || now - lastCallAt >= BETWEEN_TRIALS_NANOS;
-    if ((improving && underWay == 0) || (rested && lostTurns >= TURNS_PER_TRIAL)) {
+    if (credit >= 1 || (improving && underWay == 0) || (rested && lostTurns >= TURNS_PER_TRIAL)) {
       improving = false;
       lostTurns = 0;
+      credit = 0;
       return true;
     }
     return false;
@@ -103,7 +115,7 @@ final class InstanceCalls {
   double answerNanos(long now) {
     boolean newcomer =
         failed == 0 && measured < NEWCOMER_ANSWERS && now - firstCallAt < NEWCOMER_NANOS;
-    return newcomer || !time.isKnown() ? usualNanos() : Math.max(1, time.nanos());
+    return newcomer || !time.isKnown() ? usualNanos() : Math.max(SHORTEST_NANOS, time.nanos());
   }
 
   boolean wasCalledLately(long now) {
@@ -139,6 +151,8 @@ final class InstanceCalls {
   }
 
   private double usualNanos() {
-    return ofService.isKnown() ? Math.max(1, ofService.nanos()) : (double) ASSUMED_NANOS;
+    return ofService.isKnown()
+        ? Math.max(SHORTEST_NANOS, ofService.nanos())
+        : (double) ASSUMED_NANOS;
   }
 }

@@ -84,7 +84,8 @@ public final class LeastBusy {
           (second.underWay(now) * weightRatio + Math.max(1, weightRatio)) * second.answerNanos(now);
       firstCost *= first.wasCalledLately(now) ? 1 : loadFactor(firstLoad, secondLoad);
       secondCost *= second.wasCalledLately(now) ? 1 : loadFactor(secondLoad, firstLoad);
-      return firstCost <= MARGIN * secondCost || first.loseTurn(now);
+      return firstCost <= MARGIN * secondCost
+          || first.loseTurn(now, MARGIN * secondCost / firstCost);
     }
   }
 
