@@ -41,13 +41,15 @@ final class Servers implements AutoCloseable {
   }
 
   /** Starts a server that accepts calls and never answers. */
-  void startWithoutAnswers(int port) {
-    servers.add(
+  DisposableServer startWithoutAnswers(int port) {
+    DisposableServer server =
         HttpServer.create()
             .host("127.0.0.1")
             .port(port)
             .handle((request, response) -> Mono.never())
-            .bindNow());
+            .bindNow();
+    servers.add(server);
+    return server;
   }
 
   static void stop(DisposableServer server) {
