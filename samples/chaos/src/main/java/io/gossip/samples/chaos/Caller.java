@@ -6,11 +6,16 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
+import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -23,6 +28,7 @@ import org.springframework.web.client.RestClient;
  * input, and continues until the process ends.
  */
 @SpringBootApplication
+@LoadBalancerClients(defaultConfiguration = Caller.RandomChoice.class)
 public class Caller {
 
   private static final String SERVICE = "inventory";
@@ -100,6 +106,17 @@ public class Caller {
       TimeUnit.NANOSECONDS.sleep(nanos);
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  /** Spring Cloud's random load balancer, in the context of each service. */
+  @ConditionalOnProperty({"random-balancer", LoadBalancerClientFactory.PROPERTY_NAME})
+  static class RandomChoice {
+
+    @Bean
+    ReactorLoadBalancer<ServiceInstance> randomLoadBalancer(
+        ObjectProvider<ServiceInstanceListSupplier> list) {
+      return new RandomLoadBalancer(list, SERVICE);
     }
   }
 

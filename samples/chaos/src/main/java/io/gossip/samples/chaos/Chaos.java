@@ -44,11 +44,13 @@ public final class Chaos {
         System.out.println("Skipped the fault blackhole, which needs root and the program ip.");
         continue;
       }
-      List<Outcome> outcomes = new ArrayList<>();
-      for (int run = 1; run <= options.repeat; run++) {
-        outcomes.add(run(options, fault, run));
+      for (Balancer balancer : options.balancers(fault)) {
+        List<Outcome> outcomes = new ArrayList<>();
+        for (int run = 1; run <= options.repeat; run++) {
+          outcomes.add(run(options, fault, balancer, run));
+        }
+        table.add(fault, balancer, outcomes);
       }
-      table.add(fault, outcomes);
     }
     System.out.printf(
         Locale.ROOT,
@@ -62,9 +64,10 @@ public final class Chaos {
     System.exit(0); // ends all remaining threads
   }
 
-  private static Outcome run(Options options, Fault fault, int number) throws IOException {
+  private static Outcome run(Options options, Fault fault, Balancer balancer, int number)
+      throws IOException {
     try (NamespacePair network = fault == Fault.BLACKHOLE ? new NamespacePair() : null;
-        ProcessGroup processes = new ProcessGroup(options, network)) {
+        ProcessGroup processes = new ProcessGroup(options, fault, balancer, network)) {
       processes.startCalls();
       ProcessGroup.pause(BEFORE_MILLIS);
       long faultTime = Line.now();
@@ -72,8 +75,12 @@ public final class Chaos {
       ProcessGroup.pause(options.seconds * 1_000L);
       Outcome outcome =
           Outcome.of(processes.callLog(), options.customers, fault, target, faultTime);
-      System.out.printf(Locale.ROOT, "%s, run %d: %s%n", fault.title(), number, outcome);
-      String name = fault.name().toLowerCase(Locale.ROOT) + (options.retry ? "-retry" : "");
+      System.out.printf(
+          Locale.ROOT, "%s, %s, run %d: %s%n", fault.title(), balancer.title(), number, outcome);
+      String name =
+          fault.name().toLowerCase(Locale.ROOT)
+              + (balancer == Balancer.ROUND_ROBIN ? "" : "-" + balancer.title())
+              + (options.retry ? "-retry" : "");
       Chart.write(
           options.out,
           number == 1 ? name : name + "-" + number,

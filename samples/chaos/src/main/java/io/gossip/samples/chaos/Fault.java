@@ -16,6 +16,8 @@ enum Fault {
   JAM("SIGSTOP 2 s, accept queue full"),
   /** The host of one instance disappears from the network; needs root and {@code ip}. */
   BLACKHOLE("black-holed host"),
+  /** Instances work 20 ms for each call, and then one of them needs 200 ms. */
+  SLOW("ten times slower"),
   /** Each instance in turn gets SIGTERM, and is started again when it has ended. */
   ROLLING("rolling restart");
 

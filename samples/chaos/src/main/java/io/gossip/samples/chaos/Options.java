@@ -13,6 +13,14 @@ final class Options {
       description = "faults to run: ${COMPLETION-CANDIDATES}; all of them by default")
   List<Fault> faults = List.of(Fault.values());
 
+  @Option(
+      names = "--balancer",
+      split = ",",
+      description =
+          "load balancers: ${COMPLETION-CANDIDATES}; by default all for the fault SLOW, and"
+              + " ROUND_ROBIN for the others")
+  List<Balancer> balancers = List.of();
+
   @Option(names = "--instances", description = "number of instances of the service; 5 by default")
   int instances = 5;
 
@@ -61,6 +69,13 @@ final class Options {
     between("--rate", rate, 1, 2_000);
     between("--seconds", seconds, 1, 300);
     between("--repeat", repeat, 1, 50);
+  }
+
+  List<Balancer> balancers(Fault fault) {
+    if (!balancers.isEmpty()) {
+      return balancers;
+    }
+    return fault == Fault.SLOW ? List.of(Balancer.values()) : List.of(Balancer.ROUND_ROBIN);
   }
 
   private static void between(String option, double value, int least, int most) {

@@ -16,6 +16,7 @@ import java.util.function.ToDoubleFunction;
  * @param out when the instance with the fault was out of each customer's rotation
  * @param firstUse longest time from an instance's readiness until the first later call that it
  *     answered was due
+ * @param share percentage of the calls after the fault that the instance with the fault answered
  * @param median median latency of successful calls, in milliseconds
  * @param p99 99th percentile of this latency
  */
@@ -26,6 +27,7 @@ record Outcome(
     double lastFailure,
     double out,
     double firstUse,
+    double share,
     double median,
     double p99) {
 
@@ -50,6 +52,10 @@ record Outcome(
             .mapToLong(CallLog.Call::took)
             .sorted()
             .toArray();
+    long answeredByTarget =
+        callLog.calls().stream()
+            .filter(call -> call.due() >= faultTime && call.instance().equals(target))
+            .count();
     return new Outcome(
         calls,
         failed,
@@ -57,6 +63,7 @@ record Outcome(
         lastFailure,
         fault == Fault.ROLLING ? Double.NaN : out(callLog, customers, target, faultTime),
         firstUse(callLog, faultTime),
+        100.0 * answeredByTarget / calls,
         percentile(latencies, 0.5),
         percentile(latencies, 0.99));
   }

@@ -16,6 +16,7 @@ final class ProcessGroup implements AutoCloseable {
   private static final int LONGEST_END_SECONDS = 60;
   private static final long BETWEEN_RESTARTS_MILLIS = 500;
   private static final long CALM_MICROS = 200_000;
+  private static final long WORK_MILLIS = 20;
 
   /** An instance that is called: its settings and its current process. */
   private final class Instance {
@@ -56,7 +57,7 @@ final class ProcessGroup implements AutoCloseable {
    * @param network contains a separate host for the last instance; {@code null} if all instances
    *     are on the same host
    */
-  ProcessGroup(Options options, @Nullable NamespacePair network) {
+  ProcessGroup(Options options, Fault fault, Balancer balancer, @Nullable NamespacePair network) {
     this.options = options;
     this.network = network;
     String near = network == null ? "127.0.0.1" : NamespacePair.NEAR_HOST;
@@ -73,6 +74,7 @@ final class ProcessGroup implements AutoCloseable {
               prefix(alone),
               List.of(
                   "--server.address=" + host,
+                  "--work-millis=" + (fault == Fault.SLOW ? WORK_MILLIS : 0),
                   "--server.port=" + FreePorts.find(1).get(0),
                   "--gossip.cluster-name=chaos",
                   "--gossip.bind.host=" + host,
@@ -92,6 +94,7 @@ final class ProcessGroup implements AutoCloseable {
                   "--gossip.bind.port=" + ports.get(options.instances + i),
                   "--gossip.seeds=" + seeds,
                   "--gossip.node-id=customer-" + (i + 1),
+                  balancer.argument(),
                   "--rate=" + options.rate / options.customers,
                   "--spring.cloud.loadbalancer.retry.enabled=" + options.retry),
               options.quiet,
@@ -129,6 +132,7 @@ final class ProcessGroup implements AutoCloseable {
       case STOP10 -> stop(target, 10_000, false);
       case JAM -> stop(target, 2_000, true);
       case BLACKHOLE -> Objects.requireNonNull(network).cutConnection();
+      case SLOW -> target.child.tell(String.valueOf(10 * WORK_MILLIS));
       case ROLLING -> instances.forEach(this::restart);
     }
     return target.name;

@@ -11,12 +11,12 @@ final class Table {
   private final StringBuilder text =
       new StringBuilder(
           """
-          | fault | calls | failed, median (least to most) | last failure after | out of every rotation after | \
-          new instance used after | p50, p99 |
-          |---|---|---|---|---|---|---|
+          | fault | balancer | calls | failed, median (least to most) | last failure after | out of every rotation after | \
+          new instance used after | answered by that instance | p50, p99 |
+          |---|---|---|---|---|---|---|---|---|
           """);
 
-  void add(Fault fault, List<Outcome> outcomes) {
+  void add(Fault fault, Balancer balancer, List<Outcome> outcomes) {
     int least = outcomes.stream().mapToInt(Outcome::failed).min().orElse(0);
     int most = outcomes.stream().mapToInt(Outcome::failed).max().orElse(0);
     Map<String, Integer> why = new TreeMap<>();
@@ -25,8 +25,9 @@ final class Table {
     text.append(
         String.format(
             Locale.ROOT,
-            "| %s | %.0f | %.0f (%d to %d)%s | %s | %s | %s | %.1f ms, %.1f ms |%n",
+            "| %s | %s | %.0f | %.0f (%d to %d)%s | %s | %s | %s | %.1f %% | %.1f ms, %.1f ms |%n",
             fault.title(),
+            balancer.title(),
             Outcome.median(outcomes, Outcome::calls),
             Outcome.median(outcomes, Outcome::failed),
             least,
@@ -35,6 +36,7 @@ final class Table {
             seconds(Outcome.median(outcomes, Outcome::lastFailure)),
             seconds(Outcome.median(outcomes, Outcome::out)),
             seconds(Outcome.median(outcomes, Outcome::firstUse)),
+            Outcome.median(outcomes, Outcome::share),
             Outcome.median(outcomes, Outcome::median),
             Outcome.median(outcomes, Outcome::p99)));
   }
