@@ -1,6 +1,8 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.membership.Identity;
+import io.gossip.number.MemberNumber;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.calls.CallTable;
@@ -18,6 +20,7 @@ import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.quarantine.ResponseTimes;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.swim.NumberNames;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -132,9 +135,26 @@ public final class GossipLoadBalancerAutoConfiguration {
     }
 
     @Bean
-    LeastBusy gossipLeastBusy(CallTable table) {
+    LeastBusy gossipLeastBusy(CallTable table, GossipNode node, GossipProperties properties) {
+      String number = Objects.requireNonNullElse(properties.loadbalancer().loadNumber(), "");
+      if (!number.isEmpty() && !NumberNames.isValid(number)) {
+        throw new InvalidGossipPropertyException(
+            "gossip.loadbalancer.load-number",
+            number,
+            "must be the name of a number: 1 to 32 letters, digits, dots, hyphens or underscores");
+      }
       return new LeastBusy(
-          table, instance -> Double.NaN, bound -> ThreadLocalRandom.current().nextInt(bound));
+          table,
+          instance -> number.isEmpty() ? Double.NaN : load(node, number, instance),
+          bound -> ThreadLocalRandom.current().nextInt(bound));
+    }
+
+    private static double load(GossipNode node, String number, Identity instance) {
+      return node.members()
+          .find(instance.id())
+          .flatMap(member -> node.numbers().find(number, member))
+          .map(MemberNumber::value)
+          .orElse(Double.NaN);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -3,9 +3,11 @@ package io.gossip.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.GossipNode;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.calls.CalledInstances;
+import io.gossip.spring.calls.LeastBusy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +34,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.Disposable;
 
 /** Real clients that retry, with instances of another registry, and without the feedback. */
+@Tag("once")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LeastBusyCallsTest {
 
@@ -49,6 +53,7 @@ class LeastBusyCallsTest {
                 "gossip.loadbalancer.strategy=least-busy",
                 "gossip.loadbalancer.feedback.enabled=false",
                 "gossip.instance.zone=a",
+                "gossip.loadbalancer.load-number=queue",
                 "spring.main.lazy-initialization=true",
                 "spring.cloud.loadbalancer.retry.enabled=true",
                 "spring.cloud.loadbalancer.retry.retryable-status-codes=503",
@@ -127,6 +132,26 @@ class LeastBusyCallsTest {
     for (int i = 1; i < ports.size(); i++) {
       assertThat(ports.get(i)).isNotEqualTo(ports.get(i - 1));
     }
+  }
+
+  @Test
+  void aMemberThatAnnouncesMuchLoadIsRarelyChosen() {
+    GossipNode busy = Cluster.node(cluster.plain("busy"));
+    GossipNode idle = Cluster.node(shop);
+    busy.numbers().set("queue", 90);
+    idle.numbers().set("queue", 1);
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(() -> idle.numbers().find("queue", busy.members().self()).isPresent());
+    LeastBusy choice = shop.getBean(LeastBusy.class);
+    assertThat(
+            Stream.generate(
+                    () ->
+                        choice.choose(
+                            "any", List.of(busy, idle), node -> node.members().self().identity()))
+                .limit(200)
+                .filter(busy::equals))
+        .hasSizeLessThan(20);
   }
 
   @Test
