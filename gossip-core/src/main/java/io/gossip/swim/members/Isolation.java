@@ -65,6 +65,14 @@ public final class Isolation {
   }
 
   /**
+   * Returns the same for an accusation. If the member's host has just closed a link, this node does
+   * hear it.
+   */
+  public boolean putsOffAccusation(long now, Peer peer, int members) {
+    return putsOffDeaths(now, members) && !peer.hasClosedLinkSince(now - isolatedAfter);
+  }
+
+  /**
    * Returns whether no other member has been heard for longer than deaths are put off. This node is
    * then alone.
    */

@@ -89,7 +89,7 @@ public final class Suspicions {
     if (!peer.isActive()) {
       return;
     }
-    if (isolation.putsOffDeaths(now, list.activeCount())) {
+    if (isolation.putsOffAccusation(now, peer, list.activeCount())) {
       stats.add(Counter.VERDICTS_HELD);
       return;
     }
