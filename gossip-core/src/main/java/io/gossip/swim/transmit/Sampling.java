@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * that they ask about.
  *
  * <p>After each change two members are asked, chosen at random from all members, one early and one
- * late. The times double, beginning with a sixteenth of the gossip interval, and {@link #STEPS} / 2
+ * late. The times double, beginning with 1/64 of the gossip interval, and {@link #STEPS} / 2
  * changes cover all of them. Changes that arrive later are seen in the pings of other members.
  */
 public final class Sampling implements PendingPings.Sender {
 
   private static final int QUESTIONS = 2;
-  private static final int STEPS = 4;
-  private static final int FIRST_SHARE = 16; // the first time is 1/16 of the gossip interval
+  private static final int STEPS = 6;
+  private static final int FIRST_SHARE = 64; // the first time is 1/64 of the gossip interval
 
   private final MembershipList list;
   private final Outbox outbox;
