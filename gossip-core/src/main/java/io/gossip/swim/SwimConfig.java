@@ -48,9 +48,9 @@ import java.util.Set;
  *     whole stay suspects and are not declared dead; 0 for not at all; 5 min (ours)
  * @param gossipInterval time between gossip rounds while there is news; 200 ms
  * @param eagerInterval average time between two broadcasts of urgent news in the whole cluster,
- *     after a burst; news beyond that waits for gossip rounds; 20 ms (ours)
+ *     after a burst; also the time between gossip rounds while much news waits; 20 ms (ours)
  * @param eagerRounds number of broadcasts of urgent news that the whole cluster may make in a
- *     burst; 50 (ours)
+ *     burst, and of fast gossip rounds in a row; 50 (ours)
  * @param fanout number of members that are told news in one round; 3; property {@code
  *     gossip.swim.gossip-fanout}
  * @param crossZoneShare share of these members that are in other zones than this node, if it has a

@@ -1,8 +1,10 @@
 package io.gossip.swim.spread;
 
 import io.gossip.swim.GossipMode;
+import io.gossip.swim.Rule;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
+import io.gossip.swim.TokenBucket;
 import io.gossip.swim.members.Convergence;
 import io.gossip.swim.members.Dissemination;
 import io.gossip.swim.members.EngineContext;
@@ -24,6 +26,12 @@ import java.util.function.Predicate;
  */
 public final class GossipRounds {
 
+  /** So many rumors mean more news than broadcasts carry. Rounds are then faster for a while. */
+  private static final int STORM_RUMORS = 4;
+
+  private final long fastInterval;
+
+  private final TokenBucket fastRounds;
   private final long interval;
   private final int fanout;
   private final GossipMode mode;
@@ -57,6 +65,13 @@ public final class GossipRounds {
     this.fanout = context.config().fanout();
     this.mode = context.config().mode();
     this.rumors = context.rumors();
+    this.fastInterval = context.config().eagerInterval().toNanos();
+    this.fastRounds =
+        new TokenBucket(
+            context.config().has(Rule.EAGER_GOSSIP) && mode != GossipMode.PULL
+                ? context.config().eagerRounds()
+                : 0,
+            1e9 / interval);
     this.list = context.list();
     this.selector = selector;
     this.hold = hold;
@@ -76,7 +91,11 @@ public final class GossipRounds {
       return;
     }
 
-    armAt(now + interval);
+    long soon = now + fastInterval;
+    armAt(
+        soon < next && rumors.size() >= STORM_RUMORS && fastRounds.take(now, 1)
+            ? soon
+            : now + interval);
   }
 
   /** Runs a round, if the timer that asks for it is the one that was set last. */

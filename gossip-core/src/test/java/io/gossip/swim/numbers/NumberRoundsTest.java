@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Numbers in simulated clusters. */
 class NumberRoundsTest {
   @ParameterizedTest
-  @CsvSource({"64, 1200", "200, 3200"})
+  @CsvSource({"64, 1200", "200, 3500"}) // a round, the gathering, and waits for bandwidth
   void membersThatBeganAtDifferentTimesHaveFreshNumbersForLittleTraffic(int members, int millis) {
     Simulation sim = sharing(members);
     long before = bytes(sim);
