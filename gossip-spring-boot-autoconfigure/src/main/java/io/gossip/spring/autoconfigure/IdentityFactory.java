@@ -71,7 +71,8 @@ final class IdentityFactory {
     }
   }
 
-  private static SigningKey key(SslBundle bundle) throws GeneralSecurityException {
+  /** Returns the first private key of a bundle, or the one of its alias. */
+  static SigningKey key(SslBundle bundle) throws GeneralSecurityException {
     KeyStore store = bundle.getStores().getKeyStore();
     if (store == null) {
       throw new IllegalArgumentException("it has no key store");

@@ -1,0 +1,47 @@
+package io.gossip.spring.settings;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Properties that are changed at run time for the whole cluster. The newest write of a key wins.
+ * With {@code gossip.enabled=false} they change in this application only. Thread-safe.
+ */
+public interface ClusterSettings {
+
+  /**
+   * Where a write is kept, apart from the memory of this process.
+   *
+   * @param heldByOthers whether two other members have confirmed it, or the only other one
+   * @param stored whether it is in {@code gossip.settings.file}
+   */
+  record Receipt(boolean heldByOthers, boolean stored) {}
+
+  /**
+   * Returns the settings that this application has accepted, ordered by key. The {@code
+   * Environment} has them too, together with the configured values. Unmodifiable.
+   */
+  Map<String, String> values();
+
+  /** Sets one key; see {@link #update}. */
+  default CompletionStage<Receipt> set(String key, String value) {
+    return update(Map.of(key, value));
+  }
+
+  /** Deletes one key, so that its configured value or default counts again; see {@link #update}. */
+  default CompletionStage<Receipt> remove(String key) {
+    return update(Collections.singletonMap(key, null));
+  }
+
+  /**
+   * Changes settings, binds them here before it returns, and tells all members.
+   *
+   * @param changes new values by key; {@code null} deletes the key
+   * @return completes within ten seconds, and never with an exception
+   * @throws io.gossip.setting.SettingRefusedException if a key is not in {@code
+   *     gossip.settings.keys}, a value cannot be bound, or this member may not write
+   */
+  CompletionStage<Receipt> update(Map<String, @Nullable String> changes);
+}
