@@ -1,0 +1,242 @@
+package io.gossip.spring.settings.store;
+
+import io.gossip.setting.Setting;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import tools.jackson.core.JsonToken;
+
+/**
+ * The content of a settings file, as docs/SETTINGS.md specifies it. People edit {@code settings},
+ * and members record in {@code writes} what the cluster holds. So an edit is a difference between
+ * the two, and any process can find it at any time.
+ */
+final class SettingsDocument {
+
+  /**
+   * A change by hand.
+   *
+   * @param value {@code null} if the key was removed
+   * @param before the write that the file has for this key
+   */
+  record Edit(String key, @Nullable String value, @Nullable Setting before) {}
+
+  private static final int VERSION = 1;
+  private static final String SETTINGS = "settings";
+  private static final String WRITES = "writes";
+  private static final String EMPTY =
+      """
+      // The settings of a gossip cluster. Edit "settings"; the members maintain "writes".
+      {
+        "version": %s,
+        "cluster": %s,
+        "settings": {},
+        "writes": {}
+      }
+      """;
+
+  private final String cluster;
+  private final FileText source;
+  private final JsonText root;
+  private final boolean isLater;
+  private final JsonText settingsText;
+  private final JsonText writesText;
+  private final Map<String, String> values = new LinkedHashMap<>();
+  private final Map<String, Setting> writes = new LinkedHashMap<>();
+  private final Map<ConfigurationPropertyName, List<String>> spellings = new HashMap<>();
+  private final Set<String> unknownKeys = new HashSet<>();
+  private final List<String> skipped = new ArrayList<>();
+  private boolean isWritable = true;
+
+  /** Reads a file, or begins one if there are no bytes. */
+  SettingsDocument(byte @Nullable [] bytes, String cluster) throws DamagedFileException {
+    this.cluster = cluster;
+    source =
+        bytes == null
+            ? new FileText(EMPTY.formatted(VERSION, JsonText.quote(cluster)), "\n")
+            : FileText.of(bytes);
+    root = new JsonText(source.text(), 1, 0);
+    isLater = positive(root, "version") > VERSION;
+    JsonText.Field named = root.fields().get("cluster");
+    if (named != null && !named.text().equals(cluster)) {
+      throw new DamagedFileException(
+          named.line(),
+          "the file belongs to cluster "
+              + named.text()
+              + ", but gossip.cluster-name is "
+              + cluster
+              + ": give each cluster its own file");
+    }
+    settingsText = section(SETTINGS);
+    writesText =
+        isLater || root.fields().containsKey(WRITES) ? section(WRITES) : new JsonText("{}", 1, 1);
+    Set<String> keys = new LinkedHashSet<>(settingsText.fields().keySet());
+    keys.addAll(writesText.fields().keySet());
+    for (String key : keys) {
+      try {
+        readKey(key);
+      } catch (DamagedFileException e) {
+        skip(e);
+        unknownKeys.add(key);
+      }
+    }
+  }
+
+  Map<String, Setting> writes() {
+    return writes;
+  }
+
+  /** Returns a sentence for each part of a later version that is not understood. */
+  List<String> skipped() {
+    return skipped;
+  }
+
+  List<Edit> edits() {
+    Set<String> keys = new LinkedHashSet<>(values.keySet());
+    keys.addAll(writes.keySet());
+    List<Edit> edits = new ArrayList<>();
+    for (String key : keys) {
+      Setting write = writes.get(key);
+      if (isWritable && !Objects.equals(values.get(key), write == null ? null : write.value())) {
+        edits.add(new Edit(key, values.get(key), write));
+      }
+    }
+    return edits;
+  }
+
+  /** Returns the key of another line that means the same property. */
+  @Nullable String otherSpelling(String key) {
+    return spellings.getOrDefault(ConfigurationPropertyName.adapt(key, '.'), List.of()).stream()
+        .filter(other -> !other.equals(key))
+        .findFirst()
+        .orElse(null);
+  }
+
+  int line(String key) {
+    JsonText.Field field = settingsText.fields().getOrDefault(key, writesText.fields().get(key));
+    return field == null ? 1 : field.line();
+  }
+
+  /**
+   * Records the write of a key and shows its value, or forgets the key. Returns whether anything
+   * has changed.
+   */
+  boolean put(String key, @Nullable Setting write) {
+    if (!isWritable || unknownKeys.contains(key)) {
+      return false;
+    }
+    String value = write == null ? null : write.value();
+    boolean isNewValue = !Objects.equals(value, values.get(key));
+    boolean isNewWrite = !Objects.equals(write, writes.get(key));
+    if (value == null) {
+      values.remove(key);
+      settingsText.remove(key);
+    } else if (isNewValue) {
+      values.put(key, value);
+      settingsText.put(key, JsonText.quote(value));
+    }
+    if (write == null) {
+      writes.remove(key);
+      writesText.remove(key);
+    } else if (isNewWrite) {
+      writes.put(key, write);
+      writesText.put(
+          key,
+          "{\"value\": %s, \"stamp\": %s, \"writer\": %s, \"proof\": %s}"
+              .formatted(
+                  JsonText.quote(value),
+                  write.stamp(),
+                  JsonText.quote(write.writer()),
+                  JsonText.quote(write.proof())));
+    }
+    return isNewValue || isNewWrite;
+  }
+
+  byte[] toBytes() {
+    root.put("cluster", JsonText.quote(cluster));
+    root.put(SETTINGS, settingsText.toString());
+    root.put(WRITES, writesText.toString());
+    return root.toString().replace("\n", source.lineEnd()).getBytes(StandardCharsets.UTF_8);
+  }
+
+  private JsonText section(String name) throws DamagedFileException {
+    JsonText.Field field;
+    try {
+      field = root.required(name, "an object", JsonToken.START_OBJECT);
+    } catch (DamagedFileException e) {
+      skip(e);
+      isWritable = false;
+      return new JsonText("{}", 1, 1);
+    }
+    return new JsonText(field.text(), field.line(), 1);
+  }
+
+  private void skip(DamagedFileException reason) throws DamagedFileException {
+    if (!isLater) {
+      throw reason;
+    }
+    skipped.add("a part of a later version is kept but not used (" + reason.getMessage() + ")");
+  }
+
+  private void readKey(String key) throws DamagedFileException {
+    JsonText.Field value = settingsText.fields().get(key);
+    if (value != null && value.type().isStructStart()) {
+      throw new DamagedFileException(
+          value.line(),
+          JsonText.quote(key)
+              + " must be a string, a number, true or false: write names with dots, and a list as"
+              + " \"a,b\"");
+    }
+    if (writesText.fields().containsKey(key)) {
+      writes.put(key, readWrite(key));
+    }
+    if (value != null && value.type() != JsonToken.VALUE_NULL) {
+      values.put(key, value.text());
+      spellings
+          .computeIfAbsent(ConfigurationPropertyName.adapt(key, '.'), name -> new ArrayList<>())
+          .add(key);
+    }
+  }
+
+  private Setting readWrite(String key) throws DamagedFileException {
+    JsonText.Field field = writesText.required(key, "an object", JsonToken.START_OBJECT);
+    JsonText parts = new JsonText(field.text(), field.line(), 2);
+    JsonText.Field value =
+        parts.required("value", "a string or null", JsonToken.VALUE_STRING, JsonToken.VALUE_NULL);
+    Setting write =
+        new Setting(
+            key,
+            value.type() == JsonToken.VALUE_NULL ? null : value.text(),
+            positive(parts, "stamp"),
+            parts.required("writer", "a string", JsonToken.VALUE_STRING).text(),
+            parts.required("proof", "a string", JsonToken.VALUE_STRING).text());
+    if (!write.isIntact()) {
+      throw new DamagedFileException(
+          field.line(),
+          "the write of "
+              + key
+              + " does not match its proof: remove it from \"writes\", and edit only \"settings\"");
+    }
+    return write;
+  }
+
+  private static long positive(JsonText object, String name) throws DamagedFileException {
+    String what = "a whole number from 1";
+    JsonText.Field field = object.required(name, what, JsonToken.VALUE_NUMBER_INT);
+    BigInteger number = new BigInteger(field.text());
+    if (number.signum() <= 0 || number.bitLength() >= Long.SIZE) {
+      throw new DamagedFileException(field.line(), JsonText.quote(name) + " must be " + what);
+    }
+    return number.longValue();
+  }
+}
