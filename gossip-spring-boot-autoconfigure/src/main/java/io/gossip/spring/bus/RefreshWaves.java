@@ -66,6 +66,11 @@ public final class RefreshWaves {
     return requested.thread.isRunning();
   }
 
+  /** Returns the wave of this instance, from 0, for a refresh that no instance does at once. */
+  public static int wave(Membership view) {
+    return wave(view.self(), view.members(), null);
+  }
+
   /** Returns the wave of a member, from 0. The publisher is first, because it refreshes at once. */
   static int wave(Member self, List<Member> members, @Nullable NodeId publisher) {
     Comparator<Member> order =

@@ -45,6 +45,8 @@ record IsolatedTests() implements ContextCustomizer {
           "false",
           "gossip.join.min-members",
           "1",
+          "gossip.settings.file",
+          "",
           "gossip.shutdown.drain-delay",
           "0s");
 

@@ -1,6 +1,8 @@
 package io.gossip.spring.settings;
 
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -9,6 +11,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param keys Comma-separated list of properties that may be set from outside, as shop.limit or
  *     feature.*. Never those of gossip, spring and management.
+ * @param file File that keeps the settings while all members are stopped.
+ * @param authority Name of the SSL bundle whose Ed25519 keys sign settings. Only members with a
+ *     private key can write.
+ * @param startupTimeout Longest time that the start waits for the settings of the cluster.
+ * @param refreshScope Whether beans in the refresh scope are built again after a change.
+ * @param waveInterval Time between two waves in which the refresh scope follows a change. Each wave
+ *     has a tenth of the instances of a service.
  */
 @ConfigurationProperties("gossip.settings")
-public record GossipSettingsProperties(@DefaultValue List<String> keys) {}
+public record GossipSettingsProperties(
+    @DefaultValue List<String> keys,
+    @Nullable String file,
+    @Nullable String authority,
+    @DefaultValue("2s") Duration startupTimeout,
+    @DefaultValue("true") boolean refreshScope,
+    @DefaultValue("2s") Duration waveInterval) {}

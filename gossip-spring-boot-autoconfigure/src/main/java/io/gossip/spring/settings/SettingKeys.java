@@ -104,7 +104,8 @@ public final class SettingKeys {
     return RESERVED.stream().anyMatch(word -> first.equals(word) || lower.startsWith(word + "_"));
   }
 
-  private static ConfigurationPropertyName parse(String name) {
+  /** Returns a name that is equal for all spellings of a key. */
+  static ConfigurationPropertyName parse(String name) {
     return ConfigurationPropertyName.adapt(name, '.');
   }
 }

@@ -1,31 +1,63 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
+import org.springframework.beans.TypeMismatchException;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.core.convert.ConverterNotFoundException;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+import org.springframework.validation.Validator;
 
 /**
- * Binds new values to copies of the {@code @ConfigurationProperties} beans, to find a value of the
- * wrong type before it is set. Once set, it would fail each later refresh.
+ * Binds new values to copies of the {@code @ConfigurationProperties} beans, and converts them for
+ * {@code @Value}, to find a wrong value before it is set. Once set, it would fail each later
+ * refresh and start.
  */
 public final class TrialBinding {
 
+  /** Named, because it needs Bean Validation to compile against. */
+  public static final String VALIDATOR =
+      "org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean";
+
   private final ConfigurableApplicationContext context;
+  private final SingletonSupplier<BindTargets> targets;
+  private final SingletonSupplier<ApplicationConversionService> conversion =
+      SingletonSupplier.of(this::createConversion);
+  private final SingletonSupplier<List<Validator>> beanValidation =
+      SingletonSupplier.of(this::createBeanValidation);
 
   /** Creates a trial for the beans of this context. */
   public TrialBinding(ConfigurableApplicationContext context) {
     this.context = context;
+    this.targets = SingletonSupplier.of(() -> new BindTargets(context.getBeanFactory()));
   }
 
   /**
@@ -34,32 +66,188 @@ public final class TrialBinding {
    * @return {@code null} if each bean can convert it
    */
   public @Nullable String whyRefused(String key, String value) {
-    ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
-    ApplicationConversionService conversion = new ApplicationConversionService();
-    ApplicationConversionService.addBeans(
-        conversion, context.getBeanFactory(), ConfigurationPropertiesBinding.VALUE);
-    Binder binder =
-        new Binder(
-            List.of(new MapConfigurationPropertySource(Map.of(key, value))), null, conversion);
-    for (ConfigurationPropertiesBean bean : ConfigurationPropertiesBean.getAll(context).values()) {
-      ConfigurationPropertyName prefix =
-          ConfigurationPropertyName.of(bean.getAnnotation().prefix());
-      if (!prefix.isAncestorOf(name) || bean.getAnnotation().ignoreInvalidFields()) {
-        continue;
-      }
-      try {
-        binder.bind(prefix, Bindable.of(bean.asBindTarget().getType()));
-      } catch (BindException e) {
-        if (e.getCause() instanceof UnboundConfigurationPropertiesException) {
-          return key
-              + " is one element of a list: set the whole list, with commas between the elements";
-        }
-        // Other failures prove nothing, because the copy lacks all other properties.
-        if (e.getCause() instanceof ConversionFailedException failed) {
-          return key + " needs a value of type " + failed.getTargetType().getType().getSimpleName();
+    return refusals(Map.of(key, value)).get(key);
+  }
+
+  /** Returns the reasons by key, if these values were all the settings. */
+  Map<String, String> refusals(Map<String, String> values) {
+    Map<String, String> refusals = new TreeMap<>();
+    values.forEach((key, value) -> checkInjections(key, value, refusals));
+    keysByBean(values.keySet())
+        .forEach(
+            (bean, keys) -> {
+              if (!bean.annotation().ignoreInvalidFields()) {
+                new Trial(bean, values, refusals).run(keys);
+              }
+            });
+    return refusals;
+  }
+
+  /** Returns the beans that these keys concern. */
+  Map<PropertiesBean, List<String>> keysByBean(Set<String> keys) {
+    Map<PropertiesBean, List<String>> found = new LinkedHashMap<>();
+    if (keys.isEmpty()) {
+      return found;
+    }
+    Placeholders placeholders = new Placeholders(context.getEnvironment());
+    for (String key : keys) {
+      List<ConfigurationPropertyName> affected = placeholders.affectedBy(key);
+      for (PropertiesBean bean : targets.obtain().beans) {
+        if (affected.stream().anyMatch(bean::binds)) {
+          found.computeIfAbsent(bean, any -> new ArrayList<>()).add(key);
         }
       }
     }
-    return null;
+    return found;
+  }
+
+  private void checkInjections(String key, String value, Map<String, String> refusals) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    for (BindTargets.Injection injection : targets.obtain().injections) {
+      if (injection.property().equals(name)) {
+        try {
+          context
+              .getBeanFactory()
+              .getTypeConverter()
+              .convertIfNecessary(value, injection.type().getType(), injection.type());
+        } catch (TypeMismatchException e) {
+          refusals.put(key, key + needs(injection.type()));
+        }
+      }
+    }
+  }
+
+  private static String needs(TypeDescriptor type) {
+    return " needs a value of type " + type.getType().getSimpleName();
+  }
+
+  private ApplicationConversionService createConversion() {
+    ApplicationConversionService service = new ApplicationConversionService();
+    ApplicationConversionService.addBeans(
+        service, context.getBeanFactory(), ConfigurationPropertiesBinding.VALUE);
+    return service;
+  }
+
+  private List<Validator> createBeanValidation() {
+    if (!ClassUtils.isPresent("jakarta.validation.Validator", context.getClassLoader())) {
+      return List.of();
+    }
+    return List.of(
+        (Validator)
+            context
+                .getBeanFactory()
+                .createBean(ClassUtils.resolveClassName(VALIDATOR, context.getClassLoader())));
+  }
+
+  /** Finds the values that one bean does not take. */
+  private final class Trial {
+    private final PropertiesBean bean;
+    private final Map<String, String> values;
+    private final Map<String, String> refusals;
+    private final List<String> accepted = new ArrayList<>();
+
+    Trial(PropertiesBean bean, Map<String, String> values, Map<String, String> refusals) {
+      this.bean = bean;
+      this.values = values;
+      this.refusals = refusals;
+    }
+
+    void run(List<String> keys) {
+      List<String> open = new ArrayList<>(keys);
+      open.removeAll(refusals.keySet());
+      admit(open);
+      if (open.removeAll(Set.copyOf(accepted)) && !open.isEmpty()) {
+        admit(open); // a value may be valid only with one that came after it
+      }
+    }
+
+    /** Tries the keys together, and then each half. */
+    private void admit(List<String> keys) {
+      String reason = reason(bind(Stream.concat(accepted.stream(), keys.stream()).toList()));
+      if (reason == null) {
+        accepted.addAll(keys);
+        keys.forEach(refusals::remove);
+      } else if (keys.size() == 1) {
+        refusals.put(keys.get(0), keys.get(0) + reason);
+      } else if (!keys.isEmpty()) {
+        admit(keys.subList(0, keys.size() / 2));
+        admit(keys.subList(keys.size() / 2, keys.size()));
+      }
+    }
+
+    private @Nullable String reason(@Nullable BindException failure) {
+      if (failure == null) {
+        return null;
+      }
+      if (failure.getCause() instanceof ConversionFailedException failed) {
+        return needs(failed.getTargetType());
+      }
+      if (failure.getCause() instanceof UnboundConfigurationPropertiesException
+          && !failure.getName().equals(bean.prefix())) {
+        return " is one element of a list: set the whole list, with commas between the elements";
+      }
+      // Other failures prove nothing if a copy cannot be made without settings either, or
+      // lacks a converter that the bean has.
+      if (bind(List.of()) != null
+          || (failure.getCause() instanceof ConverterNotFoundException
+              && context.containsBean(
+                  ConfigurableApplicationContext.CONVERSION_SERVICE_BEAN_NAME))) {
+        return null;
+      }
+      String rule =
+          failure.getCause() instanceof BindValidationException invalid
+              ? invalid.getValidationErrors().getAllErrors().get(0).getCode()
+              : NestedExceptionUtils.getMostSpecificCause(failure).getClass().getSimpleName();
+      return " is refused by "
+          + bean.type().getSimpleName()
+          + " ("
+          + rule
+          + "): send a value that this class accepts";
+    }
+
+    private @Nullable BindException bind(List<String> keys) {
+      SettingsSource tried = new SettingsSource();
+      tried.set(keys.stream().collect(Collectors.toMap(key -> key, values::get)));
+      MutablePropertySources sources =
+          new MutablePropertySources(context.getEnvironment().getPropertySources());
+      sources.remove("configurationProperties"); // a view of all sources, with the present settings
+      sources.addFirst(tried);
+      Binder binder =
+          new Binder(
+              ConfigurationPropertySources.from(sources),
+              new PropertySourcesPlaceholdersResolver(sources),
+              conversion.obtain(),
+              context.getBeanFactory()::copyRegisteredEditorsTo);
+      try {
+        Object copy =
+            binder.bind(bean.prefix(), Bindable.of(bean.type()), handler(null)).orElse(null);
+        if (copy instanceof Validator own) {
+          binder.bind(bean.prefix(), Bindable.of(bean.type()), handler(own));
+        }
+        return null;
+      } catch (BindException e) {
+        return e;
+      }
+    }
+
+    private BindHandler handler(@Nullable Validator own) {
+      List<Validator> validators =
+          new ArrayList<>(bean.isValidated() ? beanValidation.obtain() : List.of());
+      if (own != null) {
+        validators.add(own);
+      }
+      if (context.containsBean(EnableConfigurationProperties.VALIDATOR_BEAN_NAME)) {
+        validators.add(
+            context.getBean(EnableConfigurationProperties.VALIDATOR_BEAN_NAME, Validator.class));
+      }
+      BindHandler handler =
+          bean.annotation().ignoreUnknownFields()
+              ? BindHandler.DEFAULT
+              : new NoUnboundElementsBindHandler(
+                  BindHandler.DEFAULT, new UnboundElementsSourceFilter());
+      return validators.isEmpty()
+          ? handler
+          : new ValidationBindHandler(handler, validators.toArray(Validator[]::new));
+    }
   }
 }

@@ -1,4 +1,4 @@
-/** Which properties of an application may be set from outside. */
+/** Properties that are set from outside, for the whole cluster. */
 @NullMarked
 package io.gossip.spring.settings;
 

@@ -1,0 +1,183 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.GossipNode;
+import io.gossip.crypto.Authority;
+import io.gossip.spring.GossipNodeCustomizer;
+import io.gossip.spring.GossipProperties;
+import io.gossip.spring.bus.RefreshWaves;
+import io.gossip.spring.settings.ClusterSettings;
+import io.gossip.spring.settings.GossipSettingsEndpoint;
+import io.gossip.spring.settings.GossipSettingsProperties;
+import io.gossip.spring.settings.SettingsMeters;
+import io.gossip.spring.settings.SettingsService;
+import io.gossip.spring.settings.SettingsStart;
+import io.gossip.spring.settings.TrialBinding;
+import io.gossip.spring.settings.store.SettingsFile;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.Ordered;
+
+/**
+ * The bean {@link ClusterSettings}, the settings as properties, their file and their endpoint.
+ * Without a node, settings stay in this application.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass(GossipNode.class)
+@EnableConfigurationProperties(GossipSettingsProperties.class)
+@ImportRuntimeHints(GossipSettingsAutoConfiguration.Hints.class)
+public final class GossipSettingsAutoConfiguration {
+
+  @Bean
+  static SettingsStart gossipSettingsStart(ConfigurableApplicationContext context) {
+    ApplicationContext parent = context.getParent();
+    if (parent != null && !context.containsLocalBean("gossipSettingsService")) {
+      return new SettingsStart(context, parent.getBean(SettingsStart.class));
+    }
+    Binder binder = Binder.get(context.getEnvironment());
+    GossipSettingsProperties properties =
+        binder.bindOrCreate("gossip.settings", GossipSettingsProperties.class);
+    PropertyRules.notNegative("gossip.settings.startup-timeout", properties.startupTimeout());
+    PropertyRules.notNegative("gossip.settings.wave-interval", properties.waveInterval());
+    String path = properties.file();
+    if (path == null
+        || path.isBlank()
+        || context.getBeanNamesForType(GossipNode.class, false, false).length == 0) {
+      return new SettingsStart(context, properties, null);
+    }
+    String cluster = binder.bindOrCreate("gossip", GossipProperties.class).clusterName();
+    return new SettingsStart(context, properties, new SettingsFile(path, cluster));
+  }
+
+  /** Also without keys: each member passes settings on, and must check them first. */
+  @Bean
+  GossipNodeCustomizer gossipSettingsAuthority(
+      GossipSettingsProperties properties, ObjectProvider<SslBundles> bundles) {
+    return builder -> {
+      Authority authority =
+          AuthorityFactory.of(
+              "gossip.settings.authority", properties.authority(), bundles.getIfAvailable());
+      if (authority != null) {
+        builder.settingsAuthority(authority);
+      }
+    };
+  }
+
+  @Bean
+  @Conditional(OnNotServedByParent.class)
+  SettingsService gossipSettingsService(ObjectProvider<GossipNode> nodes, SettingsStart start) {
+    GossipNode node = nodes.getIfAvailable();
+    return new SettingsService(
+        node, start, () -> node == null ? 0 : RefreshWaves.wave(node.members()));
+  }
+
+  @Bean
+  @ConditionalOnBean(value = SettingsService.class, search = SearchStrategy.CURRENT)
+  @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  ClusterSettings gossipClusterSettings(SettingsService service) {
+    return service.settings();
+  }
+
+  /** For applications whose environment can be refreshed. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(EnvironmentChangeEvent.class)
+  static class RefreshConfiguration {
+
+    @Bean
+    PlaceKeeper gossipSettingsPlaceKeeper(SettingsStart start) {
+      return new PlaceKeeper(start);
+    }
+  }
+
+  /** For applications with endpoints. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
+  static class EndpointConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnAvailableEndpoint
+    GossipSettingsEndpoint gossipSettingsEndpoint(SettingsService service) {
+      return new GossipSettingsEndpoint(service);
+    }
+  }
+
+  /** For applications with Micrometer. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  static class MetersConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    SettingsMeters gossipSettingsMeters(SettingsService service) {
+      return new SettingsMeters(service);
+    }
+  }
+
+  /** Acts before Spring Cloud binds the beans again. */
+  record PlaceKeeper(SettingsStart start)
+      implements ApplicationListener<EnvironmentChangeEvent>, Ordered {
+
+    @Override
+    public void onApplicationEvent(EnvironmentChangeEvent event) {
+      start.keepPlace();
+    }
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+  }
+
+  /** The classes that are looked up by name. */
+  static final class Hints implements RuntimeHintsRegistrar {
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+      hints
+          .reflection()
+          .registerTypeIfPresent(
+              loader, TrialBinding.VALIDATOR, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS)
+          .registerTypeIfPresent(loader, "jakarta.validation.Validator")
+          .registerTypeIfPresent(loader, "tools.jackson.core.JsonParser")
+          .registerTypeIfPresent(
+              loader, "org.springframework.cloud.context.environment.EnvironmentChangeEvent");
+    }
+  }
+
+  /** Matches in the context of the node, and where no parent has settings. */
+  static final class OnNotServedByParent extends AnyNestedCondition {
+
+    OnNotServedByParent() {
+      super(ConfigurationPhase.REGISTER_BEAN);
+    }
+
+    @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
+    static final class OwnNode {}
+
+    @ConditionalOnMissingBean(SettingsService.class)
+    static final class NoSettings {}
+  }
+}

@@ -1,0 +1,106 @@
+package io.gossip.spring.settings;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindMethod;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.validation.annotation.Validated;
+
+/** The beans of a context that properties are bound to. They are found without creating any. */
+final class BindTargets {
+
+  /** A bean with {@code @ConfigurationProperties}. */
+  record PropertiesBean(
+      String name,
+      ConfigurationPropertyName prefix,
+      Class<?> type,
+      ConfigurationProperties annotation,
+      boolean isValidated,
+      boolean isImmutable,
+      boolean isSingleton) {
+
+    boolean binds(ConfigurationPropertyName property) {
+      return prefix.isAncestorOf(property);
+    }
+  }
+
+  /** A field or parameter whose {@code @Value} is one placeholder. */
+  record Injection(ConfigurationPropertyName property, TypeDescriptor type) {}
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:${}]+)(:[^{}]*)?}");
+  private static final Logger log = LoggerFactory.getLogger(BindTargets.class);
+
+  final List<PropertiesBean> beans = new ArrayList<>();
+  final List<Injection> injections = new ArrayList<>();
+
+  BindTargets(ConfigurableListableBeanFactory factory) {
+    for (String name : factory.getBeanDefinitionNames()) {
+      try {
+        inspect(factory, name);
+      } catch (RuntimeException | LinkageError e) {
+        log.debug("Settings are not checked against bean {}", name, e);
+      }
+    }
+  }
+
+  private void inspect(ConfigurableListableBeanFactory factory, String name) {
+    BeanDefinition definition = factory.getMergedBeanDefinition(name);
+    Class<?> found = definition.isAbstract() ? null : factory.getType(name, false);
+    if (found == null || factory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name))) {
+      return;
+    }
+    Class<?> type = ClassUtils.getUserClass(found);
+    ConfigurationProperties annotation =
+        factory.findAnnotationOnBean(name, ConfigurationProperties.class, false);
+    if (annotation != null) {
+      beans.add(
+          new PropertiesBean(
+              name,
+              ConfigurationPropertyName.of(annotation.prefix()),
+              type,
+              annotation,
+              factory.findAnnotationOnBean(name, Validated.class, false) != null,
+              type.isRecord()
+                  || definition.getAttribute(BindMethod.class.getName()) == BindMethod.VALUE_OBJECT,
+              definition.isSingleton()));
+    }
+    if (definition instanceof RootBeanDefinition root && root.getResolvedFactoryMethod() != null) {
+      inspect(root.getResolvedFactoryMethod());
+    }
+    Arrays.stream(type.getDeclaredConstructors()).forEach(this::inspect);
+    ReflectionUtils.doWithFields(type, field -> add(field, () -> new TypeDescriptor(field)));
+  }
+
+  private void inspect(Executable creator) {
+    for (Parameter parameter : creator.getParameters()) {
+      add(parameter, () -> new TypeDescriptor(MethodParameter.forParameter(parameter)));
+    }
+  }
+
+  private void add(AnnotatedElement element, Supplier<TypeDescriptor> type) {
+    Value value = element.getAnnotation(Value.class);
+    Matcher placeholder = value == null ? null : PLACEHOLDER.matcher(value.value());
+    if (placeholder != null && placeholder.matches()) {
+      injections.add(new Injection(SettingKeys.parse(placeholder.group(1)), type.get()));
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.gossip.spring.settings;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** Which configured properties refer to others, as in {@code cart.size=${shop.limit}}. */
+final class Placeholders {
+
+  private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:${}]+)");
+
+  private final Map<ConfigurationPropertyName, List<ConfigurationPropertyName>> users =
+      new HashMap<>();
+
+  Placeholders(ConfigurableEnvironment environment) {
+    for (PropertySource<?> source : environment.getPropertySources()) {
+      if (source instanceof EnumerablePropertySource<?> listed) {
+        char separator = source instanceof SystemEnvironmentPropertySource ? '_' : '.';
+        for (String key : listed.getPropertyNames()) {
+          if (source.getProperty(key) instanceof String value) {
+            REFERENCE
+                .matcher(value)
+                .results()
+                .forEach(
+                    used ->
+                        users
+                            .computeIfAbsent(
+                                SettingKeys.parse(used.group(1)), name -> new ArrayList<>())
+                            .add(ConfigurationPropertyName.adapt(key, separator)));
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns the property of a key, and all that change with it. */
+  List<ConfigurationPropertyName> affectedBy(String key) {
+    List<ConfigurationPropertyName> all = new ArrayList<>(List.of(SettingKeys.parse(key)));
+    for (int i = 0; i < all.size(); i++) {
+      users.getOrDefault(all.get(i), List.of()).stream()
+          .filter(user -> !all.contains(user))
+          .forEach(all::add);
+    }
+    return all;
+  }
+}

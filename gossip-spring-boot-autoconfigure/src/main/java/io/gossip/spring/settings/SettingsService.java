@@ -1,0 +1,234 @@
+package io.gossip.spring.settings;
+
+import io.gossip.GossipNode;
+import io.gossip.Settings;
+import io.gossip.Subscription;
+import io.gossip.setting.SettingConflict;
+import io.gossip.setting.SettingsListener;
+import io.gossip.spring.batch.Background;
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.gossip.spring.settings.store.FileSync;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Connects the settings of a node with the beans and the file of its application. Can be started
+ * again.
+ */
+public final class SettingsService implements SmartLifecycle, DisposableBean {
+
+  private static final int MAX_CONFLICTS = 20;
+  private static final long RECEIPT_SECONDS = 10;
+  private static final Logger log = LoggerFactory.getLogger(SettingsService.class);
+
+  final GossipSettingsProperties properties;
+  final Settings table;
+  final SettingsBinding binding;
+  final SettingsWriter writer;
+  final @Nullable FileKeeper keeper;
+  final Deque<SettingConflict> conflicts = new ConcurrentLinkedDeque<>();
+  final LongAdder lostWrites = new LongAdder();
+  private final @Nullable GossipNode node;
+  private final IntSupplier wave;
+  private final Background changes = new Background("gossip-settings");
+  private final Background refresh = new Background("gossip-settings-refresh");
+  private final AtomicBoolean isScopeStale = new AtomicBoolean();
+  private final @Nullable Subscription subscription;
+  private volatile boolean running;
+
+  /**
+   * Creates the service.
+   *
+   * @param node {@code null} if settings stay in this application
+   * @param wave the wave of this instance, from 0
+   * @throws InvalidGossipPropertyException if there is a file, but the node holds no settings
+   */
+  public SettingsService(@Nullable GossipNode node, SettingsStart start, IntSupplier wave) {
+    this.node = node;
+    this.wave = wave;
+    this.properties = start.properties;
+    this.binding = start.binding;
+    this.table = node == null ? new LocalSettings() : node.settings();
+    this.writer = new SettingsWriter(table, binding);
+    String whyClosed = table.whyClosed().orElse(null);
+    if (whyClosed != null && start.file != null) {
+      throw new InvalidGossipPropertyException(
+          "gossip.settings.file",
+          String.valueOf(properties.file()),
+          "needs a member that holds settings (" + whyClosed + ")");
+    }
+    if (whyClosed != null && start.hasKeys()) { // no failure, because the bus uses the keys too
+      log.warn(
+          "gossip.settings.keys is {}, but this member gets no settings: {}",
+          properties.keys(),
+          whyClosed);
+    }
+    this.keeper =
+        start.file == null ? null : new FileKeeper(new FileSync(start.file, table, writer::write));
+    this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
+  }
+
+  /** Returns what applications use. */
+  public ClusterSettings settings() {
+    return new ClusterSettings() {
+      @Override
+      public Map<String, String> values() {
+        return binding.source.values();
+      }
+
+      @Override
+      public CompletionStage<Receipt> update(Map<String, @Nullable String> values) {
+        return write(values);
+      }
+    };
+  }
+
+  @Override
+  public void start() {
+    if (isUsed() && !running) {
+      fetch();
+      if (keeper != null) {
+        keeper.start();
+      }
+      apply();
+      refreshScope(true);
+      refresh.start();
+      changes.start();
+      apply(); // what has arrived in between
+    }
+    running = true;
+  }
+
+  @Override
+  public void stop() {
+    running = false;
+    changes.stop();
+    refresh.stop();
+    if (keeper != null) {
+      keeper.stop();
+    }
+  }
+
+  @Override
+  public void destroy() {
+    if (subscription != null) {
+      subscription.close();
+    }
+    stop();
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+
+  @Override
+  public int getPhase() {
+    return GossipLifecycle.PHASE + 1;
+  }
+
+  boolean isUsed() {
+    return subscription != null;
+  }
+
+  private CompletionStage<ClusterSettings.Receipt> write(Map<String, @Nullable String> values) {
+    boolean hadOthers = hasOthers();
+    SettingsWriter.Written written = writer.write(values);
+    CompletionStage<Boolean> held =
+        written.held().handle((done, failure) -> failure == null && hadOthers && hasOthers());
+    CompletionStage<Boolean> stored =
+        keeper == null
+            ? CompletableFuture.completedFuture(false)
+            : keeper
+                .store(written.entries())
+                .toCompletableFuture()
+                .completeOnTimeout(false, RECEIPT_SECONDS, TimeUnit.SECONDS);
+    apply();
+    return held.thenCombine(stored, ClusterSettings.Receipt::new);
+  }
+
+  private boolean hasOthers() {
+    return node != null && node.members().members().size() > 1;
+  }
+
+  private void fetch() {
+    long millis = properties.startupTimeout().toMillis();
+    try {
+      table.fetch().toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      if (millis > 0) {
+        log.warn(
+            "No member has sent its settings within {} ms; the application starts with its own, and"
+                + " gets the others later. To wait longer, raise gossip.settings.startup-timeout",
+            millis);
+      }
+    }
+  }
+
+  private void apply() {
+    try {
+      if (binding.apply(table) && properties.refreshScope()) {
+        isScopeStale.set(true);
+      }
+      if (isScopeStale.get()) {
+        refresh.once(
+            () -> refreshScope(false), properties.waveInterval().multipliedBy(wave.getAsInt()));
+      }
+    } catch (RuntimeException e) {
+      binding.failures.increment();
+      log.error("The settings could not be bound; the next change tries again", e);
+    }
+  }
+
+  private void refreshScope(boolean isStarting) {
+    if (isScopeStale.getAndSet(false)) {
+      binding.contexts.forEach(context -> context.refreshScope(isStarting));
+    }
+  }
+
+  private final class Changes implements SettingsListener {
+
+    @Override
+    public void onChange() {
+      changes.once(SettingsService.this::apply, Duration.ZERO);
+      if (keeper != null) {
+        keeper.store(List.of());
+      }
+    }
+
+    @Override
+    public void onConflict(SettingConflict conflict) {
+      conflicts.addFirst(conflict);
+      if (conflicts.size() > MAX_CONFLICTS) {
+        conflicts.removeLast();
+      }
+      if (conflict.isOwn()) {
+        lostWrites.increment();
+        if (running) {
+          apply();
+        }
+        binding.contexts.forEach(
+            context -> context.publish(new SettingLostEvent(conflict.lost(), conflict.won())));
+      }
+    }
+  }
+}

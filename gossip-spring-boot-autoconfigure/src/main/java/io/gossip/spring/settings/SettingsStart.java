@@ -1,0 +1,126 @@
+package io.gossip.spring.settings;
+
+import io.gossip.spring.settings.store.SettingsFile;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.Ordered;
+import org.springframework.util.StringUtils;
+
+/**
+ * Puts the settings into the environment of a context before its beans are created: those of the
+ * file, or those of the parent context.
+ */
+public final class SettingsStart
+    implements InstantiationAwareBeanPostProcessor,
+        Ordered,
+        SmartInitializingSingleton,
+        DisposableBean {
+
+  final GossipSettingsProperties properties;
+  final SettingsBinding binding;
+  final @Nullable SettingsFile file;
+  private final BoundContext context;
+  private volatile boolean isDue;
+
+  /**
+   * Takes the settings of a file.
+   *
+   * @param file {@code null} if there is none
+   */
+  public SettingsStart(
+      ConfigurableApplicationContext context,
+      GossipSettingsProperties properties,
+      @Nullable SettingsFile file) {
+    this(context, properties, new SettingsBinding(new SettingKeys(properties.keys())), file);
+  }
+
+  /** Takes the settings of a parent context. */
+  public SettingsStart(ConfigurableApplicationContext context, SettingsStart parent) {
+    this(context, parent.properties, parent.binding, null);
+  }
+
+  private SettingsStart(
+      ConfigurableApplicationContext context,
+      GossipSettingsProperties properties,
+      SettingsBinding binding,
+      @Nullable SettingsFile file) {
+    this.properties = properties;
+    this.binding = binding;
+    this.file = file;
+    this.context = new BoundContext(context, binding.failures);
+    this.isDue = hasKeys();
+  }
+
+  /**
+   * Waits until all post-processors exist or a bean is bound, because the check of the values
+   * creates converter beans.
+   */
+  @Override
+  public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
+    if (isDue
+        && (type.isAnnotationPresent(ConfigurationProperties.class)
+            || context
+                .context
+                .getBeanFactory()
+                .containsSingleton(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME))) {
+      addSettings();
+    }
+    return null;
+  }
+
+  /** Puts the settings above the property sources that a refresh has added. */
+  public void keepPlace() {
+    if (hasKeys()) {
+      binding.source.placeIn(context.context.getEnvironment());
+    }
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    addSettings();
+    binding.start(context);
+  }
+
+  @Override
+  public void destroy() {
+    binding.contexts.remove(context);
+  }
+
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  boolean hasKeys() {
+    return !properties.keys().isEmpty();
+  }
+
+  private void addSettings() {
+    if (isDue) {
+      isDue = false;
+      binding.add(context, this::storedValues);
+    }
+  }
+
+  private @Nullable Map<String, String> storedValues() {
+    if (file == null) {
+      return null;
+    }
+    Map<String, String> written = binding.allowed(file.writes());
+    if (file.edits().isEmpty() || StringUtils.hasText(properties.authority())) {
+      return written; // with an authority, an edit counts when it is signed
+    }
+    Map<String, @Nullable String> edits = new LinkedHashMap<>(file.edits());
+    Set<String> refused = binding.choose(SettingsBinding.with(written, edits)).refusals().keySet();
+    edits.keySet().removeAll(refused);
+    return SettingsBinding.with(written, edits);
+  }
+}

@@ -1,0 +1,96 @@
+package io.gossip.spring.settings;
+
+import io.gossip.Settings;
+import io.gossip.setting.Setting;
+import io.gossip.setting.SettingRefusedException;
+import io.gossip.setting.SettingRefusedException.Reason;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * Checks changes against the rules and the beans of this application, and writes them. Thread-safe.
+ */
+final class SettingsWriter {
+
+  /** The entries that were written, and the confirmation by other members. */
+  record Written(List<Setting> entries, CompletionStage<Void> held) {}
+
+  final LongAdder accepted = new LongAdder();
+  final LongAdder refused = new LongAdder();
+
+  private final Settings table;
+  private final SettingsBinding binding;
+
+  SettingsWriter(Settings table, SettingsBinding binding) {
+    this.table = table;
+    this.binding = binding;
+  }
+
+  synchronized Written write(Map<String, @Nullable String> changes) {
+    try {
+      table
+          .whyReadOnly()
+          .ifPresent(
+              reason -> {
+                throw new SettingRefusedException(Reason.NOT_ALLOWED, reason);
+              });
+      Map<String, @Nullable String> spelled = inHeldSpelling(changes);
+      checkValues(spelled);
+      CompletionStage<Void> held = table.update(spelled);
+      accepted.increment();
+      return new Written(
+          table.entries().stream().filter(entry -> spelled.containsKey(entry.key())).toList(),
+          held);
+    } catch (SettingRefusedException e) {
+      refused.increment();
+      throw e;
+    }
+  }
+
+  /**
+   * Uses the spelling that the cluster has, and deletes further ones, which a partition can leave.
+   */
+  private Map<String, @Nullable String> inHeldSpelling(Map<String, @Nullable String> changes) {
+    Map<ConfigurationPropertyName, List<String>> held =
+        table.values().keySet().stream()
+            .filter(binding::isAllowed)
+            .collect(Collectors.groupingBy(SettingKeys::parse));
+    Map<String, @Nullable String> spelled = new LinkedHashMap<>();
+    changes.forEach(
+        (key, value) -> {
+          String reason = binding.keys.whyRefused(key, "");
+          if (reason != null) {
+            throw new SettingRefusedException(Reason.NOT_ALLOWED, reason);
+          }
+          List<String> spellings =
+              held.computeIfAbsent(SettingKeys.parse(key), name -> List.of(key));
+          spellings.forEach(spelling -> spelled.putIfAbsent(spelling, null));
+          if (value != null && spelled.put(spellings.get(0), value) != null) {
+            throw new SettingRefusedException(
+                Reason.INVALID, key + " is given in two spellings: keep one");
+          }
+        });
+    return spelled;
+  }
+
+  private void checkValues(Map<String, @Nullable String> changes) {
+    Map<String, String> before = binding.allowed(table.entries());
+    Map<String, String> refusals = binding.choose(SettingsBinding.with(before, changes)).refusals();
+    Map<String, String> known = refusals.isEmpty() ? refusals : binding.choose(before).refusals();
+    refusals.forEach(
+        (key, reason) -> {
+          if (changes.containsKey(key)) {
+            throw new SettingRefusedException(Reason.INVALID, reason);
+          }
+          if (!known.containsKey(key)) {
+            throw new SettingRefusedException(Reason.INVALID, "after this change, " + reason);
+          }
+        });
+  }
+}

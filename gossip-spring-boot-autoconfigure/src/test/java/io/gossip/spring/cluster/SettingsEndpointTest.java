@@ -1,0 +1,54 @@
+package io.gossip.spring.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.spring.Cluster;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.HttpMethod;
+import tools.jackson.databind.JsonNode;
+
+@Tag("once")
+class SettingsEndpointTest {
+
+  private static final String PATH = "/gossipsettings";
+  private static final String KEYS = "gossip.settings.keys=shop.*";
+
+  @Test
+  void writeAtAnOpenedEndpointReachesOthersAndSurvivesTheirRefresh() {
+    try (Cluster cluster = new Cluster()) {
+      ConfigurableApplicationContext first =
+          cluster.web(
+              "shop",
+              Actuator.open(KEYS, "management.endpoint.gossipsettings.access=unrestricted"));
+      Actuator open = new Actuator(first);
+      assertThat(post(open, "shop.limit", "5")).as("no other member has it").isEqualTo(202);
+      assertThat(post(open, "spring.a", "5")).isEqualTo(403);
+      assertThat(post(open, "shop.text", "x".repeat(1000))).isEqualTo(400);
+
+      ConfigurableApplicationContext second =
+          cluster.web("shop", Actuator.open(KEYS, "gossip.settings.startup-timeout=30s"));
+      Actuator closed = new Actuator(second);
+      assertThat(post(closed, "shop.limit", "6")).isEqualTo(405);
+      second.getBean(ContextRefresher.class).refresh();
+      assertThat(second.getEnvironment().getProperty("shop.limit")).isEqualTo("5");
+      JsonNode entry = closed.get(PATH).path("settings").path(0);
+      assertThat(entry.path("writer").asString()).isEqualTo(Cluster.node(first).id().value());
+      assertThat(entry.path("inForce").asBoolean()).isTrue();
+
+      Cluster.awaitMembers(first, 2);
+      assertThat(open.status(HttpMethod.DELETE, PATH + "/shop.limit", null)).isEqualTo(200);
+      await()
+          .atMost(Cluster.PATIENCE)
+          .until(() -> !second.getEnvironment().containsProperty("shop.limit"));
+    }
+  }
+
+  private static int post(Actuator actuator, String key, String value) {
+    return actuator.status(HttpMethod.POST, PATH, Map.of("key", key, "value", value));
+  }
+}
