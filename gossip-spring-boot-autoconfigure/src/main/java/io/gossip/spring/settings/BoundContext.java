@@ -28,6 +28,7 @@ import org.springframework.util.ClassUtils;
  */
 final class BoundContext {
 
+  private static final int MAX_LOGGED_KEYS = 20;
   private static final Logger log = LoggerFactory.getLogger(BoundContext.class);
 
   final ConfigurableApplicationContext context;
@@ -75,7 +76,9 @@ final class BoundContext {
     keys.removeIf(key -> Objects.equals(values.get(key), bound.get(key)));
     bound = values;
     Set<String> changed = Collections.unmodifiableSet(keys);
-    log.info("Settings have changed: {}", changed);
+    log.info(
+        "Settings have changed: {}",
+        changed.size() > MAX_LOGGED_KEYS ? changed.size() + " keys" : changed);
     if (cloud != null) {
       cloud.rebind(changed);
       cloud.announce(changed);

@@ -82,7 +82,8 @@ final class SettingsWriter {
   private void checkValues(Map<String, @Nullable String> changes) {
     Map<String, String> before = binding.allowed(table.entries());
     Map<String, String> refusals = binding.choose(SettingsBinding.with(before, changes)).refusals();
-    Map<String, String> known = refusals.isEmpty() ? refusals : binding.choose(before).refusals();
+    Map<String, String> known =
+        binding.refusals().equals(refusals) ? refusals : binding.choose(before).refusals();
     refusals.forEach(
         (key, reason) -> {
           if (changes.containsKey(key)) {

@@ -161,24 +161,35 @@ public final class TrialBinding {
       }
     }
 
-    /** Tries the keys together, and then each half. */
+    /**
+     * Tries the keys together; then without the one that cannot be converted, or else each half.
+     */
     private void admit(List<String> keys) {
-      String reason = reason(bind(Stream.concat(accepted.stream(), keys.stream()).toList()));
-      if (reason == null) {
+      BindException failure = bind(Stream.concat(accepted.stream(), keys.stream()).toList());
+      String reason = failure == null ? null : reason(failure);
+      if (failure == null || reason == null) {
         accepted.addAll(keys);
         keys.forEach(refusals::remove);
-      } else if (keys.size() == 1) {
+        return;
+      }
+      int wrong =
+          failure.getCause() instanceof ConversionFailedException
+              ? keys.stream().map(SettingKeys::parse).toList().indexOf(failure.getName())
+              : -1;
+      if (keys.size() == 1) {
         refusals.put(keys.get(0), keys.get(0) + reason);
+      } else if (wrong >= 0) {
+        List<String> others = new ArrayList<>(keys);
+        String key = others.remove(wrong);
+        refusals.put(key, key + reason);
+        admit(others);
       } else if (!keys.isEmpty()) {
         admit(keys.subList(0, keys.size() / 2));
         admit(keys.subList(keys.size() / 2, keys.size()));
       }
     }
 
-    private @Nullable String reason(@Nullable BindException failure) {
-      if (failure == null) {
-        return null;
-      }
+    private @Nullable String reason(BindException failure) {
       if (failure.getCause() instanceof ConversionFailedException failed) {
         return needs(failed.getTargetType());
       }

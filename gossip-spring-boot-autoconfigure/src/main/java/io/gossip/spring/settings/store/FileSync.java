@@ -192,8 +192,7 @@ public final class FileSync {
       return e;
     }
     taken.addAll(edits);
-    log.info(
-        "Settings file {}: the edits of {} are written to the cluster", path(), changes.keySet());
+    log.info("Settings file {}: {} edited key(s) written to the cluster", path(), edits.size());
     return null;
   }
 
