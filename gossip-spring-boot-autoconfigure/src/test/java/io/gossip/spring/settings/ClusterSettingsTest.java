@@ -76,6 +76,7 @@ class ClusterSettingsTest {
     // Local types get no metadata file, which would hide that of the module.
     @ConfigurationProperties("range")
     record Range(int from, int to) {
+      @SuppressWarnings("UnusedMethod") // Spring calls it
       Range {
         Assert.isTrue(from <= to, "order");
       }

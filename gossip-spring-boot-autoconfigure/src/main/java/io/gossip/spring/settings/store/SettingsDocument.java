@@ -77,6 +77,19 @@ final class SettingsDocument {
               + cluster
               + ": give each cluster its own file");
     }
+    root.fields()
+        .forEach(
+            (name, field) -> {
+              if (!isLater && !List.of("version", "cluster", SETTINGS, WRITES).contains(name)) {
+                skipped.add(
+                    "line "
+                        + field.line()
+                        + ": "
+                        + JsonText.quote(name)
+                        + " has no effect here: move it into "
+                        + JsonText.quote(SETTINGS));
+              }
+            });
     settingsText = section(SETTINGS);
     writesText =
         isLater || root.fields().containsKey(WRITES) ? section(WRITES) : new JsonText("{}", 1, 1);
@@ -96,7 +109,7 @@ final class SettingsDocument {
     return writes;
   }
 
-  /** Returns a sentence for each part of a later version that is not understood. */
+  /** Returns a sentence for each part that is not understood. */
   List<String> skipped() {
     return skipped;
   }

@@ -83,6 +83,14 @@ class SettingsDocumentTest {
   }
 
   @Test
+  void settingOutsideItsSectionIsReported() throws IOException {
+    assertThat(read("{'version':1,'settings':{},~'shop.limit':5}").skipped())
+        .singleElement()
+        .asString()
+        .startsWith("line 2");
+  }
+
+  @Test
   void cutOrChangedBytesAreRefused() throws IOException {
     String sample = sample().strip();
     for (int length = 0; length < sample.length(); length++) {
