@@ -54,6 +54,7 @@
     <source-checker>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(src/jmh|target/generated-[^/]*)/.* -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:AssertsEnabled=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</source-checker>
     <spring-boot-admin.version>4.0.4</spring-boot-admin.version>
     <spring-grpc.version>1.0.3</spring-grpc.version>
+    <openfeature.version>1.22.0</openfeature.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
@@ -116,6 +117,11 @@
         <groupId>io.gossip</groupId>
         <artifactId>gossip-spring-boot-starter</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.openfeature</groupId>
+        <artifactId>sdk</artifactId>
+        <version>${openfeature.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

@@ -139,6 +139,11 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>dev.openfeature</groupId>
+      <artifactId>sdk</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- One event of it, which tells the port. -->
       <groupId>org.springframework.grpc</groupId>
       <artifactId>spring-grpc-core</artifactId>

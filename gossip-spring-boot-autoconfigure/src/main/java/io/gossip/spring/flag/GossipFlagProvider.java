@@ -1,0 +1,226 @@
+package io.gossip.spring.flag;
+
+import dev.openfeature.sdk.ErrorCode;
+import dev.openfeature.sdk.EvaluationContext;
+import dev.openfeature.sdk.EventProvider;
+import dev.openfeature.sdk.Metadata;
+import dev.openfeature.sdk.ProviderEvaluation;
+import dev.openfeature.sdk.ProviderEventDetails;
+import dev.openfeature.sdk.Reason;
+import dev.openfeature.sdk.Value;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+
+/**
+ * The OpenFeature provider for the properties {@code feature.*}. It reads the environment at each
+ * evaluation, so files give the defaults and the settings of the cluster overrule them.
+ * Thread-safe.
+ */
+public final class GossipFlagProvider extends EventProvider {
+
+  private static final String PREFIX = "feature";
+
+  private final Environment environment;
+  private Map<String, String> reported;
+
+  /** Creates a provider for the flags of this environment. */
+  public GossipFlagProvider(Environment environment) {
+    this.environment = environment;
+    this.reported = texts();
+  }
+
+  @Override
+  public Metadata getMetadata() {
+    return () -> "gossip";
+  }
+
+  @Override
+  public ProviderEvaluation<Boolean> getBooleanEvaluation(
+      String key, Boolean fallback, @Nullable EvaluationContext context) {
+    String text = text(key);
+    return text != null && text.strip().endsWith("%")
+        ? split(key, text.strip(), fallback, context == null ? null : context.getTargetingKey())
+        : typed(key, text, fallback, FlagValues::toBoolean, "true, false or a percentage");
+  }
+
+  @Override
+  public ProviderEvaluation<String> getStringEvaluation(
+      String key, String fallback, @Nullable EvaluationContext context) {
+    return typed(key, text(key), fallback, text -> text, "a text");
+  }
+
+  @Override
+  public ProviderEvaluation<Integer> getIntegerEvaluation(
+      String key, Integer fallback, @Nullable EvaluationContext context) {
+    return typed(key, text(key), fallback, FlagValues::toInteger, "a whole number of 32 bits");
+  }
+
+  @Override
+  public ProviderEvaluation<Long> getLongEvaluation(
+      String key, Long fallback, @Nullable EvaluationContext context) {
+    return typed(key, text(key), fallback, FlagValues::toLong, "a whole number of 64 bits");
+  }
+
+  @Override
+  public ProviderEvaluation<Double> getDoubleEvaluation(
+      String key, Double fallback, @Nullable EvaluationContext context) {
+    return typed(key, text(key), fallback, FlagValues::toDouble, "a number");
+  }
+
+  @Override
+  public ProviderEvaluation<Value> getObjectEvaluation(
+      String key, Value fallback, @Nullable EvaluationContext context) {
+    String text = text(key);
+    Map<String, Object> fields =
+        text == null && hasFields(key)
+            ? Binder.get(environment)
+                .bind(name(key), Bindable.mapOf(String.class, Object.class))
+                .orElseGet(Map::of)
+            : Map.of();
+    return fields.isEmpty()
+        ? typed(key, text, fallback, any -> null, "a list or nested properties")
+        : constant(FlagValues.toValue(fields));
+  }
+
+  /** Tells the handlers of OpenFeature which flags have changed since the last call, if any. */
+  public synchronized void reportChanges() {
+    Map<String, String> now = texts();
+    Set<String> keys = new TreeSet<>(now.keySet());
+    keys.addAll(reported.keySet());
+    keys.removeIf(key -> Objects.equals(now.get(key), reported.get(key)));
+    reported = now;
+    for (String key : List.copyOf(keys)) { // an object changes with each of its fields
+      for (int dot = key.indexOf('.'); dot > 0; dot = key.indexOf('.', dot + 1)) {
+        keys.add(key.substring(0, dot));
+      }
+    }
+    if (!keys.isEmpty()) {
+      emitProviderConfigurationChanged(
+          ProviderEventDetails.builder().flagsChanged(List.copyOf(keys)).build());
+    }
+  }
+
+  /** Binds nothing, because an application may use the prefix for values of any kind. */
+  private Map<String, String> texts() {
+    ConfigurationPropertyName root = ConfigurationPropertyName.of(PREFIX);
+    Map<ConfigurationPropertyName, String> winners = new HashMap<>();
+    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+      if (source instanceof IterableConfigurationPropertySource names) {
+        for (ConfigurationPropertyName name : names) {
+          ConfigurationProperty property =
+              root.isAncestorOf(name) ? source.getConfigurationProperty(name) : null;
+          if (property != null) {
+            winners.putIfAbsent(name, String.valueOf(property.getValue()));
+          }
+        }
+      }
+    }
+    Map<String, String> texts = new HashMap<>();
+    winners.forEach((name, text) -> texts.put(key(name), text));
+    return texts;
+  }
+
+  private static String key(ConfigurationPropertyName name) {
+    return IntStream.range(1, name.getNumberOfElements())
+        .mapToObj(index -> name.getElement(index, ConfigurationPropertyName.Form.ORIGINAL))
+        .collect(Collectors.joining("."));
+  }
+
+  private @Nullable String text(String key) {
+    return environment.getProperty(PREFIX + '.' + key);
+  }
+
+  private static ConfigurationPropertyName name(String key) {
+    return ConfigurationPropertyName.adapt(PREFIX + '.' + key, '.');
+  }
+
+  private boolean hasFields(String key) {
+    ConfigurationPropertyName name = name(key);
+    return name.getNumberOfElements() > 1
+        && StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+            .anyMatch(
+                source -> source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
+  }
+
+  private <T> ProviderEvaluation<T> typed(
+      String key,
+      @Nullable String text,
+      T fallback,
+      Function<String, @Nullable T> read,
+      String type) {
+    if (text == null) {
+      return hasFields(key)
+          ? error(key, fallback, ErrorCode.TYPE_MISMATCH, "must be " + type + ", but is an object")
+          : error(key, fallback, ErrorCode.FLAG_NOT_FOUND, "is not set");
+    }
+    T value = read.apply(text);
+    return value == null
+        ? error(
+            key, fallback, ErrorCode.TYPE_MISMATCH, "must be " + type + ", but was '" + text + "'")
+        : constant(value);
+  }
+
+  private static ProviderEvaluation<Boolean> split(
+      String key, String text, Boolean fallback, @Nullable String targetingKey) {
+    Percentage share = Percentage.parse(text);
+    if (share == null) {
+      return error(
+          key,
+          fallback,
+          ErrorCode.PARSE_ERROR,
+          "must be 0% to 100% with at most four decimals, but was '" + text + "'");
+    }
+    if (!share.splits()) {
+      return constant(share.perMillion() > 0);
+    }
+    if (targetingKey == null || targetingKey.isEmpty()) {
+      return error(
+          key,
+          fallback,
+          ErrorCode.TARGETING_KEY_MISSING,
+          "is " + text + ": pass a context with a targeting key, such as the id of the user");
+    }
+    return result(share.includes(key, targetingKey), Reason.SPLIT);
+  }
+
+  private static <T> ProviderEvaluation<T> constant(T value) {
+    return result(value, Reason.STATIC);
+  }
+
+  private static <T> ProviderEvaluation<T> result(T value, Reason reason) {
+    String variant = value instanceof Boolean isOn ? (isOn ? "on" : "off") : null;
+    return ProviderEvaluation.<T>builder()
+        .value(value)
+        .variant(variant)
+        .reason(reason.name())
+        .build();
+  }
+
+  private static <T> ProviderEvaluation<T> error(
+      String key, T fallback, ErrorCode code, String problem) {
+    return ProviderEvaluation.<T>builder()
+        .value(fallback)
+        .reason(Reason.ERROR.name())
+        .errorCode(code)
+        .errorMessage(PREFIX + '.' + key + ' ' + problem)
+        .build();
+  }
+}
