@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import io.gossip.spring.flag.GossipFlagProvider;
+import io.gossip.spring.settings.SettingsChangedEvent;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -11,6 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
@@ -34,6 +36,12 @@ public final class GossipFlagsAutoConfiguration {
   @Fallback
   GossipFlagProvider gossipFlagProvider(Environment environment) {
     return new GossipFlagProvider(environment);
+  }
+
+  @Bean
+  ApplicationListener<PayloadApplicationEvent<SettingsChangedEvent>> gossipFlagSettingsListener(
+      GossipFlagProvider provider) {
+    return event -> provider.reportChanges();
   }
 
   /** For applications that do not set up OpenFeature themselves. */

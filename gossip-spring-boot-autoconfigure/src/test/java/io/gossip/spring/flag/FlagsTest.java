@@ -9,6 +9,7 @@ import dev.openfeature.sdk.ImmutableContext;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import dev.openfeature.sdk.Value;
 import io.gossip.spring.autoconfigure.GossipFlagsAutoConfiguration;
+import io.gossip.spring.settings.SettingsChangedEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -142,8 +143,11 @@ class FlagsTest {
           context.publishEvent(new EnvironmentChangeEvent(changed.keySet()));
           context.publishEvent(new EnvironmentChangeEvent(changed.keySet()));
           await().until(() -> !told.isEmpty());
+          changed.remove("feature.gift");
+          context.publishEvent(new SettingsChangedEvent(Set.of("feature.gift")));
+          await().until(() -> told.size() > 1);
         });
-    assertThat(told).containsExactly(List.of("box", "box.zip", "gift"));
+    assertThat(told).containsExactly(List.of("box", "box.zip", "gift"), List.of("gift"));
   }
 
   @Test
