@@ -165,7 +165,8 @@ public final class GossipAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   GossipServices gossipServices(GossipNode node, GossipProperties properties) {
-    return new GossipServices(node::members, properties.discovery().includeSelf());
+    return new GossipServices(
+        node::members, node.revocations()::list, properties.discovery().includeSelf());
   }
 
   @Bean

@@ -8,6 +8,7 @@ import io.gossip.spring.discovery.MergedDiscoveryClients;
 import io.gossip.spring.discovery.MergedReactiveDiscoveryClients;
 import io.gossip.spring.discovery.OtherHeartbeats;
 import io.gossip.spring.external.ClosedAddresses;
+import io.gossip.spring.external.MemberAddresses;
 import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.OtherRegistries;
 import io.gossip.spring.external.ReactiveRegistry;
@@ -40,7 +41,8 @@ class OtherRegistriesConfiguration {
   @Bean
   OtherInstances gossipOtherInstances(
       GossipNode node, OtherRegistries registries, ClosedAddresses closed) {
-    return new OtherInstances(node::members, registries, closed);
+    return new OtherInstances(
+        new MemberAddresses(node::members, node.revocations()::list), registries, closed);
   }
 
   @Bean

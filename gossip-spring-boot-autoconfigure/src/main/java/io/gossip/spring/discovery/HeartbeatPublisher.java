@@ -5,6 +5,7 @@ import io.gossip.MembershipListener;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.spring.batch.Debouncer;
+import io.gossip.spring.service.RevocationObserver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,10 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * receivers ignore an event whose value they already know.
  */
 public final class HeartbeatPublisher
-    implements MembershipListener, ApplicationListener<ApplicationContextEvent>, DisposableBean {
+    implements MembershipListener,
+        RevocationObserver,
+        ApplicationListener<ApplicationContextEvent>,
+        DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(HeartbeatPublisher.class);
 
@@ -87,6 +91,11 @@ public final class HeartbeatPublisher
 
   @Override
   public void onResync(Membership view, int dropped) {
+    changed();
+  }
+
+  @Override
+  public void onRevocations() {
     changed();
   }
 

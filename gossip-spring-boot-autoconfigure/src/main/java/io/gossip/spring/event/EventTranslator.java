@@ -13,7 +13,9 @@ import io.gossip.membership.MembershipEvent.Suspected;
 import io.gossip.membership.MembershipEvent.Updated;
 import io.gossip.membership.MembershipEvent.ZoneReachable;
 import io.gossip.membership.MembershipEvent.ZoneUnreachable;
+import io.gossip.revocation.RevocationList;
 import io.gossip.spring.history.TransitionType;
+import io.gossip.spring.service.RevocationChange;
 import io.gossip.spring.service.ServiceChange;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
@@ -37,6 +39,7 @@ final class EventTranslator {
   private @Nullable SwimStats run;
 
   private boolean joined;
+  private RevocationList revoked = RevocationList.UNKNOWN;
 
   EventTranslator(GossipNode node, boolean suspicion, boolean includeSelf) {
     this.node = node;
@@ -46,7 +49,8 @@ final class EventTranslator {
 
   /**
    * Returns the events for a start of the node, or none if this start was already announced. After
-   * a further start, they include the services that have changed since the previous one.
+   * a further start, they include the services that have changed since the previous one. Changes of
+   * the revocations that were not announced yet follow.
    */
   List<GossipEvent> started(Membership view) {
     List<GossipEvent> events = new ArrayList<>();
@@ -59,7 +63,21 @@ final class EventTranslator {
       }
       run = now;
     }
+    addRevocations(events, view);
     return events;
+  }
+
+  private void addRevocations(List<GossipEvent> events, Membership view) {
+    RevocationList now = node.revocations().list();
+    if (now.equals(revoked)) {
+      return;
+    }
+    RevocationChange change = RevocationChange.between(revoked.entries(), now.entries());
+    revoked = now;
+    if (!change.isEmpty()) {
+      events.add(new RevocationsChangedEvent(node, view, change));
+      addServices(events, view, services.apply(now, view.self().id()));
+    }
   }
 
   @SuppressWarnings("ReferenceEquality")

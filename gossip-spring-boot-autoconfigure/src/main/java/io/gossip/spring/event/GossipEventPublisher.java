@@ -9,6 +9,7 @@ import io.gossip.netty.ListenerWatch;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.batch.Debouncer;
 import io.gossip.spring.batch.MemberChange;
+import io.gossip.spring.service.RevocationObserver;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
@@ -34,7 +35,10 @@ import org.springframework.context.event.ContextStartedEvent;
  * during the start are published once and like any other member.
  */
 public final class GossipEventPublisher
-    implements MembershipListener, ApplicationListener<ApplicationContextEvent>, DisposableBean {
+    implements MembershipListener,
+        RevocationObserver,
+        ApplicationListener<ApplicationContextEvent>,
+        DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(GossipEventPublisher.class);
 
@@ -106,6 +110,13 @@ public final class GossipEventPublisher
   public void onResync(Membership view, int dropped) {
     if (isOpen()) {
       runLocked(() -> publish(translator.resync(view, dropped)));
+    }
+  }
+
+  @Override
+  public void onRevocations() {
+    if (isOpen()) {
+      runLocked(() -> publish(translator.started(node.members())));
     }
   }
 

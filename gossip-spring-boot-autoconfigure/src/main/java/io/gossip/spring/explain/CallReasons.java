@@ -13,6 +13,7 @@ import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.RevocationText;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
 import io.gossip.spring.service.StatusCause;
@@ -98,6 +99,7 @@ public final class CallReasons {
   /** Returns whether a reason may begin or end without a change of the view. */
   boolean dependOnTime() {
     return !errors().isEmpty()
+        || !services.revocations().entries().isEmpty()
         || (scores != null && !scores.damped().isEmpty())
         || !choice.avoidedOthers().isEmpty();
   }
@@ -113,6 +115,7 @@ public final class CallReasons {
               GossipInstance instance = services.current().of(identity.id());
               if (instance != null
                   && instance.isRoutable()
+                  && services.revocations().find(instance.member()).isEmpty()
                   && !instance.isSuspect()
                   && heardSinceFailure.contains(identity)
                   && instance.member().identity().equals(identity)) {
@@ -172,6 +175,12 @@ public final class CallReasons {
     String because =
         switch (reason) {
           case DEPARTED -> departure(report);
+          case REVOKED ->
+              services
+                  .revocations()
+                  .find(member)
+                  .map(RevocationText::sentence)
+                  .orElse("it was revoked");
           case NOT_UP -> status(service.status(), StatusCause.of(member));
           case NO_PORT -> "it announces no port: it needs a web server, or gossip.instance.port";
           case NO_WEIGHT -> "its weight is 0 (gossip.instance.weight)";
@@ -191,6 +200,7 @@ public final class CallReasons {
   private NotCalled of(CallerChoice.OtherInstance other) {
     String because =
         switch (other.reason()) {
+          case REVOKED -> "it is revoked, though another registry still lists it";
           case NOT_UP -> "another registry lists it as out of service (instance_status)";
           case DEPARTED -> "its member has left or failed, though another registry still lists it";
           case QUARANTINED -> failedCall(other.identity());

@@ -3,6 +3,8 @@ package io.gossip.spring.external;
 import io.gossip.membership.Identity;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
+import io.gossip.membership.NodeId;
+import io.gossip.revocation.RevocationList;
 import io.gossip.spring.service.ServiceRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -24,8 +27,13 @@ final class KnownAddresses {
   private final Set<WebAddress> present = new HashSet<>();
   private final Set<String> presentIds = new HashSet<>();
   private final Map<WebAddress, Identity> departed = new HashMap<>();
+  private final RevocationList revocations;
 
-  KnownAddresses(Membership view) {
+  /** The member of each address and instance id; a present one goes before a departed one. */
+  private final Map<String, Member> owners = new HashMap<>();
+
+  KnownAddresses(Membership view, RevocationList revocations) {
+    this.revocations = revocations;
     for (Member member : view.members()) {
       present.addAll(addresses(member));
       String service = ServiceRecord.serviceId(member);
@@ -36,6 +44,30 @@ final class KnownAddresses {
     for (Member member : view.departed()) {
       addresses(member).forEach(address -> departed.put(address, member.identity()));
     }
+    if (!revocations.entries().isEmpty()) {
+      view.departed().forEach(this::addOwner);
+      view.members().forEach(this::addOwner);
+    }
+  }
+
+  private void addOwner(Member member) {
+    addresses(member).forEach(address -> owners.put(address.toString(), member));
+    String service = ServiceRecord.serviceId(member);
+    if (service != null) {
+      owners.put(id(service, ServiceRecord.instanceId(member)), member);
+    }
+  }
+
+  /** Returns whether this is the instance of a revoked member, or has a revoked id itself. */
+  boolean isRevoked(ServiceInstance instance) {
+    String id = Objects.requireNonNullElse(instance.getInstanceId(), "");
+    Member owner = owners.get(WebAddress.of(instance).toString());
+    if (owner == null) {
+      owner = owners.get(id(String.valueOf(instance.getServiceId()), id));
+    }
+    return owner != null
+        ? revocations.find(owner).isPresent()
+        : NodeId.isValid(id) && revocations.find(new NodeId(id)).isPresent();
   }
 
   /** Returns whether a member offers this instance. */

@@ -1,14 +1,12 @@
 package io.gossip.spring.external;
 
 import io.gossip.membership.Identity;
-import io.gossip.membership.Membership;
 import io.gossip.spring.service.Avoidance;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -44,24 +42,15 @@ public final class OtherInstances {
     }
   }
 
-  private record Reading(Membership view, KnownAddresses known) {
-
-    @SuppressWarnings("ReferenceEquality") // the node creates a new view for each change
-    boolean isOf(Membership now) {
-      return view == now;
-    }
-  }
-
-  private final Supplier<Membership> view;
+  private final MemberAddresses members;
   private final OtherRegistries registries;
   private final ClosedAddresses closed;
   private final Map<String, CachedResult> made = new ConcurrentHashMap<>();
-  private volatile @Nullable Reading last;
 
-  /** Creates the instances from the answers of these registries and from this view. */
+  /** Creates the instances from the answers of these registries and from these members. */
   public OtherInstances(
-      Supplier<Membership> view, OtherRegistries registries, ClosedAddresses closed) {
-    this.view = view;
+      MemberAddresses members, OtherRegistries registries, ClosedAddresses closed) {
+    this.members = members;
     this.registries = registries;
     this.closed = closed;
   }
@@ -83,7 +72,8 @@ public final class OtherInstances {
   public Map<String, List<ServiceInstance>> listed() {
     Map<String, List<ServiceInstance>> listed = registries.answers();
     listed.replaceAll(
-        (name, all) -> all.stream().filter(each -> !known().belongsToMember(each)).toList());
+        (name, all) ->
+            all.stream().filter(each -> !members.current().belongsToMember(each)).toList());
     return listed;
   }
 
@@ -91,7 +81,7 @@ public final class OtherInstances {
     if (answer.isEmpty()) {
       return Found.NONE;
     }
-    KnownAddresses known = known();
+    KnownAddresses known = members.current();
     CachedResult former = made.get(serviceId);
     if (former != null && former.isOf(answer, known, closed.current())) {
       return former.found;
@@ -126,7 +116,7 @@ public final class OtherInstances {
 
   /** Returns the instances about which the cluster knows nothing, one for each address. */
   public List<ServiceInstance> unknownToMembers(List<ServiceInstance> instances) {
-    KnownAddresses known = known();
+    KnownAddresses known = members.current();
     Set<WebAddress> seen = new HashSet<>();
     return instances.stream()
         .filter(
@@ -139,11 +129,14 @@ public final class OtherInstances {
 
   /** Returns why an instance that no member offers is never called; {@code null} if it may be. */
   public @Nullable Avoidance whyNotListed(ServiceInstance instance) {
+    if (members.isRevoked(instance)) {
+      return Avoidance.REVOKED;
+    }
     if (isOutOfService(instance)) {
       return Avoidance.NOT_UP;
     }
     WebAddress address = WebAddress.of(instance);
-    Identity departed = known().departed(address);
+    Identity departed = members.current().departed(address);
     return departed != null && closed.isClosedSince(address, departed) ? Avoidance.DEPARTED : null;
   }
 
@@ -155,15 +148,5 @@ public final class OtherInstances {
     Map<String, String> metadata = instance.getMetadata();
     String status = metadata == null ? null : metadata.get("instance_status");
     return status != null && !status.equalsIgnoreCase("UP");
-  }
-
-  private KnownAddresses known() {
-    Membership now = view.get();
-    Reading reading = last;
-    if (reading == null || !reading.isOf(now)) {
-      reading = new Reading(now, new KnownAddresses(now));
-      last = reading;
-    }
-    return reading.known;
   }
 }

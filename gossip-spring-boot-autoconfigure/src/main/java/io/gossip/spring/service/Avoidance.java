@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 public enum Avoidance {
   /** Its member has left or was declared dead. */
   DEPARTED,
+  /** Its member, or the certificate of its member, is revoked. */
+  REVOKED,
   /** Its status is not UP. */
   NOT_UP,
   /** It has no port. */

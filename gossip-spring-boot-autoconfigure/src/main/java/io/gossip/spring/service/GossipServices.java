@@ -1,6 +1,7 @@
 package io.gossip.spring.service;
 
 import io.gossip.membership.Membership;
+import io.gossip.revocation.RevocationList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -8,20 +9,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The services of the cluster at this moment. This bean finds the instances of a service without
- * Spring Cloud. Thread-safe. A call costs one volatile read, unless the view has changed since the
- * last call.
+ * Spring Cloud. Thread-safe. A call costs a few volatile reads, unless the view has changed since
+ * the last call.
  */
 public final class GossipServices {
 
-  private record Reading(Membership view, ServiceDirectory directory) {
+  private record Reading(Membership view, RevocationList revoked, ServiceDirectory directory) {
 
     @SuppressWarnings("ReferenceEquality") // the node creates a new view for each change
-    boolean isOf(Membership now) {
-      return view == now;
+    boolean isOf(Membership now, RevocationList list) {
+      return view == now && revoked == list;
     }
   }
 
   private final Supplier<Membership> view;
+  private final Supplier<RevocationList> revocations;
   private final boolean includeSelf;
   private volatile @Nullable Reading last;
 
@@ -31,25 +33,38 @@ public final class GossipServices {
    * @param includeSelf whether this node's own instance is among those that can be called
    */
   public GossipServices(Supplier<Membership> view, boolean includeSelf) {
+    this(view, () -> RevocationList.UNKNOWN, includeSelf);
+  }
+
+  /** Creates the services of a view, without the instances of revoked members. */
+  public GossipServices(
+      Supplier<Membership> view, Supplier<RevocationList> revocations, boolean includeSelf) {
     this.view = view;
+    this.revocations = revocations;
     this.includeSelf = includeSelf;
   }
 
   /** Returns the services of the current view. */
   public ServiceDirectory current() {
     Reading reading = last;
-    return reading != null && reading.isOf(view.get()) ? reading.directory : read();
+    return reading != null && reading.isOf(view.get(), revocations.get())
+        ? reading.directory
+        : read();
   }
 
   private synchronized ServiceDirectory read() {
     Membership now = view.get();
+    RevocationList revoked = revocations.get();
     Reading reading = last;
-    if (reading != null && reading.isOf(now)) {
+    if (reading != null && reading.isOf(now, revoked)) {
       return reading.directory;
     }
-    ServiceDirectory former = reading == null ? ServiceDirectory.EMPTY : reading.directory;
-    ServiceDirectory directory = ServiceDirectory.of(now, former, includeSelf);
-    last = new Reading(now, directory);
+    ServiceDirectory former =
+        reading == null || !reading.revoked.entries().equals(revoked.entries())
+            ? ServiceDirectory.EMPTY
+            : reading.directory;
+    ServiceDirectory directory = ServiceDirectory.of(now, former, includeSelf, revoked);
+    last = new Reading(now, revoked, directory);
     return directory;
   }
 
@@ -66,9 +81,17 @@ public final class GossipServices {
     return current().services();
   }
 
+  /** Returns the revocations that are in force. */
+  public RevocationList revocations() {
+    return revocations.get();
+  }
+
   /** Returns why an instance is not among the {@link #instances}; {@code null} if it is. */
   public @Nullable Avoidance whyNotListed(GossipInstance instance) {
     Avoidance reason = Avoidance.byAllCallers(instance);
+    if (reason != Avoidance.DEPARTED && revocations().find(instance.member()).isPresent()) {
+      return Avoidance.REVOKED;
+    }
     boolean isHidden = !includeSelf && instance.member().id().equals(view.get().self().id());
     return reason == null && isHidden ? Avoidance.SELF : reason;
   }

@@ -1,6 +1,7 @@
 package io.gossip.spring.service;
 
 import io.gossip.membership.NodeId;
+import io.gossip.revocation.RevocationList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -21,6 +22,7 @@ final class RoutingEdit {
   }
 
   private final @Nullable NodeId hidden;
+  private final RevocationList revoked;
   private final Map<String, Change> changes = new LinkedHashMap<>();
 
   /**
@@ -28,8 +30,9 @@ final class RoutingEdit {
    *
    * @param hidden the member that is not called; {@code null} if there is none
    */
-  RoutingEdit(@Nullable NodeId hidden) {
+  RoutingEdit(@Nullable NodeId hidden, RevocationList revoked) {
     this.hidden = hidden;
+    this.revoked = revoked;
   }
 
   /** Replaces the instance that a member offered by the one that it offers now. */
@@ -47,7 +50,9 @@ final class RoutingEdit {
   }
 
   private boolean isCalled(GossipInstance instance) {
-    return instance.isRoutable() && !instance.member().id().equals(hidden);
+    return instance.isRoutable()
+        && !instance.member().id().equals(hidden)
+        && revoked.find(instance.member()).isEmpty();
   }
 
   private Change changeOf(GossipInstance instance) {

@@ -3,6 +3,7 @@ package io.gossip.spring.service;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
+import io.gossip.revocation.RevocationList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -50,12 +51,16 @@ public final class ServiceDirectory {
     this.routable = routable;
   }
 
-  /** Returns the services of {@code view}. Unchanged parts are taken from {@code previous}. */
-  static ServiceDirectory of(Membership view, ServiceDirectory previous, boolean includeSelf) {
+  /**
+   * Returns the services of {@code view}. Unchanged parts are taken from {@code previous}, which
+   * must have been built with the same revocations.
+   */
+  static ServiceDirectory of(
+      Membership view, ServiceDirectory previous, boolean includeSelf, RevocationList revoked) {
     List<Member> now = view.members();
     Member[] members = new Member[now.size()];
     @Nullable GossipInstance[] instances = new GossipInstance[members.length];
-    RoutingEdit edit = new RoutingEdit(includeSelf ? null : view.self().id());
+    RoutingEdit edit = new RoutingEdit(includeSelf ? null : view.self().id(), revoked);
     int old = 0;
     int at = 0;
     for (Member member : now) {

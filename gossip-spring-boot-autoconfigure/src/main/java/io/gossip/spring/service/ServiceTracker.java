@@ -3,6 +3,7 @@ package io.gossip.spring.service;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
+import io.gossip.revocation.RevocationList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,6 +26,11 @@ public final class ServiceTracker {
   private final Map<String, List<GossipInstance>> services =
       new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
+  /** The members that could be called if they were not revoked. */
+  private final Map<NodeId, Member> withheld = new LinkedHashMap<>();
+
+  private RevocationList revoked = RevocationList.UNKNOWN;
+
   /** Creates a tracker that does not know any service yet. */
   public ServiceTracker(boolean includeSelf) {
     this.includeSelf = includeSelf;
@@ -38,8 +44,29 @@ public final class ServiceTracker {
    */
   public List<ServiceChange> apply(Member member, NodeId self) {
     GossipInstance now = routable(member, self);
-    GossipInstance was =
-        now == null ? routable.remove(member.id()) : routable.put(member.id(), now);
+    withheld.remove(member.id());
+    if (now != null && revoked.find(member).isPresent()) {
+      withheld.put(member.id(), member);
+      now = null;
+    }
+    return apply(member.id(), now);
+  }
+
+  /** Takes the revocations that are now in force, and returns one change for each service. */
+  public List<ServiceChange> apply(RevocationList list, NodeId self) {
+    revoked = list;
+    List<Member> affected = new ArrayList<>(withheld.values());
+    routable.values().stream()
+        .map(GossipInstance::member)
+        .filter(member -> list.find(member).isPresent())
+        .forEach(affected::add);
+    ServiceChangeSum sum = new ServiceChangeSum();
+    affected.forEach(member -> apply(member, self).forEach(sum::add));
+    return sum.take();
+  }
+
+  private List<ServiceChange> apply(NodeId member, @Nullable GossipInstance now) {
+    GossipInstance was = now == null ? routable.remove(member) : routable.put(member, now);
     if (Objects.equals(was, now) || (was != null && now != null && was.looksLike(now))) {
       replace(was, now);
       return List.of();
@@ -96,6 +123,7 @@ public final class ServiceTracker {
   public List<ServiceChange> resync(Membership view) {
     Map<String, List<GossipInstance>> before = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     before.putAll(services);
+    withheld.clear();
     Set<NodeId> gone = new TreeSet<>(routable.keySet());
     for (Member member : view.members()) {
       gone.remove(member.id());

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
+import io.gossip.revocation.RevocationList;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.Members;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,13 +37,15 @@ class OtherInstancesTest {
   private static final Member A = Members.serving("a", "stock", 81); // at 10.0.0.1
 
   private final AtomicReference<Membership> view = new AtomicReference<>(Members.view(SELF, A));
+  private RevocationList revoked = RevocationList.UNKNOWN;
   private final Registry eureka = new Registry();
   private final OtherRegistries registries = new OtherRegistries(() -> List.of(eureka));
   private final Set<WebAddress> listening = new HashSet<>();
   private final List<WebAddress> reopened = new ArrayList<>();
   private final ClosedAddresses closed =
       new ClosedAddresses(registries::isListed, reopened::add, listening::contains);
-  private final OtherInstances others = new OtherInstances(view::get, registries, closed);
+  private final OtherInstances others =
+      new OtherInstances(new MemberAddresses(view::get, () -> revoked), registries, closed);
 
   @AfterEach
   void stop() {
@@ -198,6 +202,27 @@ class OtherInstancesTest {
     }
     two.destroy();
     assertThat(output.getAll().split("did not return the instances of stock", -1)).hasSize(2);
+  }
+
+  @Test
+  void theCopyOfARevokedMemberIsNotCalledThoughItHasLeftAndStillListens() {
+    eureka.addInstances("10.0.0.1:81");
+    listening.add(new WebAddress("10.0.0.1", 81));
+    view.set(departed(A));
+    revoked = Members.revoked("a");
+
+    assertThat(others.ask("stock").all()).isEmpty();
+    assertThat(others.whyNotListed(eureka.instances.get(0))).isEqualTo(Avoidance.REVOKED);
+  }
+
+  @Test
+  void anInstanceWithARevokedIdIsNotCalledUntilTheLift() {
+    eureka.instances.add(new DefaultServiceInstance("b", "stock", "10.0.0.1", 82, false));
+    revoked = Members.revoked("b");
+    assertThat(others.ask("stock").all()).isEmpty();
+
+    revoked = Members.revoked();
+    assertThat(callable()).containsExactly("10.0.0.1:82");
   }
 
   private List<String> callable() {

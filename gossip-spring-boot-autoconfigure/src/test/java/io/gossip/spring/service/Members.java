@@ -5,8 +5,11 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.revocation.Revocation;
+import io.gossip.revocation.RevocationList;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -106,5 +109,16 @@ public final class Members {
             .sorted(Comparator.comparing(Member::id))
             .toList();
     return new Membership(++version, 0, self, members, List.of());
+  }
+
+  /** Returns a list that revokes these members. */
+  public static RevocationList revoked(String... ids) {
+    return new RevocationList(
+        Stream.of(ids)
+            .map(id -> Revocation.member(id, Instant.parse("2100-01-01T00:00:00Z")))
+            .toList(),
+        1,
+        true,
+        null);
   }
 }

@@ -17,6 +17,17 @@ class ServiceTrackerTest {
   private final ServiceTracker tracker = new ServiceTracker(true);
 
   @Test
+  void revokedInstancesAreRemovedAndReturnUnlessTheyHaveLeft() {
+    tracker.apply(A, SELF);
+    assertThat(ids(only(tracker.apply(Members.revoked("a", "b"), SELF)).removed()))
+        .containsExactly("a");
+    assertThat(tracker.apply(B, SELF)).isEmpty();
+    assertThat(tracker.apply(A.with(MemberStatus.LEFT), SELF)).isEmpty();
+
+    assertThat(ids(only(tracker.apply(Members.revoked(), SELF)).added())).containsExactly("b");
+  }
+
+  @Test
   void aNewInstanceIsAdded() {
     ServiceChange change = only(tracker.apply(A, SELF));
     assertThat(change.serviceId()).isEqualTo("stock");
