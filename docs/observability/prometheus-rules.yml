@@ -351,6 +351,26 @@ groups:
 
   - name: gossip-security
     rules:
+      - alert: GossipRevocationStale
+        expr: gossip_revocation_stale > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.application }} has a stale revocation list'
+          description: >-
+            It may call members that are revoked, or refuse traffic itself. Check the issuer, the member that signs the list, and the clocks.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiprevocationstale
+      - alert: GossipRevocationFails
+        expr: increase(gossip_revocation_failures_total[2m]) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.application }} cannot use its revocation {{ $labels.part }}'
+          description: >-
+            The source or the file has failed for five minutes; the log has the error. New revocations may be missed, or lost at a restart.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiprevocationfails
       - alert: GossipKeysRefused
         expr: >-
           sum by (gossip_cluster, reason) (increase(gossip_refused_total{reason=~"unknown-key|no-keys|plain|handshake|tls"}[2m])) > 0

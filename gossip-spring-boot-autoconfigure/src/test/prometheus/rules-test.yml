@@ -311,6 +311,20 @@ tests:
           - {labels: '{alertname="GossipListenersFail"}', value: 1}
           - {labels: '{alertname="GossipEngineFault"}', value: 1}
 
+  - name: a stale revocation list and lasting failures are alerts, one failure is not
+    interval: 1m
+    input_series:
+      - {series: 'gossip_revocation_stale{instance="a"}', values: '1x8'}
+      - {series: 'gossip_revocation_stale{instance="b"}', values: '1 0x7'}
+      - {series: 'gossip_revocation_failures_total{instance="a", part="file"}', values: '0+9x8'}
+      - {series: 'gossip_revocation_failures_total{instance="b", part="source"}', values: '0x6 1 1'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="GossipRevocationStale"}', value: 1}
+          - {labels: '{alertname="GossipRevocationFails"}', value: 1}
+
   - name: missed and unreadable messages and their failing listeners are alerts, unknown names are not
     interval: 1m
     input_series:

@@ -5,6 +5,7 @@ import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.bus.GossipBusProperties;
+import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -34,6 +35,7 @@ final class RefreshExemption implements EnvironmentPostProcessor {
     Collections.addAll(exempt, environment.getProperty(PROPERTY, DEFAULT_EXEMPTION).split(",", -1));
     exempt.add(GossipProperties.class.getName());
     exempt.add(GossipCacheProperties.class.getName());
+    exempt.add(GossipRevocationProperties.class.getName());
     exempt.add(GossipInstanceProperties.class.getName());
     exempt.add(GossipSwimProperties.class.getName());
     exempt.add(GossipBusProperties.class.getName());

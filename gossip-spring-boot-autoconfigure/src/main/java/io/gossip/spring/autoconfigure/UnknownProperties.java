@@ -5,6 +5,7 @@ import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.bus.GossipBusProperties;
+import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ final class UnknownProperties implements SmartInitializingSingleton {
           GossipSettingsProperties.class,
           "gossip.cache",
           GossipCacheProperties.class,
+          "gossip.revocation",
+          GossipRevocationProperties.class,
           "gossip.instance",
           GossipInstanceProperties.class,
           "gossip.swim",

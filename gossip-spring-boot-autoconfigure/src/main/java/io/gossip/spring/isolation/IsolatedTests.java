@@ -59,6 +59,9 @@ record IsolatedTests() implements ContextCustomizer {
       return;
     }
     Map<String, Object> isolation = new HashMap<>(ISOLATION);
+    isolation.put("gossip.revocation.file", "");
+    isolation.put("gossip.revocation.when-stale", "serve"); // no authority can reach the test
+
     int port = Binder.get(environment).bind(PORT, Integer.class).orElse(7946);
     if (!isFree(port)) {
       isolation.put(PORT, 0);

@@ -133,7 +133,7 @@ public final class OwnCertificate implements SmartLifecycle {
   }
 
   /** Returns the certificate that expires first, if several could be shown. */
-  private static @Nullable X509Certificate find(SslBundle bundle) {
+  public static @Nullable X509Certificate find(SslBundle bundle) {
     KeyStore store = bundle.getStores().getKeyStore();
     if (store == null) {
       return null;

@@ -56,6 +56,7 @@ public final class LocalService {
   private @Nullable Boolean accepting;
   private @Nullable ServiceStatus health;
   private @Nullable ServiceStatus override;
+  private @Nullable String refusal;
   private String healthCause = "";
   private String overrideCause = "";
   private boolean isLate;
@@ -189,6 +190,11 @@ public final class LocalService {
     change(() -> accepting = accepts);
   }
 
+  /** Sets why the service must get no calls, whatever an operator sets; {@code null} ends that. */
+  void refuse(@Nullable String cause) {
+    change(() -> refusal = cause);
+  }
+
   /** Sets the status that follows from the observed health group, and the reason for callers. */
   public void health(ServiceStatus status, String cause) {
     change(
@@ -269,6 +275,9 @@ public final class LocalService {
     if (leaving) {
       return ServiceStatus.LEAVING;
     }
+    if (refusal != null) {
+      return ServiceStatus.OUT_OF_SERVICE;
+    }
     if (override != null) {
       return override;
     }
@@ -288,6 +297,9 @@ public final class LocalService {
   public synchronized @Nullable String statusCause() {
     if (leaving || status() == ServiceStatus.UP) {
       return null;
+    }
+    if (refusal != null) {
+      return StatusCause.plain(refusal);
     }
     if (override != null) {
       return overrideCause;
@@ -309,6 +321,7 @@ public final class LocalService {
     return isOffered()
         && (announced || (serving && record().hasPort()))
         && !leaving
+        && refusal == null
         && override == null
         && status() != ServiceStatus.UP
         && (!serving || (settings.readiness() && accepting == null));

@@ -27,6 +27,12 @@ public final class ServiceAnnouncement {
    */
   private volatile boolean paused;
 
+  /** Held while other registries are told, so that the latest state is told last. */
+  private final Object othersLock = new Object();
+
+  private volatile @Nullable Boolean readiness;
+  private volatile boolean refusing;
+
   /** Creates the announcement. The announcer is looked up when it is first needed. */
   public ServiceAnnouncement(LocalService service, Supplier<ServiceAnnouncer> announcer) {
     this.service = service;
@@ -60,7 +66,24 @@ public final class ServiceAnnouncement {
       announcer.get().announce();
     }
     service.readiness(accepting);
-    announcer.get().readiness(accepting);
+    readiness = accepting;
+    updateOtherRegistries();
+  }
+
+  /** Sets why the service must get no calls; {@code null} ends that. Never blocks. */
+  public void refuse(@Nullable String cause) {
+    refusing = cause != null;
+    service.refuse(cause);
+  }
+
+  /** Tells other registries whether the service may be called, and waits for them. */
+  public void updateOtherRegistries() {
+    synchronized (othersLock) {
+      Boolean isReady = readiness;
+      if (isReady != null && !(isReady && left.get())) {
+        announcer.get().readiness(isReady && !refusing);
+      }
+    }
   }
 
   /** Returns whether other applications may call this one. */

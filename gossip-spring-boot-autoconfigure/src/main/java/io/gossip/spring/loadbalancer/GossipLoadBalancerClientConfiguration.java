@@ -1,7 +1,9 @@
 package io.gossip.spring.loadbalancer;
 
+import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.discovery.ServiceInstances;
+import io.gossip.spring.revocation.RevocationMonitor;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.springframework.beans.factory.ObjectProvider;
@@ -38,6 +40,12 @@ public final class GossipLoadBalancerClientConfiguration {
       ServiceInstances instances,
       GossipProperties properties) {
     return liveView(context, instances, properties);
+  }
+
+  @Bean
+  static RevocationFilter gossipRevocationFilter(
+      ObjectProvider<RevocationMonitor> monitor, ObjectProvider<GossipNode> node) {
+    return new RevocationFilter(monitor, node);
   }
 
   private static ServiceInstanceListSupplier liveView(

@@ -30,7 +30,7 @@ public record RevocationsDescriptor(
   /**
    * One revocation.
    *
-   * @param kind {@code member}, {@code certificate} or {@code serial}
+   * @param kind "member", "certificate" or "serial"
    * @param members the ids of the present members to which it applies
    */
   public record Entry(String kind, String subject, Instant until, List<String> members) {}

@@ -105,7 +105,15 @@ class GossipAutoConfigurationTest {
             context -> {
               assertThat(context).hasNotFailed().doesNotHaveBean(GossipNode.class);
               assertThat(gossipBeans(context))
-                  .containsExactlyInAnyOrder("gossipClusterMessages", "gossipMessageDelivery");
+                  .containsExactlyInAnyOrder(
+                      "gossipClusterMessages",
+                      "gossipMessageDelivery",
+                      "gossipClusterRevocations",
+                      "gossipFlagProvider",
+                      "gossipFlagRefreshListener",
+                      "gossipFlagSettingsListener",
+                      "gossipFlags",
+                      "gossipOpenFeature");
             });
   }
 

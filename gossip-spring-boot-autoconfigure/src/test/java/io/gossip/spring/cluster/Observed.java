@@ -2,6 +2,8 @@ package io.gossip.spring.cluster;
 
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.revocation.Revocation;
+import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.lifecycle.LocalService;
 import io.micrometer.core.instrument.Meter;
@@ -39,6 +41,7 @@ final class Observed implements AutoCloseable {
     cluster.plain("stock");
     application =
         cluster.web(
+            NothingRevoked.class,
             "shop",
             "gossip.cache.names=prices",
             "management.metrics.tags." + APPLICATION + "=${spring.application.name}");
@@ -95,5 +98,14 @@ final class Observed implements AutoCloseable {
   @Override
   public void close() {
     cluster.close();
+  }
+
+  /** Switches the meters of revocation on. */
+  static final class NothingRevoked implements RevocationSource {
+
+    @Override
+    public List<Revocation> revocations() {
+      return List.of();
+    }
   }
 }

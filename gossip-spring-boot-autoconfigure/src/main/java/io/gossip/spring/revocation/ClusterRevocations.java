@@ -1,0 +1,84 @@
+package io.gossip.spring.revocation;
+
+import io.gossip.Revocations;
+import io.gossip.revocation.Revocation;
+import io.gossip.revocation.RevocationList;
+import io.gossip.setting.SettingRefusedException;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The bean that reads and changes which members and certificates must not serve. Thread-safe. */
+public final class ClusterRevocations {
+
+  /**
+   * Where a change is kept, apart from the memory of this process.
+   *
+   * @param heldByOthers whether two other members have confirmed it, or the only other one
+   * @param stored whether it is in {@code gossip.revocation.file}
+   */
+  public record Receipt(boolean heldByOthers, boolean stored) {}
+
+  /** Members without the authority's key never confirm, and clients have time-outs. */
+  private static final int CONFIRMATION_SECONDS = 2;
+
+  private final @Nullable RevocationMonitor monitor;
+
+  /** Creates the bean. Without a monitor, gossip or revocation is off, and the list is empty. */
+  public ClusterRevocations(@Nullable RevocationMonitor monitor) {
+    this.monitor = monitor;
+  }
+
+  /** Returns what is in force here. Never blocks. */
+  public RevocationList list() {
+    return monitor == null ? RevocationList.UNKNOWN : monitor.node().revocations().list();
+  }
+
+  /** Returns why this instance must not serve: it is revoked, or refuses with a stale list. */
+  public Optional<String> whyRefusing() {
+    return Optional.ofNullable(monitor == null ? null : monitor.standing().refusal());
+  }
+
+  /** Makes all members that have a {@code RevocationSource} ask it now. Does not wait for them. */
+  public void refresh() {
+    if (monitor != null) {
+      monitor.poller().askEverywhere();
+    }
+  }
+
+  /**
+   * Adds an entry to the signed list, or changes its end. Waits for the file, but not for members.
+   *
+   * @return completes within two seconds of that, and never with an exception
+   * @throws SettingRefusedException if this member has no private key of the authority or has a
+   *     source, the end is in the past, or the list is full
+   */
+  public CompletionStage<Receipt> revoke(Revocation revocation) {
+    return write(list -> list.revoke(revocation));
+  }
+
+  /** Removes an entry from the signed list before its end; otherwise like {@link #revoke}. */
+  public CompletionStage<Receipt> lift(Revocation.Kind kind, String subject) {
+    return write(list -> list.lift(kind, subject));
+  }
+
+  private CompletionStage<Receipt> write(Function<Revocations, CompletionStage<Void>> change) {
+    if (monitor == null || !monitor.isWritable()) {
+      throw new SettingRefusedException(
+          SettingRefusedException.Reason.NOT_ALLOWED,
+          monitor != null && monitor.poller().hasSource()
+              ? "the list comes from a RevocationSource: change it at the issuer, then refresh"
+              : "this application cannot sign: use a member that has the private key in the SSL"
+                  + " bundle of gossip.revocation.authority");
+    }
+    boolean hasOthers = monitor.node().members().members().size() > 1;
+    CompletionStage<Void> held = change.apply(monitor.node().revocations());
+    monitor.check();
+    boolean stored = monitor.save();
+    return held.handle((done, failure) -> new Receipt(hasOthers && failure == null, stored))
+        .toCompletableFuture()
+        .completeOnTimeout(new Receipt(false, stored), CONFIRMATION_SECONDS, TimeUnit.SECONDS);
+  }
+}

@@ -1,0 +1,231 @@
+package io.gossip.spring.revocation;
+
+import io.gossip.GossipNode;
+import io.gossip.Revocations;
+import io.gossip.Subscription;
+import io.gossip.membership.Member;
+import io.gossip.revocation.Revocation;
+import io.gossip.revocation.RevocationList;
+import io.gossip.revocation.RevocationSource;
+import io.gossip.spring.batch.Background;
+import io.gossip.spring.batch.Debouncer;
+import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.gossip.spring.lifecycle.ServiceAnnouncement;
+import io.gossip.spring.service.RevocationObserver;
+import io.gossip.spring.service.RevocationText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/** Gets the revocation list when the application starts, and keeps it up to date. */
+public final class RevocationMonitor implements SmartLifecycle {
+
+  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Logger log = LoggerFactory.getLogger(RevocationMonitor.class);
+
+  private final GossipNode node;
+  private final GossipRevocationProperties properties;
+  private final Iterable<RevocationObserver> observers;
+  private final SourcePoller poller;
+  private final OwnStanding standing;
+  private final @Nullable RevocationFile file;
+  private final Background background = new Background("gossip-revocation");
+  private final Debouncer saving =
+      new Debouncer("gossip-revocation-file", Duration.ZERO, Duration.ZERO, this::save);
+  private final Failures checkFailures =
+      new Failures("The check of the revocation list", "It is repeated");
+  private final List<Subscription> subscriptions = new ArrayList<>();
+  private volatile CompletableFuture<Void> fetched = new CompletableFuture<>();
+
+  /**
+   * Does nothing before the start.
+   *
+   * @param source {@code null} if the application has none
+   */
+  public RevocationMonitor(
+      GossipNode node,
+      GossipRevocationProperties properties,
+      @Nullable RevocationSource source,
+      ServiceAnnouncement announcement,
+      Iterable<RevocationObserver> observers) {
+    this.node = node;
+    this.properties = properties;
+    this.observers = observers;
+    this.poller = new SourcePoller(node, source, properties);
+    this.standing = new OwnStanding(node, properties, announcement);
+    String path = properties.file();
+    this.file =
+        path == null || path.isBlank()
+            ? null
+            : new RevocationFile(Path.of(path), node.revocations(), source != null);
+  }
+
+  @Override
+  public void start() {
+    if (!background.start()) {
+      return;
+    }
+    Revocations revocations = node.revocations();
+    observers.forEach(
+        observer -> subscriptions.add(revocations.subscribe(observer::onRevocations)));
+    if (file != null) {
+      file.open();
+      subscriptions.add(revocations.subscribe(saving::trigger));
+      saving.trigger();
+    } else if (isWritable()) {
+      log.warn("Revocations are lost when all members stop: set gossip.revocation.file");
+    }
+    if (poller.hasSource()) {
+      subscriptions.add(node.messages().subscribe(poller));
+    }
+    awaitList();
+    check();
+    subscriptions.add(revocations.subscribe(standing::update));
+    background.repeat(this::check, Duration.ZERO, PAUSE);
+  }
+
+  @Override
+  public void stop() {
+    background.stop();
+    poller.stop();
+    subscriptions.forEach(Subscription::close);
+    subscriptions.clear();
+    if (file != null) {
+      file.close();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return background.isRunning();
+  }
+
+  @Override
+  public int getPhase() {
+    return GossipLifecycle.PHASE + 1;
+  }
+
+  /** Returns the list and the state of this instance. */
+  RevocationsDescriptor describe() {
+    RevocationList list = node.revocations().list();
+    Map<Revocation, List<String>> affected = new HashMap<>();
+    for (Member member : node.members().members()) {
+      list.find(member)
+          .ifPresent(
+              entry ->
+                  affected
+                      .computeIfAbsent(entry, any -> new ArrayList<>())
+                      .add(member.id().value()));
+    }
+    return new RevocationsDescriptor(
+        list.revision(),
+        list.isComplete(),
+        list.confirmedAt().orElse(null),
+        standing.isStale(list),
+        properties.whenStale().name().toLowerCase(Locale.ROOT),
+        isWritable(),
+        standing.refusal(),
+        problems(),
+        list.entries().stream()
+            .map(
+                entry ->
+                    new RevocationsDescriptor.Entry(
+                        RevocationText.name(entry.kind()),
+                        entry.subject(),
+                        entry.until(),
+                        affected.getOrDefault(entry, List.of())))
+            .toList());
+  }
+
+  GossipNode node() {
+    return node;
+  }
+
+  OwnStanding standing() {
+    return standing;
+  }
+
+  SourcePoller poller() {
+    return poller;
+  }
+
+  long fileFailures() {
+    return file == null ? 0 : file.failures().count();
+  }
+
+  boolean isWritable() {
+    return node.revocations().canSign() && !poller.hasSource();
+  }
+
+  boolean save() {
+    return file != null && file.save();
+  }
+
+  /** Does what is due, and never waits for the source or the disk. */
+  void check() {
+    try {
+      try {
+        confirm();
+      } finally {
+        standing.update();
+      }
+      checkFailures.succeeded();
+    } catch (RuntimeException e) { // otherwise no further check would run
+      checkFailures.failed(e);
+    }
+    poller.askIfDue();
+    if (file != null && file.failures().problem() != null) {
+      saving.trigger();
+    }
+  }
+
+  private List<String> problems() {
+    return Stream.of(
+            poller.failures().problem(),
+            file == null ? null : file.failures().problem(),
+            checkFailures.problem())
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private void awaitList() {
+    CompletableFuture<?> asked = poller.start();
+    fetched = node.revocations().fetch().toCompletableFuture();
+    if (node.revocations().canSign()) {
+      fetched.thenRun(poller::askHere); // the fetched list may have entries that are lifted by now
+    }
+    try {
+      CompletableFuture.allOf(asked, fetched)
+          .get(properties.startupTimeout().toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      log.warn(
+          "The revocation list has not arrived within gossip.revocation.startup-timeout, {} ms; the"
+              + " start goes on",
+          properties.startupTimeout().toMillis());
+    }
+  }
+
+  /** An authority that has lost its list must not sign that nothing is revoked. */
+  private void confirm() {
+    boolean knowsList = file == null || file.wasRead() || node.revocations().list().revision() > 0;
+    if (isWritable() && knowsList && fetched.isDone() && !fetched.isCompletedExceptionally()) {
+      node.revocations().confirm(properties.interval());
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.gossip.spring.revocation;
+
+import io.gossip.revocation.Revocation;
+import io.gossip.revocation.RevocationSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A source with a time-out. An answer that comes later is dropped. */
+final class TimedSource implements RevocationSource {
+
+  /** The most calls at a time: a call that reads from a socket ignores its interruption. */
+  static final int MAX_CALLS = 4;
+
+  private final RevocationSource source;
+  private final Duration timeout;
+  private final Semaphore calls = new Semaphore(MAX_CALLS);
+
+  TimedSource(RevocationSource source, Duration timeout) {
+    this.source = source;
+    this.timeout = timeout;
+  }
+
+  @Override
+  public List<Revocation> revocations() throws Exception {
+    if (!calls.tryAcquire()) {
+      throw new TimeoutException(
+          MAX_CALLS + " earlier calls still hang: give its client a time-out");
+    }
+    FutureTask<List<Revocation>> call = new FutureTask<>(() -> List.copyOf(source.revocations()));
+    Thread thread =
+        new Thread(
+            () -> {
+              call.run();
+              calls.release();
+            },
+            "gossip-revocation-call");
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      return call.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof Exception cause ? cause : e;
+    } catch (TimeoutException e) {
+      throw new TimeoutException(
+          "no answer within gossip.revocation.source-timeout, " + timeout.toMillis() + " ms");
+    } finally {
+      call.cancel(true);
+    }
+  }
+}
