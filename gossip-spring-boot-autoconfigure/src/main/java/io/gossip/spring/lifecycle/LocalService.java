@@ -137,6 +137,7 @@ public final class LocalService {
   void nodeStarted() {
     change(
         () -> {
+          definition.checkRoom(environment, settings.autoMetadata(), node.state());
           leaving = false;
           serving = false;
           isLate = false;

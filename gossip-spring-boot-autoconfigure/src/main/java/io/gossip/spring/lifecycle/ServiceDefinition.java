@@ -82,11 +82,16 @@ public record ServiceDefinition(
             ports,
             properties.metadata(),
             properties.initialStatus());
-    Map<String, String> automatic =
-        properties.autoMetadata() ? ManagementMetadata.of(environment, 65_535, "https") : Map.of();
-    StateBudget.check(
-        definition.record(LONGEST_ADDRESS, 65_535, ServiceStatus.OUT_OF_SERVICE, automatic));
+    definition.checkRoom(environment, properties.autoMetadata(), Map.of());
     return definition;
+  }
+
+  /** Checks that the longest form of this service fits into a node's state. */
+  void checkRoom(Environment environment, boolean autoMetadata, Map<String, String> state) {
+    Map<String, String> automatic =
+        autoMetadata ? ManagementMetadata.of(environment, 65_535, "https") : Map.of();
+    StateBudget.check(
+        record(LONGEST_ADDRESS, 65_535, ServiceStatus.OUT_OF_SERVICE, automatic), state);
   }
 
   private static String serviceId(GossipInstanceProperties properties, Environment environment) {

@@ -4,6 +4,7 @@ import io.gossip.spring.diagnostics.MetadataTooLargeException;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.wire.Limits;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -14,14 +15,18 @@ final class StateBudget {
 
   private static final String METADATA = "gossip.instance.metadata";
 
+  /** Entries that the node adds itself. They count only where they are used. */
+  private static final List<String> OF_THE_NODE = List.of("gossip.numbers", "gossip.certificate");
+
   private StateBudget() {}
 
   /**
    * Checks the service against the limits of the state.
    *
+   * @param present the state of the node, in which numbers and a certificate may take room
    * @throws MetadataTooLargeException with the name of the property, its size and the limit
    */
-  static void check(ServiceRecord service) {
+  static void check(ServiceRecord service, Map<String, String> present) {
     Map<String, String> state = service.toState();
     int total = 0;
     for (Map.Entry<String, String> entry : state.entrySet()) {
@@ -32,8 +37,12 @@ final class StateBudget {
       check(property, "value", value, Limits.VALUE_BYTES, "bytes");
       total += key + value;
     }
-    check(METADATA, "whole service", state.size(), Limits.STATE_KEYS, "entries");
-    check(METADATA, "whole service", total, Limits.STATE_BYTES, "bytes");
+    List<String> beside = OF_THE_NODE.stream().filter(present::containsKey).toList();
+    total += beside.stream().mapToInt(key -> bytes(key + present.get(key))).sum();
+    String whole =
+        "whole service" + (beside.isEmpty() ? "" : " (with " + String.join(" and ", beside) + ")");
+    check(METADATA, whole, state.size() + beside.size(), Limits.STATE_KEYS, "entries");
+    check(METADATA, whole, total, Limits.STATE_BYTES, "bytes");
   }
 
   /** Returns the size of the metadata in bytes. */

@@ -308,6 +308,19 @@ class LocalServiceTest {
   }
 
   @Test
+  void entriesOfNumbersAndCertificatesAreKeptAndTakeRoom() {
+    node.update(Map.of("gossip.numbers", "queue", "gossip.certificate", "x".repeat(1000)));
+    up().withdraw();
+    assertThat(node.state()).containsOnlyKeys("gossip.numbers", "gossip.certificate");
+    for (int i = 0; i < 8; i++) {
+      environment.setProperty("gossip.instance.metadata.k" + i, "x".repeat(900));
+    }
+    assertThatThrownBy(service()::nodeStarted)
+        .isInstanceOf(MetadataTooLargeException.class)
+        .hasMessageContaining("with gossip.numbers and gossip.certificate");
+  }
+
+  @Test
   void anInvalidServiceIdIsRefused() {
     environment.setProperty("spring.application.name", "order_app");
     assertThatThrownBy(this::definition)
