@@ -5,6 +5,7 @@ import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.bus.GossipBusProperties;
+import io.gossip.spring.number.ConfiguredNumbers;
 import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.List;
@@ -53,6 +54,10 @@ final class UnknownProperties implements SmartInitializingSingleton {
   private static final ConfigurationPropertyName OF_TESTS =
       ConfigurationPropertyName.of("gossip.test.isolated");
 
+  /** A map with names of the user's choice. */
+  private static final ConfigurationPropertyName NUMBERS =
+      ConfigurationPropertyName.of(ConfiguredNumbers.PROPERTY);
+
   private static final UnboundElementsSourceFilter CHECKED_SOURCES =
       new UnboundElementsSourceFilter();
 
@@ -81,7 +86,10 @@ final class UnknownProperties implements SmartInitializingSingleton {
           && CHECKED_SOURCES.apply(source)) {
         for (ConfigurationPropertyName name : names) {
           ConfigurationProperty property =
-              GOSSIP.isAncestorOf(name) && !OF_TESTS.equals(name) && !known.contains(name)
+              GOSSIP.isAncestorOf(name)
+                      && !OF_TESTS.equals(name)
+                      && !NUMBERS.isAncestorOf(name)
+                      && !known.contains(name)
                   ? source.getConfigurationProperty(name)
                   : null;
           if (property != null) {

@@ -17,13 +17,15 @@ class NativeHintsTest {
         GossipDescriptor.class,
         GossipDescriptor.Trail.class,
         GossipAction.class,
+        GossipNumbersDescriptor.Value.class,
         GossipEventsDescriptor.class,
         GossipEventsDescriptor.Event.class
       })
   void answersOfEndpointsCanBeWritten(Class<?> type) {
     RuntimeHints hints = new RuntimeHints();
     new ReflectiveRuntimeHintsRegistrar()
-        .registerRuntimeHints(hints, GossipEndpoint.class, GossipEventsEndpoint.class);
+        .registerRuntimeHints(
+            hints, GossipEndpoint.class, GossipEventsEndpoint.class, GossipNumbersEndpoint.class);
     assertThat(RuntimeHintsPredicates.reflection().onType(type)).accepts(hints);
   }
 }

@@ -1,0 +1,98 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.GossipNode;
+import io.gossip.spring.actuate.GossipNumbersEndpoint;
+import io.gossip.spring.actuate.NumberMeters;
+import io.gossip.spring.number.ClusterNumbers;
+import io.gossip.spring.number.ConfiguredNumbers;
+import io.gossip.spring.number.SharedNumbers;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/**
+ * The bean {@link ClusterNumbers}, its endpoint and its meters. The bean exists without a node as
+ * well, so that an application that uses it starts with {@code gossip.enabled=false}.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass(GossipNode.class)
+public final class GossipNumbersAutoConfiguration {
+
+  @Bean
+  @Conditional(OnNotServedByParent.class)
+  SharedNumbers gossipSharedNumbers(ObjectProvider<GossipNode> nodes, ApplicationContext context) {
+    GossipNode node = nodes.getIfAvailable();
+    SharedNumbers numbers =
+        node == null
+            ? SharedNumbers.alone(serviceId(context.getEnvironment()))
+            : SharedNumbers.through(node);
+    ConfiguredNumbers.addTo(numbers.forApplication(), context);
+    return numbers;
+  }
+
+  @Bean
+  @ConditionalOnBean(value = SharedNumbers.class, search = SearchStrategy.CURRENT)
+  @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  ClusterNumbers gossipClusterNumbers(SharedNumbers numbers) {
+    return numbers.forApplication();
+  }
+
+  private static String serviceId(Environment environment) {
+    return environment.getProperty(
+        "gossip.instance.service-id",
+        environment.getProperty("spring.application.name", "application"));
+  }
+
+  /** For applications with Actuator. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
+  @ConditionalOnBean(GossipNode.class)
+  static class EndpointConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    @ConditionalOnAvailableEndpoint
+    GossipNumbersEndpoint gossipNumbersEndpoint(SharedNumbers numbers) {
+      return new GossipNumbersEndpoint(numbers);
+    }
+  }
+
+  /** For applications with meters. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  @ConditionalOnBean(GossipNode.class)
+  static class MetersConfiguration {
+
+    @Bean
+    @ConditionalOnMissingBean
+    NumberMeters gossipNumberMeters(GossipNode node, SharedNumbers numbers) {
+      return new NumberMeters(node, numbers);
+    }
+  }
+
+  /** Matches in the context of the node, and where no parent has numbers. */
+  static final class OnNotServedByParent extends AnyNestedCondition {
+
+    OnNotServedByParent() {
+      super(ConfigurationPhase.REGISTER_BEAN);
+    }
+
+    @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
+    static final class OwnNode {}
+
+    @ConditionalOnMissingBean(SharedNumbers.class)
+    static final class NoNumbers {}
+  }
+}
