@@ -30,6 +30,7 @@ final class Assets {
           "lists.js",
           "map.js",
           "member.js",
+          "shared.js",
           "timeline.js",
           "words.js");
 
@@ -57,6 +58,9 @@ final class Assets {
     return page.replace("{assets}", HtmlUtils.htmlEscape(paths.assets()))
         .replace("{gossip}", HtmlUtils.htmlEscape(paths.relativePath("gossip")))
         .replace("{events}", HtmlUtils.htmlEscape(paths.relativePath("gossipevents")))
+        .replace("{numbers}", HtmlUtils.htmlEscape(paths.ifExposed("gossipnumbers")))
+        .replace("{settings}", HtmlUtils.htmlEscape(paths.ifExposed("gossipsettings")))
+        .replace("{revocations}", HtmlUtils.htmlEscape(paths.ifExposed("gossiprevocations")))
         .getBytes(StandardCharsets.UTF_8);
   }
 

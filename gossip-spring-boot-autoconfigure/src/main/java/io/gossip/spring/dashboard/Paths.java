@@ -38,6 +38,13 @@ record Paths(Supplier<PathMappedEndpoints> endpoints) {
   }
 
   /**
+   * Returns {@link #relativePath}; empty if the endpoint is closed, so that the page does not ask.
+   */
+  String ifExposed(String id) {
+    return endpoints.get().getRootPath(EndpointId.of(id)) == null ? "" : relativePath(id);
+  }
+
+  /**
    * Returns the path of an endpoint below the management path; its id if there is no such endpoint.
    */
   private String root(String id) {

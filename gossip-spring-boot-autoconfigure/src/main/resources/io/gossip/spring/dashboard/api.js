@@ -43,6 +43,15 @@ export function readEvents(after) {
   return read(`${place.events}?limit=${EVENTS}&after=${after}`, "gossipevents", "the timeline");
 }
 
+/** Whether the application exposes the endpoint of "numbers", "settings" or "revocations". */
+export function isOpen(part) {
+  return Boolean(place[part]);
+}
+
+export function readPart(part) {
+  return read(place[part], `gossip${part}`, `the ${part}`);
+}
+
 /** The properties that make an endpoint readable, in a sentence. */
 export function howToOpen(endpoint) {
   return `Add ${endpoint} to management.endpoints.web.exposure.include, and check that management.endpoint.${endpoint}.access is not none.`;

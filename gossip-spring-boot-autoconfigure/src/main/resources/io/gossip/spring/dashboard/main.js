@@ -1,4 +1,4 @@
-// Reads, and has shown what was read. One request is under way at a time.
+// Reads, and has shown what was read. One request for the members is under way at a time.
 
 import { Problem, readCluster, Signals } from "./api.js";
 import { addToCharts } from "./charts.js";
@@ -6,6 +6,7 @@ import { byId, el, setAttribute, setHidden, setText } from "./dom.js";
 import { showMessages, showNode, showProblems, showSeeds, showServices, showTiles } from "./lists.js";
 import { find, MARKS, showMap } from "./map.js";
 import { closeMember, openMember, refreshMember, shownMember } from "./member.js";
+import { showShared } from "./shared.js";
 import { compare, spoken, Timeline } from "./timeline.js";
 import { clock } from "./words.js";
 
@@ -86,6 +87,7 @@ function show(now) {
   showMap(now.members, now.unreachableZones, now.self, now.omitted.members);
   showOmitted(now.members.length, now.omitted.members);
   showServices(now);
+  showShared(now);
   showSeeds(now);
   showNode(now);
   showMessages(now.messages);

@@ -99,11 +99,13 @@ class DashboardExplanationsTest {
           cluster.web(
               "shop",
               "gossip.dashboard.enabled=true",
-              "management.endpoints.web.exposure.include=gossip,gossipevents",
+              "management.endpoints.web.exposure.include=gossip,gossipevents,gossipnumbers",
+              "gossip.numbers.threads=jvm.threads.live",
               "gossip.instance.weight=0");
       browser.open(Cluster.management(shop, "/actuator/gossipdashboard"));
       String sentence = "Not called because its weight is 0 (gossip.instance.weight).";
       awaitText(browser, "#services .reason", sentence);
+      awaitText(browser, "#numbers td:nth-child(7)", "1 of 1");
       browser.click("[data-not-called]");
       awaitText(browser, "#member .not-called", sentence);
     }

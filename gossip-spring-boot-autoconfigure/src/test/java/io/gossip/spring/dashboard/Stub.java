@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.gossip.spring.actuate.GossipDescriptor;
+import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.explain.NotCalled;
 import io.gossip.spring.message.MessageCounts;
 import java.io.IOException;
@@ -18,12 +19,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.web.util.UriComponentsBuilder;
 import org.springframework.web.util.UriUtils;
@@ -44,7 +47,16 @@ final class Stub implements AutoCloseable {
   private static final String HOME = "/actuator/gossipdashboard";
 
   private final Assets assets = new Assets();
-  private final Paths paths = new Paths(() -> new PathMappedEndpoints("/actuator", List.of()));
+  private final Map<String, Part> parts = new ConcurrentHashMap<>();
+  private final Paths paths =
+      new Paths(
+          () ->
+              new PathMappedEndpoints("/actuator", List.of()) {
+                @Override
+                public @Nullable String getRootPath(EndpointId id) {
+                  return parts.containsKey("/actuator/" + id) ? id.toString() : null;
+                }
+              });
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<OutputStream> streams = new CopyOnWriteArrayList<>();
   private final HttpServer server;
@@ -68,6 +80,7 @@ final class Stub implements AutoCloseable {
   private List<String> cut = List.of();
   private List<GossipDescriptor.Problem> problems = List.of();
   private List<NotCalled> notCalled = List.of();
+  private List<CalledInstance> calls = List.of();
   private int omittedNotCalled;
   private long viewVersion;
   private Instant started = THEN;
@@ -142,6 +155,15 @@ final class Stub implements AutoCloseable {
     omittedNotCalled = count;
   }
 
+  /** Exposes a further endpoint, or changes its answer. */
+  void expose(String endpoint, int code, Object body) {
+    parts.put("/actuator/" + endpoint, new Part(code, body));
+  }
+
+  synchronized void calls(CalledInstance... instances) {
+    calls = List.of(instances);
+  }
+
   /** Sets the unreachable zones. */
   synchronized void cut(String... zones) {
     cut = List.of(zones);
@@ -200,7 +222,10 @@ final class Stub implements AutoCloseable {
 
   private void answer(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
-    if (path.equals(HOME)) {
+    Part part = parts.get(path);
+    if (part != null) {
+      send(exchange, part.status(), "application/json", JSON.writeValueAsBytes(part.body()));
+    } else if (path.equals(HOME)) {
       send(exchange, 200, "text/html;charset=UTF-8", assets.page(paths));
     } else if (path.equals(HOME + "/signals")) {
       exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
@@ -380,7 +405,7 @@ final class Stub implements AutoCloseable {
             4),
         new GossipDescriptor.LastMinute(60, 130 + 30 * wave, 120 + 40 * wave, 2, 2, 1, 3, 0, 2, 0),
         new MessageCounts(12, 40, 1, 2, 3, 0, 0, 0, 0, 7),
-        List.of());
+        calls);
   }
 
   private static int count(List<GossipDescriptor.Member> members, String state) {
@@ -392,6 +417,8 @@ final class Stub implements AutoCloseable {
     server.stop(0);
     threads.shutdownNow();
   }
+
+  private record Part(int status, Object body) {}
 
   private record Event(
       int sequence,
