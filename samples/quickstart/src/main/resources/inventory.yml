@@ -14,12 +14,14 @@ gossip:
     host: 127.0.0.1 # this machine only; leave it out on a real network
   dashboard:
     enabled: true # /actuator/gossipdashboard
+  numbers:
+    requests: http.server.requests{uri=/stock/{item}} # per second
 
 server:
   address: 127.0.0.1
 
 management:
-  endpoints.web.exposure.include: health, gossip, gossipevents, metrics
+  endpoints.web.exposure.include: health, gossip, gossipevents, gossipnumbers, metrics
   endpoint.health.show-details: always
 
 logging:

@@ -18,12 +18,20 @@ gossip:
     host: 127.0.0.1 # this machine only; leave it out on a real network
   dashboard:
     enabled: true # /actuator/gossipdashboard
+  loadbalancer:
+    strategy: least-busy
+    load-number: load # counts for an inventory that the shop has not called lately
+  settings.keys: feature.* # nothing else can be set from outside
+
+feature.free-shipping: false # until a setting says otherwise
 
 server:
   address: 127.0.0.1
 
 management:
-  endpoints.web.exposure.include: health, gossip, gossipevents, metrics
+  endpoints.web.exposure.include: health, gossip, gossipevents, gossipnumbers, gossipsettings, metrics
+  endpoint.gossipsettings: # on a real network, protect it with Spring Security
+    access: unrestricted
   endpoint.health.show-details: always
 
 logging:

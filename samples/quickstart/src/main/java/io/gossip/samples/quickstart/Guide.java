@@ -37,6 +37,14 @@ final class Guide {
               curl -X PUT %s
               curl %s
 
+            Switch a flag for every shop (on, off or 25%%), and order again:
+              curl -H 'Content-Type: application/json' -d '{"key":"feature.free-shipping","value":"on"}' %s
+
+            Make one inventory slow, and orders go to the least busy one:
+              curl -X PUT %s
+              curl %s
+              %s   the shop's calls, numbers and flags
+
             Kill one, watch it disappear, and bring it back:
 
               kill -9 %d
@@ -56,6 +64,10 @@ final class Guide {
                     Instance.SHOP.url("/actuator/health"),
                     Instance.PRICING.url("/price/apple/0.49"),
                     Instance.SHOP.url("/prices"),
+                    Instance.SHOP.url("/actuator/gossipsettings"),
+                    Instance.INVENTORY_2.url("/delay/200"),
+                    Instance.SHOP.url("/inventories"),
+                    Instance.SHOP.url("/actuator/gossipdashboard"),
                     target.pid(),
                     startCommand(target.instance(), classPath),
                     loadCommand(classPath)))

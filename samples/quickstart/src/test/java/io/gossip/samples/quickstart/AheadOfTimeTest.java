@@ -97,6 +97,17 @@ class AheadOfTimeTest {
         HttpRequest.newBuilder(change).PUT(HttpRequest.BodyPublishers.noBody()).build(),
         BodyHandlers.discarding());
     await().until(() -> get(port, "/prices").contains("\"apple\":0.49"));
+
+    assertThat(get(port, "/order/apple")).contains("\"freeShipping\":false");
+    String flag = "{\"key\":\"feature.free-shipping\",\"value\":\"on\"}";
+    HTTP.send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/gossipsettings"))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(flag))
+            .build(),
+        BodyHandlers.discarding());
+    assertThat(get(port, "/order/apple")).contains("\"freeShipping\":true");
+    await().until(() -> get(port, "/inventories").contains(":1.0}"));
   }
 
   /**

@@ -1,10 +1,13 @@
 package io.gossip.samples.quickstart.shop;
 
+import dev.openfeature.sdk.Client;
+import dev.openfeature.sdk.ImmutableContext;
 import java.math.BigDecimal;
 import java.util.Objects;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -18,14 +21,20 @@ class OrderController {
 
   private final RestClient inventory;
   private final WebClient pricing;
+  private final Client flags;
 
-  OrderController(@LoadBalanced RestClient.Builder rest, @LoadBalanced WebClient.Builder web) {
+  OrderController(
+      @LoadBalanced RestClient.Builder rest, @LoadBalanced WebClient.Builder web, Client flags) {
+    this.flags = flags;
     this.inventory = rest.baseUrl("http://inventory").build(); // a name, not a host
     this.pricing = web.baseUrl("http://pricing").build();
   }
 
   @GetMapping("/order/{item}")
-  Mono<Order> order(@PathVariable String item) {
+  Mono<Order> order(
+      @PathVariable String item, @RequestParam(defaultValue = "guest") String customer) {
+    boolean freeShipping =
+        flags.getBooleanValue("free-shipping", false, new ImmutableContext(customer));
     Stock stock =
         Objects.requireNonNull(
             inventory.get().uri("/stock/{item}", item).retrieve().body(Stock.class));
@@ -36,12 +45,23 @@ class OrderController {
         .bodyToMono(Price.class)
         .map(
             price ->
-                new Order(item, stock.stock(), price.price(), stock.instance(), price.instance()));
+                new Order(
+                    item,
+                    stock.stock(),
+                    price.price(),
+                    freeShipping,
+                    stock.instance(),
+                    price.instance()));
   }
 
   /** The answer that the customer gets. */
   record Order(
-      String item, int stock, BigDecimal price, String inventoryInstance, String pricingInstance) {}
+      String item,
+      int stock,
+      BigDecimal price,
+      boolean freeShipping,
+      String inventoryInstance,
+      String pricingInstance) {}
 
   /** The part of inventory's answer that the shop reads. */
   record Stock(int stock, String instance) {}
