@@ -1,11 +1,13 @@
 package io.gossip.spring.message;
 
+import io.gossip.GossipNode;
 import io.gossip.Messages;
 import io.gossip.Subscription;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.Publication;
 import io.gossip.message.ReceivedMessage;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -14,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -49,6 +54,7 @@ public final class MessageDelivery
   private final SingletonSupplier<MessageJson> json = SingletonSupplier.of(() -> new MessageJson());
 
   private final Subscription subscription;
+  private final List<Consumer<ReceivedMessage>> observers = new CopyOnWriteArrayList<>();
 
   // Guarded by this
   private final Map<ApplicationContext, MessageListeners> listeners = new LinkedHashMap<>();
@@ -66,6 +72,35 @@ public final class MessageDelivery
   public Publication publish(Object message) {
     String name = types.register(Objects.requireNonNull(message, "message").getClass());
     return messages.publish(name, json.obtain().write(message));
+  }
+
+  /**
+   * Publishes through any node of this process, for tests.
+   *
+   * @return completes when the listeners of this application have returned; cancel it if it does
+   *     not
+   */
+  public CompletableFuture<Void> publishThrough(GossipNode publisher, Object message) {
+    String name = types.register(message.getClass());
+    byte[] payload = json.obtain().write(message);
+    CompletableFuture<Void> handled = new CompletableFuture<>();
+    Consumer<ReceivedMessage> observer =
+        each -> {
+          if (each.publisher().equals(publisher.id())
+              && each.name().equals(name)
+              && Arrays.equals(each.payload(), payload)) {
+            handled.complete(null);
+          }
+        };
+    observers.add(observer);
+    handled.whenComplete((done, failure) -> observers.remove(observer));
+    try {
+      publisher.messages().publish(name, payload);
+    } catch (RuntimeException e) {
+      observers.remove(observer);
+      throw e;
+    }
+    return handled;
   }
 
   /** Finds the types, so that a wrong one fails the start before the node joins. */
@@ -160,6 +195,7 @@ public final class MessageDelivery
       if (event != null) {
         call(all, event, message);
       }
+      observers.forEach(observer -> observer.accept(message));
     }
 
     @Override

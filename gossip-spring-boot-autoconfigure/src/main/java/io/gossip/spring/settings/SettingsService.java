@@ -144,6 +144,14 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     return GossipLifecycle.PHASE + 1;
   }
 
+  /** Lets the refresh scope follow at once instead of in its wave, for tests. */
+  public void refreshNow() {
+    if (properties.refreshScope()) {
+      isScopeStale.set(false);
+      binding.contexts.forEach(context -> context.refreshScope(false));
+    }
+  }
+
   boolean isUsed() {
     return subscription != null;
   }

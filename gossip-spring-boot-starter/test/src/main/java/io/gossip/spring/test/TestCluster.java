@@ -25,6 +25,7 @@ public final class TestCluster implements DisposableBean {
 
   private final GossipNode application;
   private final ReceivedEvents seen;
+  private final ApplicationInputs inputs;
   private final List<TestInstance> instances = new CopyOnWriteArrayList<>();
   private final AtomicInteger count = new AtomicInteger();
 
@@ -33,9 +34,10 @@ public final class TestCluster implements DisposableBean {
    *
    * @param seen records what the application knows
    */
-  TestCluster(GossipNode application, ReceivedEvents seen) {
+  TestCluster(GossipNode application, ReceivedEvents seen, ApplicationInputs inputs) {
     this.application = application;
     this.seen = seen;
+    this.inputs = inputs;
   }
 
   /** Adds an instance of a service that is called at this address. */
@@ -62,10 +64,36 @@ public final class TestCluster implements DisposableBean {
     GossipNode node = LocalNodes.create(id, "", application);
     node.update(ServiceRecord.changes(Map.of(), offered));
     node.start();
-    TestInstance instance = new TestInstance(node, application, seen);
+    TestInstance instance = new TestInstance(node, application, seen, inputs);
     instances.add(instance);
     seen.awaitCalled(node.id());
     return instance;
+  }
+
+  /** Publishes a {@code @ClusterMessage} from the application, and waits for its listeners. */
+  public void publish(Object message) {
+    inputs.publish(application, message);
+  }
+
+  /**
+   * Changes a setting. Properties, flags and the refresh scope have it when this method returns.
+   *
+   * @throws io.gossip.setting.SettingRefusedException if the key is not in {@code
+   *     gossip.settings.keys}, or the value cannot be bound
+   * @throws IllegalStateException if a property with a higher priority hides the setting
+   */
+  public void set(String key, Object value) {
+    inputs.set(key, value.toString());
+  }
+
+  /** Sets {@code feature.<name>} to a value such as {@code true} or "25%"; see {@link #set}. */
+  public void flag(String name, Object value) {
+    set("feature." + name, value);
+  }
+
+  /** Deletes all settings and flags, so that the next test finds the configured values. */
+  public void resetSettings() {
+    inputs.resetSettings();
   }
 
   private static int port(URI uri) {

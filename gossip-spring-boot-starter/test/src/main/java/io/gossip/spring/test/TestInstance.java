@@ -14,17 +14,41 @@ public final class TestInstance {
   private final GossipNode node;
   private final GossipNode application;
   private final ReceivedEvents seen;
+  private final ApplicationInputs inputs;
   private @Nullable CountDownLatch pause;
+  private boolean ended;
 
-  TestInstance(GossipNode node, GossipNode application, ReceivedEvents seen) {
+  TestInstance(
+      GossipNode node, GossipNode application, ReceivedEvents seen, ApplicationInputs inputs) {
     this.node = node;
     this.application = application;
     this.seen = seen;
+    this.inputs = inputs;
   }
 
   /** Returns the id of the instance, as in the application's {@code ServiceInstance}. */
   public String id() {
     return node.id().value();
+  }
+
+  /**
+   * Publishes a {@code @ClusterMessage}, and waits for the listeners of the application.
+   *
+   * @throws IllegalStateException if the instance is suspected or has ended
+   */
+  public void publish(Object message) {
+    inputs.publish(running(), message);
+  }
+
+  /**
+   * Sets a number of this instance, such as its load. It takes about a second, and arrives with an
+   * error of up to 0.4 %.
+   *
+   * @param value {@code NaN} for none
+   * @throws IllegalStateException if the instance is suspected or has ended
+   */
+  public void number(String name, double value) {
+    inputs.number(running(), name, value);
   }
 
   /**
@@ -50,6 +74,7 @@ public final class TestInstance {
   /** Ends the instance as a crash does, without leaving the cluster. It fails. */
   public synchronized void fail() {
     resume();
+    ended = true;
     node.stop(); // without leaving
     application.reportFailure(node.id());
     seen.awaitStatus(node.id(), MemberStatus.DEAD);
@@ -65,7 +90,16 @@ public final class TestInstance {
 
   synchronized void end() {
     resume();
+    ended = true;
     node.close();
+  }
+
+  private synchronized GossipNode running() {
+    if (ended || pause != null) {
+      throw new IllegalStateException(
+          id() + (ended ? " has ended: add another instance" : " is paused: call recover() first"));
+    }
+    return node;
   }
 
   private void resume() {

@@ -1,6 +1,7 @@
 package io.gossip.spring.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gossip.spring.event.GossipEvent;
@@ -8,6 +9,7 @@ import io.gossip.spring.event.MemberFailedEvent;
 import io.gossip.spring.event.MemberLeftEvent;
 import io.gossip.spring.message.ClusterMessage;
 import io.gossip.spring.message.ClusterMessages;
+import io.gossip.spring.number.ClusterNumbers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,13 +32,23 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.env.Environment;
 import org.springframework.web.client.RestClient;
 
 @SpringBootTest(
     webEnvironment = SpringBootTest.WebEnvironment.NONE,
-    properties = {"spring.application.name=shop", "spring.main.banner-mode=off"})
+    properties = {
+      "spring.application.name=shop",
+      "spring.main.banner-mode=off",
+      "gossip.settings.keys=feature.*,shop.*",
+      "feature.fixed=off",
+      "gossip.loadbalancer.strategy=least-busy",
+      "gossip.loadbalancer.load-number=load"
+    })
 class TestClusterTest {
 
   @Autowired private TestCluster cluster;
@@ -44,6 +57,10 @@ class TestClusterTest {
   @Autowired private ClusterMessages messages;
   @Autowired private @LoadBalanced RestClient.Builder client;
 
+  @Autowired private ClusterNumbers numbers;
+  @Autowired private Environment environment;
+  @Autowired private IntSupplier limit;
+  @Autowired private LoadBalancerClient balancer;
   private HttpServer pricing;
 
   @BeforeEach
@@ -110,6 +127,43 @@ class TestClusterTest {
     assertThat(shop.changed).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("apple");
   }
 
+  @Test
+  void listenersHaveReturnedWhenAMessageIsPublished() {
+    TestInstance instance = cluster.add("pricing", address());
+    instance.publish(new Sold("pear"));
+    assertThat(shop.sold).containsExactly("pear");
+    cluster.publish(new Sold("plum"));
+    assertThat(shop.sold).containsExactly("pear", "plum");
+    instance.leave();
+    assertThatThrownBy(() -> instance.publish(new Sold("fig"))).hasMessageContaining("has ended");
+  }
+
+  @Test
+  void settingsAndFlagsAreInUseWhenTheCallReturns() {
+    assertThat(limit.getAsInt()).isEqualTo(1);
+    cluster.set("shop.limit", 5);
+    assertThat(limit.getAsInt()).isEqualTo(5);
+    cluster.flag("gift", true);
+    assertThat(environment.getProperty("feature.gift")).isEqualTo("true");
+    assertThatThrownBy(() -> cluster.flag("fixed", true)).hasMessageContaining("stays 'off'");
+    assertThatThrownBy(() -> cluster.set("other", 1)).hasMessageContaining("gossip.settings.keys");
+    cluster.resetSettings();
+    assertThat(limit.getAsInt()).isEqualTo(1);
+    assertThat(environment.getProperty("feature.gift")).isNull();
+  }
+
+  @Test
+  void theLoadOfInstancesIsInSumsAndLeadsLeastBusyWhenTheCallReturns() {
+    TestInstance busy = cluster.add("stock", URI.create("http://127.0.0.1:1"));
+    TestInstance idle = cluster.add("stock", address());
+    busy.number("load", 90);
+    idle.number("load", 1);
+    assertThat(numbers.of("load", "stock").sum()).isEqualTo(91);
+    assertThat(balancer.choose("stock").getInstanceId()).isEqualTo(idle.id());
+    busy.leave();
+    idle.leave();
+  }
+
   private URI address() {
     return URI.create("http://127.0.0.1:" + pricing.getAddress().getPort());
   }
@@ -117,12 +171,28 @@ class TestClusterTest {
   @ClusterMessage("price-changed")
   record PriceChanged(String item) {}
 
+  @ClusterMessage("sold")
+  record Sold(String item) {}
+
   @SpringBootConfiguration
   @EnableAutoConfiguration
   static class Shop {
 
     final List<GossipEvent> events = new CopyOnWriteArrayList<>();
     final CompletableFuture<String> changed = new CompletableFuture<>();
+    final List<String> sold = new CopyOnWriteArrayList<>();
+
+    @EventListener
+    void sold(Sold message) {
+      sold.add(message.item());
+    }
+
+    @Bean
+    @RefreshScope
+    IntSupplier limit(Environment environment) {
+      int limit = environment.getProperty("shop.limit", Integer.class, 1);
+      return () -> limit;
+    }
 
     @EventListener
     void priceChanged(PriceChanged message) {
