@@ -10,6 +10,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -79,6 +80,25 @@ class MixedClusterTest {
     for (NodeProcess node : running) {
       assertThat(node.printed()).noneMatch(line -> line.contains(" Failed "));
     }
+  }
+
+  @Test
+  void newMembersShareMessagesSettingsAndNumbersBesideAReleasedOne() {
+    NodeProcess a = start("a", Version.RELEASED, Protection.KEYS);
+    NodeProcess b = start("b", Version.PRESENT, Protection.KEYS);
+    NodeProcess c = start("c", Version.PRESENT, Protection.KEYS);
+    awaitAllSeeAll();
+
+    b.tell("share");
+
+    Awaitility.await()
+        .untilAsserted(
+            () -> {
+              c.tell("shared");
+              assertThat(c.last("shared ")).isEqualTo("[1, {limit=5}, 7.0]");
+            });
+    a.awaitWatching();
+    assertThat(a.last("refused ")).isEqualTo("[]");
   }
 
   private NodeProcess start(String name, Version version, Protection protection) {

@@ -55,6 +55,8 @@ final class NodeProgram {
           System.out.println("refused " + refused(node));
           print(node.report().toCompletableFuture().get().swim());
         }
+        case "share" -> PresentFeatures.share(node);
+        case "shared" -> PresentFeatures.print(node);
         case "close" -> node.close();
         default -> throw new IllegalArgumentException(line);
       }
@@ -102,5 +104,23 @@ final class NodeProgram {
 
   private static void print(SwimReport report) {
     System.out.println("watches " + report.watched() + " of " + report.toWatch());
+  }
+
+  /** What the released version does not have, so it must never load this class. */
+  private static final class PresentFeatures {
+    static void share(GossipNode node) {
+      node.messages().publish("hello", "");
+      node.settings().set("limit", "5");
+      node.numbers().set("queue", 7);
+    }
+
+    static void print(GossipNode node) {
+      System.out.println(
+          "shared "
+              + List.of(
+                  node.messages().stats().delivered(),
+                  node.settings().values(),
+                  node.numbers().of("queue").sum()));
+    }
   }
 }
