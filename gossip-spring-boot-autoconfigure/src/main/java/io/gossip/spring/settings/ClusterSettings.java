@@ -14,7 +14,8 @@ public interface ClusterSettings {
   /**
    * Where a write is kept, apart from the memory of this process.
    *
-   * @param heldByOthers whether two other members have confirmed it, or the only other one
+   * @param heldByOthers whether two other members have confirmed it, or the only other one. Members
+   *     of a version without settings do not count
    * @param stored whether it is in {@code gossip.settings.file}
    */
   record Receipt(boolean heldByOthers, boolean stored) {}

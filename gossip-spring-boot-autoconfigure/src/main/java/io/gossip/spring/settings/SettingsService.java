@@ -3,13 +3,17 @@ package io.gossip.spring.settings;
 import io.gossip.GossipNode;
 import io.gossip.Settings;
 import io.gossip.Subscription;
+import io.gossip.membership.Member;
+import io.gossip.membership.NodeId;
 import io.gossip.setting.SettingConflict;
 import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.settings.store.FileSync;
+import io.gossip.wire.Protocol;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +177,13 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   }
 
   private boolean hasOthers() {
-    return node != null && node.members().members().size() > 1;
+    return node != null && hasOtherHolder(node.id(), node.members().members());
+  }
+
+  /** Members of the first protocol version hold no settings, and a write does not wait for them. */
+  static boolean hasOtherHolder(NodeId self, Collection<Member> members) {
+    return members.stream()
+        .anyMatch(each -> !each.id().equals(self) && Protocol.hasBroadcasts(each.protocol()));
   }
 
   private void fetch() {
