@@ -44,6 +44,9 @@ public final class SettingsFile {
       document.edits().stream()
           .filter(edit -> document.otherSpelling(edit.key()) == null)
           .forEach(edit -> edits.put(edit.key(), edit.value()));
+      if (!edits.isEmpty() && !canRecordEdits()) {
+        edits.clear();
+      }
     } catch (IOException e) {
       InvalidGossipPropertyException invalid =
           new InvalidGossipPropertyException(
@@ -62,9 +65,26 @@ public final class SettingsFile {
     return writes;
   }
 
-  /** Returns the changes by hand; {@code null} for a removed key. */
+  /**
+   * Returns the changes by hand, unless the file cannot be written; {@code null} for a removed key.
+   */
   public Map<String, @Nullable String> edits() {
     return Collections.unmodifiableMap(edits);
+  }
+
+  private boolean canRecordEdits() {
+    try {
+      file.locked(
+          () -> {
+            byte[] content = file.read();
+            if (content != null) {
+              file.replace(content, content);
+            }
+          });
+      return true;
+    } catch (IOException e) {
+      return false; // FileSync reports it
+    }
   }
 
   private static String describe(Exception failure) {

@@ -135,6 +135,14 @@ class FileSyncTest {
   }
 
   @Test
+  void beansAreNotCreatedWithEditsThatHaveToWait() throws IOException {
+    edit(LIMIT, "\"shop.limit\": 6");
+    assertThat(new SettingsFile(path.toString(), "shop").edits()).containsOnlyKeys("shop.limit");
+    Files.createDirectories(path.resolveSibling("settings.json.tmp/obstacle"));
+    assertThat(new SettingsFile(path.toString(), "shop").edits()).isEmpty();
+  }
+
+  @Test
   void laterVersionIsReadAsFarAsUnderstoodAndKeepsTheRest() throws IOException {
     edit("\"version\": 1", "\"version\": 2, \"groups\": [1, {}]");
     edit(LIMIT, LIMIT + ", \"shop.rule\": {\"if\": 1}");
