@@ -351,6 +351,26 @@ groups:
 
   - name: gossip-security
     rules:
+      - alert: GossipSettingsFile
+        expr: gossip_settings_file_problems > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.application }} has a problem with its settings file'
+          description: >-
+            An edit is not used, or settings may be lost when all members stop. The log and the endpoint gossipsettings have the reason.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipsettingsfile
+      - alert: GossipSettingRefused
+        expr: gossip_settings_keys{state="refused"} > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.application }} refuses the value of a setting'
+          description: >-
+            It uses its configured value instead. The endpoint gossipsettings has the key and the reason: set a valid value, or delete the key.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipsettingrefused
       - alert: GossipRevocationStale
         expr: gossip_revocation_stale > 0
         for: 1m

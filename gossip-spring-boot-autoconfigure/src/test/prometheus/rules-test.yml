@@ -311,6 +311,20 @@ tests:
           - {labels: '{alertname="GossipListenersFail"}', value: 1}
           - {labels: '{alertname="GossipEngineFault"}', value: 1}
 
+  - name: lasting problems with settings are alerts, a file that is being saved is not
+    interval: 1m
+    input_series:
+      - {series: 'gossip_settings_file_problems{instance="a"}', values: '1x8'}
+      - {series: 'gossip_settings_file_problems{instance="b"}', values: '0x7 1'}
+      - {series: 'gossip_settings_keys{instance="a", state="refused"}', values: '1x8'}
+      - {series: 'gossip_settings_keys{instance="b", state="held"}', values: '1x8'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="GossipSettingsFile"}', value: 1}
+          - {labels: '{alertname="GossipSettingRefused"}', value: 1}
+
   - name: a stale revocation list and lasting failures are alerts, one failure is not
     interval: 1m
     input_series:

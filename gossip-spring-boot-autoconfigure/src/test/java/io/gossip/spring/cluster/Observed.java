@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -44,6 +45,7 @@ final class Observed implements AutoCloseable {
             NothingRevoked.class,
             "shop",
             "gossip.cache.names=prices",
+            "gossip.settings.file=target/observed/" + UUID.randomUUID() + ".json",
             "management.metrics.tags." + APPLICATION + "=${spring.application.name}");
     Cluster.awaitMembers(application, 2);
     await()
