@@ -2,13 +2,15 @@ package io.gossip.spring.settings;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -21,6 +23,7 @@ import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.validation.annotation.Validated;
@@ -38,31 +41,37 @@ final class BindTargets {
       boolean isImmutable,
       boolean isSingleton) {
 
+    /** Returns whether only its own factory can make a working copy. */
+    boolean needsArguments() {
+      return !isImmutable
+          && !Modifier.isAbstract(type.getModifiers())
+          && Arrays.stream(type.getDeclaredConstructors())
+              .allMatch(each -> each.getParameterCount() > 0);
+    }
+
     boolean binds(ConfigurationPropertyName property) {
       return prefix.isAncestorOf(property);
     }
   }
 
-  /** A field or parameter whose {@code @Value} is one placeholder. */
-  record Injection(ConfigurationPropertyName property, TypeDescriptor type) {}
-
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:${}]+)(:[^{}]*)?}");
   private static final Logger log = LoggerFactory.getLogger(BindTargets.class);
 
   final List<PropertiesBean> beans = new ArrayList<>();
-  final List<Injection> injections = new ArrayList<>();
+  final Map<ConfigurationPropertyName, List<Injection>> injections = new HashMap<>();
+  private final ConfigurableListableBeanFactory factory;
 
   BindTargets(ConfigurableListableBeanFactory factory) {
+    this.factory = factory;
     for (String name : factory.getBeanDefinitionNames()) {
       try {
-        inspect(factory, name);
+        inspect(name);
       } catch (RuntimeException | LinkageError e) {
         log.debug("Settings are not checked against bean {}", name, e);
       }
     }
   }
 
-  private void inspect(ConfigurableListableBeanFactory factory, String name) {
+  private void inspect(String name) {
     BeanDefinition definition = factory.getMergedBeanDefinition(name);
     Class<?> found = definition.isAbstract() ? null : factory.getType(name, false);
     if (found == null || factory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name))) {
@@ -88,6 +97,18 @@ final class BindTargets {
     }
     Arrays.stream(type.getDeclaredConstructors()).forEach(this::inspect);
     ReflectionUtils.doWithFields(type, field -> add(field, () -> new TypeDescriptor(field)));
+    ReflectionUtils.doWithMethods(
+        type, this::inspectMethod, method -> method.getDeclaredAnnotations().length > 0);
+  }
+
+  private void inspectMethod(Method method) {
+    inspect(method);
+    if (method.getParameterCount() == 1) {
+      add(method, () -> new TypeDescriptor(new MethodParameter(method, 0)));
+    }
+    for (Scheduled task : method.getAnnotationsByType(Scheduled.class)) {
+      Injection.of(task).forEach(this::add);
+    }
   }
 
   private void inspect(Executable creator) {
@@ -98,9 +119,20 @@ final class BindTargets {
 
   private void add(AnnotatedElement element, Supplier<TypeDescriptor> type) {
     Value value = element.getAnnotation(Value.class);
-    Matcher placeholder = value == null ? null : PLACEHOLDER.matcher(value.value());
-    if (placeholder != null && placeholder.matches()) {
-      injections.add(new Injection(SettingKeys.parse(placeholder.group(1)), type.get()));
+    if (value != null) {
+      TypeDescriptor target = type.get();
+      add(
+          new Injection(
+              value.value(),
+              "a value of type " + target.getType().getSimpleName(),
+              text ->
+                  factory.getTypeConverter().convertIfNecessary(text, target.getType(), target)));
     }
+  }
+
+  private void add(Injection injection) {
+    injection
+        .properties()
+        .forEach(name -> injections.computeIfAbsent(name, any -> new ArrayList<>()).add(injection));
   }
 }

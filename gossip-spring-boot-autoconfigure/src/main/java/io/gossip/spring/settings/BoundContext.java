@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ final class BoundContext {
   private final LongAdder failures;
   private final @Nullable Cloud cloud;
   private final Set<String> failedBeans = ConcurrentHashMap.newKeySet();
+  private final AtomicReference<Set<String>> untold = new AtomicReference<>(Set.of());
   private volatile Map<String, String> atStart = Map.of();
   private Map<String, String> bound = Map.of();
   private volatile boolean isStarted;
@@ -81,10 +83,24 @@ final class BoundContext {
         changed.size() > MAX_LOGGED_KEYS ? changed.size() + " keys" : changed);
     if (cloud != null) {
       cloud.rebind(changed);
-      cloud.announce(changed);
     }
-    publish(new SettingsChangedEvent(changed));
+    untold.accumulateAndGet(changed, BoundContext::union);
     return true;
+  }
+
+  boolean hasUntold() {
+    return !Objects.requireNonNull(untold.get()).isEmpty();
+  }
+
+  /** Tells the listeners what has been bound since the last call. */
+  void tell() {
+    Set<String> keys = untold.getAndSet(Set.of());
+    if (!keys.isEmpty()) {
+      if (cloud != null) {
+        cloud.announce(keys);
+      }
+      publish(new SettingsChangedEvent(keys));
+    }
   }
 
   /** Drops the beans of the refresh scope. During the start, nobody is told. */
@@ -142,6 +158,12 @@ final class BoundContext {
     return reasons;
   }
 
+  private static Set<String> union(Set<String> some, Set<String> more) {
+    Set<String> all = new TreeSet<>(some);
+    all.addAll(more);
+    return Collections.unmodifiableSet(all);
+  }
+
   private boolean attempt(String what, Runnable action) {
     try {
       action.run();
@@ -161,11 +183,21 @@ final class BoundContext {
       for (BindTargets.PropertiesBean bean : trial.keysByBean(keys).keySet()) {
         if (rebinder != null && !bean.isImmutable()) {
           failedBeans.remove(bean.name());
-          if (!attempt("Binding " + bean.name(), () -> rebinder.rebind(bean.name()))) {
+          if (!attempt("Binding " + bean.name(), () -> rebind(rebinder, bean))) {
             failedBeans.add(bean.name());
           }
         }
       }
+    }
+
+    private void rebind(ConfigurationPropertiesRebinder rebinder, BindTargets.PropertiesBean bean) {
+      if (bean.needsArguments()
+          && canRebind(bean)
+          && rebinder.getBeanNames().contains(bean.name())) {
+        // Spring Boot skips such a bean for good if its prefix had no property at the start.
+        trial.bindInPlace(bean);
+      }
+      rebinder.rebind(bean.name());
     }
 
     boolean canRebind(BindTargets.PropertiesBean bean) {

@@ -14,7 +14,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /** Which configured properties refer to others, as in {@code cart.size=${shop.limit}}. */
 final class Placeholders {
 
-  private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:${}]+)");
+  static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:${}]+)");
 
   private final Map<ConfigurationPropertyName, List<ConfigurationPropertyName>> users =
       new HashMap<>();

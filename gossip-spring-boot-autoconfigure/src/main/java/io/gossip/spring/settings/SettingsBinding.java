@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,12 +28,15 @@ final class SettingsBinding {
   /** The values that are accepted, and why the others are not, by key. */
   record Choice(Map<String, String> accepted, Map<String, String> refusals) {}
 
+  private static final long LISTENER_MILLIS = 500;
   private static final Logger log = LoggerFactory.getLogger(SettingsBinding.class);
 
   final SettingKeys keys;
   final SettingsSource source = new SettingsSource();
   final LongAdder failures = new LongAdder();
   final List<BoundContext> contexts = new CopyOnWriteArrayList<>();
+  private final Lock telling = new ReentrantLock();
+  private final LogLevels logLevels = new LogLevels();
   private Map<String, String> offered = Map.of();
   private volatile Map<String, String> refusals = Map.of();
 
@@ -91,23 +97,31 @@ final class SettingsBinding {
   synchronized void add(BoundContext context, Supplier<@Nullable Map<String, String>> stored) {
     contexts.add(context);
     accept(Objects.requireNonNullElse(stored.get(), offered));
-    source.placeIn(context.context.getEnvironment());
+
     context.createdWith(source.values());
   }
 
   /** Lets a context follow, now that its beans exist. */
-  synchronized void start(BoundContext context) {
-    context.start();
-    follow();
+  void start(BoundContext context) {
+    synchronized (this) {
+      context.start();
+      follow();
+    }
+    tell();
   }
 
   /** Binds what the node holds now, and returns whether a value has changed. */
-  synchronized boolean apply(Settings table) {
-    Map<String, String> values = allowed(table.entries());
-    if (!values.equals(offered)) {
-      accept(values);
+  boolean apply(Settings table) {
+    boolean hasChanged;
+    synchronized (this) {
+      Map<String, String> values = allowed(table.entries());
+      if (!values.equals(offered)) {
+        accept(values);
+      }
+      hasChanged = follow();
     }
-    return follow();
+    tell();
+    return hasChanged;
   }
 
   /** Returns why allowed keys are not accepted. */
@@ -125,7 +139,9 @@ final class SettingsBinding {
         });
     offered = values;
     refusals = choice.refusals;
+    logLevels.follow(source.values().keySet(), choice.accepted.keySet());
     source.set(choice.accepted);
+    contexts.forEach(each -> source.placeIn(each.context.getEnvironment()));
   }
 
   private boolean follow() {
@@ -134,5 +150,27 @@ final class SettingsBinding {
       hasChanged |= each.follow(source.values());
     }
     return hasChanged;
+  }
+
+  /**
+   * Calls listeners on one thread at a time. A listener may need a lock that a writer holds, so the
+   * writer waits only briefly, and then leaves its events to the thread of that listener.
+   */
+  private void tell() {
+    do {
+      try {
+        if (!telling.tryLock() && !telling.tryLock(LISTENER_MILLIS, TimeUnit.MILLISECONDS)) {
+          return;
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return;
+      }
+      try {
+        contexts.forEach(BoundContext::tell);
+      } finally {
+        telling.unlock();
+      }
+    } while (contexts.stream().anyMatch(BoundContext::hasUntold));
   }
 }

@@ -3,7 +3,9 @@ package io.gossip.spring.settings;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -20,27 +22,38 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
 
   static final String NAME = "gossipSettings";
 
-  private volatile Map<String, String> values = Map.of();
-  private volatile Map<ConfigurationPropertyName, String> byName = Map.of();
+  private record Content(
+      Map<String, String> values, Map<ConfigurationPropertyName, String> byName) {}
+
+  private final AtomicReference<Content> content;
 
   SettingsSource() {
+    this(new AtomicReference<>(new Content(Map.of(), Map.of())));
+  }
+
+  private SettingsSource(AtomicReference<Content> content) {
     super(NAME);
+    this.content = content;
   }
 
   Map<String, String> values() {
-    return values;
+    return content().values;
   }
 
   void set(Map<String, String> accepted) {
     Map<ConfigurationPropertyName, String> named = new HashMap<>();
     accepted.forEach((key, value) -> named.put(SettingKeys.parse(key), value));
-    byName = named;
-    values = Collections.unmodifiableMap(new TreeMap<>(accepted));
+    content.set(new Content(Collections.unmodifiableMap(new TreeMap<>(accepted)), named));
   }
 
   /** Puts this source directly below the environment variables. */
   void placeIn(ConfigurableEnvironment environment) {
-    MutablePropertySources sources = environment.getPropertySources();
+    // After two threads have used a Binder at once, Spring Boot keeps the names of a source for
+    // good. It reads those of a new object.
+    new SettingsSource(content).placeIn(environment.getPropertySources());
+  }
+
+  void placeIn(MutablePropertySources sources) {
     PropertySource<?> above =
         sources.get(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
     if (above == null) {
@@ -66,7 +79,7 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
 
   @Override
   public String[] getPropertyNames() {
-    return values.keySet().toArray(String[]::new);
+    return values().keySet().toArray(String[]::new);
   }
 
   @Override
@@ -76,10 +89,15 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
 
   @Override
   public @Nullable Object getProperty(String key) {
-    String exact = values.get(key);
+    Content now = content();
+    String exact = now.values.get(key);
     // Spring first asks for a whole placeholder with its default, such as "shop.limit:5".
-    return exact != null || byName.isEmpty() || key.indexOf(':') >= 0
+    return exact != null || now.byName.isEmpty() || key.indexOf(':') >= 0
         ? exact
-        : byName.get(SettingKeys.parse(key));
+        : now.byName.get(SettingKeys.parse(key));
+  }
+
+  private Content content() {
+    return Objects.requireNonNull(content.get());
   }
 }

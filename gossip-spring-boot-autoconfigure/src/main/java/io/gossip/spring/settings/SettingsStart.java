@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
@@ -24,11 +26,14 @@ public final class SettingsStart
         SmartInitializingSingleton,
         DisposableBean {
 
+  private static final Logger log = LoggerFactory.getLogger(SettingsStart.class);
+
   final GossipSettingsProperties properties;
   final SettingsBinding binding;
   final @Nullable SettingsFile file;
   private final BoundContext context;
   private volatile boolean isDue;
+  private volatile boolean hasBeans;
 
   /**
    * Takes the settings of a file.
@@ -86,12 +91,20 @@ public final class SettingsStart
   @Override
   public void afterSingletonsInstantiated() {
     addSettings();
+    hasBeans = true;
     binding.start(context);
   }
 
   @Override
   public void destroy() {
     binding.contexts.remove(context);
+    if (!hasBeans && file != null && !binding.source.values().isEmpty()) {
+      log.warn(
+          "The start has failed with the settings {} of {}. If one of them is the cause, override"
+              + " it on the command line, and then set it again",
+          binding.source.values().keySet(),
+          properties.file());
+    }
   }
 
   @Override

@@ -10,15 +10,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.TypeMismatchException;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
@@ -32,6 +34,9 @@ import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.ConverterNotFoundException;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertyResolver;
+import org.springframework.core.env.PropertySourcesPropertyResolver;
+import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.validation.Validator;
@@ -72,7 +77,7 @@ public final class TrialBinding {
   /** Returns the reasons by key, if these values were all the settings. */
   Map<String, String> refusals(Map<String, String> values) {
     Map<String, String> refusals = new TreeMap<>();
-    values.forEach((key, value) -> checkInjections(key, value, refusals));
+    checkInjections(values, refusals);
     keysByBean(values.keySet())
         .forEach(
             (bean, keys) -> {
@@ -101,20 +106,55 @@ public final class TrialBinding {
     return found;
   }
 
-  private void checkInjections(String key, String value, Map<String, String> refusals) {
-    ConfigurationPropertyName name = SettingKeys.parse(key);
-    for (BindTargets.Injection injection : targets.obtain().injections) {
-      if (injection.property().equals(name)) {
-        try {
-          context
-              .getBeanFactory()
-              .getTypeConverter()
-              .convertIfNecessary(value, injection.type().getType(), injection.type());
-        } catch (TypeMismatchException e) {
-          refusals.put(key, key + needs(injection.type()));
-        }
-      }
+  /** Binds the present properties to the bean itself. */
+  void bindInPlace(PropertiesBean bean) {
+    binder(context.getEnvironment().getPropertySources())
+        .bind(
+            bean.prefix(),
+            Bindable.ofInstance(context.getBean(bean.name())),
+            bean.annotation().ignoreInvalidFields() ? new IgnoreErrorsBindHandler() : null);
+  }
+
+  private Binder binder(MutablePropertySources sources) {
+    return new Binder(
+        ConfigurationPropertySources.from(sources),
+        new PropertySourcesPlaceholdersResolver(sources),
+        conversion.obtain(),
+        context.getBeanFactory()::copyRegisteredEditorsTo);
+  }
+
+  private void checkInjections(Map<String, String> values, Map<String, String> refusals) {
+    if (values.isEmpty()) {
+      return;
     }
+    Placeholders placeholders = new Placeholders(context.getEnvironment());
+    PropertyResolver resolver = new PropertySourcesPropertyResolver(sourcesWith(values, true));
+    values.forEach(
+        (key, value) -> {
+          for (ConfigurationPropertyName name : placeholders.affectedBy(key)) {
+            for (Injection injection : targets.obtain().injections.getOrDefault(name, List.of())) {
+              String need = injection.check(name, value, resolver::resolvePlaceholders);
+              if (need != null) {
+                refusals.put(key, key + " needs " + need);
+              }
+            }
+          }
+        });
+  }
+
+  /** Returns the property sources with these settings, above all others or in their usual place. */
+  private MutablePropertySources sourcesWith(Map<String, String> values, boolean isOnTop) {
+    SettingsSource tried = new SettingsSource();
+    tried.set(values);
+    MutablePropertySources sources =
+        new MutablePropertySources(context.getEnvironment().getPropertySources());
+    sources.remove("configurationProperties"); // a view of all sources, with the present settings
+    if (isOnTop) {
+      sources.addFirst(tried);
+    } else {
+      tried.placeIn(sources);
+    }
+    return sources;
   }
 
   private static String needs(TypeDescriptor type) {
@@ -137,6 +177,26 @@ public final class TrialBinding {
             context
                 .getBeanFactory()
                 .createBean(ClassUtils.resolveClassName(VALIDATOR, context.getClassLoader())));
+  }
+
+  private static <T> Bindable<T> withoutConstructor(Class<T> type) {
+    return Bindable.of(type)
+        .withSuppliedValue(SingletonSupplier.of(() -> new SpringObjenesis().newInstance(type)))
+        .withBindMethod(BindMethod.JAVA_BEAN);
+  }
+
+  /** For a copy whose constructor has not run, so that its setters may fail with any value. */
+  private static final class TypesOnly implements BindHandler {
+
+    @Override
+    public @Nullable Object onFailure(
+        ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
+        throws Exception {
+      if (error instanceof ConversionFailedException || error instanceof BindException) {
+        throw error;
+      }
+      return null;
+    }
   }
 
   /** Finds the values that one bean does not take. */
@@ -216,20 +276,20 @@ public final class TrialBinding {
           + "): send a value that this class accepts";
     }
 
+    /** The values must be good for other members, and with what overrides some of them here. */
     private @Nullable BindException bind(List<String> keys) {
-      SettingsSource tried = new SettingsSource();
-      tried.set(keys.stream().collect(Collectors.toMap(key -> key, values::get)));
-      MutablePropertySources sources =
-          new MutablePropertySources(context.getEnvironment().getPropertySources());
-      sources.remove("configurationProperties"); // a view of all sources, with the present settings
-      sources.addFirst(tried);
-      Binder binder =
-          new Binder(
-              ConfigurationPropertySources.from(sources),
-              new PropertySourcesPlaceholdersResolver(sources),
-              conversion.obtain(),
-              context.getBeanFactory()::copyRegisteredEditorsTo);
+      Map<String, String> tried = keys.stream().collect(Collectors.toMap(key -> key, values::get));
+      BindException failure = bind(sourcesWith(tried, true));
+      return failure != null || keys.size() < 2 ? failure : bind(sourcesWith(tried, false));
+    }
+
+    private @Nullable BindException bind(MutablePropertySources sources) {
+      Binder binder = binder(sources);
       try {
+        if (bean.needsArguments()) {
+          binder.bind(bean.prefix(), withoutConstructor(bean.type()), new TypesOnly());
+          return null;
+        }
         Object copy =
             binder.bind(bean.prefix(), Bindable.of(bean.type()), handler(null)).orElse(null);
         if (copy instanceof Validator own) {

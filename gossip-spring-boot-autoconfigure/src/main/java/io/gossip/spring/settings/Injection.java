@@ -1,0 +1,98 @@
+package io.gossip.spring.settings;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
+
+/**
+ * The text of an annotation that has placeholders.
+ *
+ * @param need what the resolved text has to be
+ * @param reader throws if Spring could not use the resolved text
+ */
+record Injection(String text, String need, Consumer<String> reader) {
+
+  private static final Pattern LITERAL = Pattern.compile("-?\\d+(\\.\\d+)?|true|false");
+
+  /** Returns the texts of a schedule. */
+  static List<Injection> of(Scheduled task) {
+    String pause = "a duration above 0";
+    Consumer<String> positive =
+        text -> Assert.isTrue(DurationFormatterUtils.detectAndParse(text).toNanos() > 0, pause);
+    return List.of(
+        new Injection(
+            task.cron(),
+            "a cron expression",
+            text ->
+                Assert.isTrue(
+                    text.equals(Scheduled.CRON_DISABLED) || CronExpression.isValidExpression(text),
+                    "cron")),
+        new Injection(task.zone(), "a time zone", StringUtils::parseTimeZoneString),
+        new Injection(
+            task.initialDelayString(), "a duration", DurationFormatterUtils::detectAndParse),
+        new Injection(task.fixedDelayString(), pause, positive),
+        new Injection(task.fixedRateString(), pause, positive));
+  }
+
+  /** Returns the properties that the text refers to. */
+  Stream<ConfigurationPropertyName> properties() {
+    return Placeholders.REFERENCE
+        .matcher(text)
+        .results()
+        .map(used -> SettingKeys.parse(used.group(1)));
+  }
+
+  /**
+   * Returns what a value has to be; {@code null} if it is good.
+   *
+   * @param property the one of {@link #properties} that changes with the value
+   * @param resolver resolves placeholders with the value
+   */
+  @Nullable String check(
+      ConfigurationPropertyName property, String value, UnaryOperator<String> resolver) {
+    String literal = checkInExpression(property, value);
+    if (literal != null) {
+      return literal;
+    }
+    try {
+      String resolved = resolver.apply(text);
+      if (resolved.contains("#{") && !text.contains("#{") && !LITERAL.matcher(value).matches()) {
+        return "a number, true or false, because the configuration uses it in an expression";
+      }
+      if (!resolved.contains("${") && !resolved.contains("#{")) {
+        reader.accept(resolved);
+      }
+      return null;
+    } catch (RuntimeException e) {
+      return need;
+    }
+  }
+
+  /**
+   * Spring puts the value into the expression before it parses that, so the value could be code.
+   */
+  private @Nullable String checkInExpression(ConfigurationPropertyName property, String value) {
+    for (MatchResult used : Placeholders.REFERENCE.matcher(text).results().toList()) {
+      int start = text.lastIndexOf("#{", used.start());
+      if (start >= 0 && SettingKeys.parse(used.group(1)).equals(property)) {
+        boolean isQuoted =
+            StringUtils.countOccurrencesOf(text.substring(start, used.start()), "'") % 2 == 1;
+        if (isQuoted ? value.contains("'") : !LITERAL.matcher(value).matches()) {
+          return (isQuoted ? "a text without apostrophes" : "a number, true or false")
+              + ", because a bean uses it in an expression";
+        }
+      }
+    }
+    return null;
+  }
+}
