@@ -2,7 +2,9 @@ package io.gossip.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.Meter;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,8 @@ class MetersPageTest {
 
   @Test
   void tagsHaveFewValues() {
-    assertThat(application.meters()).hasSizeLessThan(250);
+    Predicate<Meter> ofSettings = meter -> meter.getId().getName().startsWith("gossip.settings.");
+    assertThat(application.meters()).filteredOn(ofSettings.negate()).hasSizeLessThan(250);
+    assertThat(application.meters()).filteredOn(ofSettings).hasSize(8);
   }
 }
