@@ -15,13 +15,19 @@ import io.gossip.revocation.Revocation.Kind;
 import io.gossip.revocation.StoredRevocations;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException.Reason;
+import io.gossip.swim.ListConfirmation;
 import io.gossip.swim.SwimStats;
+import io.gossip.wire.Header;
+import io.gossip.wire.Signature;
+import io.gossip.wire.SignedBytes;
+import io.gossip.wire.TableEntry;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -214,12 +220,48 @@ class RevocationsTest {
   }
 
   @Test
+  void aHolderWithALateClockDoesNotMakeAFreshListOld() {
+    Revocations a = holder("a").revocations();
+    a.confirm(Duration.ZERO);
+    Instant fresh = a.list().confirmedAt().orElseThrow();
+    receiveLateConfirmation(a);
+    assertThat(a.list().confirmedAt()).contains(fresh);
+  }
+
+  @Test
+  void holdersWhoseClocksDifferDoNotAnswerEachConfirmation() {
+    Revocations a = holder("a").revocations();
+    a.confirm(Duration.ofMinutes(10));
+    receiveLateConfirmation(a);
+    a.confirm(Duration.ofMinutes(10));
+    assertThat(a.stored().signed()).extracting(Setting::writer).containsExactly("late");
+    a.confirm(Duration.ZERO);
+    assertThat(a.stored().signed()).extracting(Setting::writer).containsExactly("a");
+  }
+
+  @Test
   void subjectsHaveOneSpelling() {
     assertThat(new Revocation(Kind.SERIAL, "00:0A:FF", Instant.MAX).subject()).isEqualTo("aff");
     assertThat(new Revocation(Kind.CERTIFICATE, "AB:".repeat(31) + "AB", Instant.MAX).subject())
         .isEqualTo("ab".repeat(32));
     assertThatThrownBy(() -> Revocation.member("*", Instant.MAX))
         .hasMessageContaining("but was '*'");
+  }
+
+  /** Gives the node what a holder signs whose clock is an hour late. */
+  private static void receiveLateConfirmation(Revocations node) {
+    long millis = System.currentTimeMillis() - 3_600_000;
+    TableEntry entry =
+        node.stored()
+            .signed()
+            .get(0)
+            .toEntry()
+            .orElseThrow()
+            .next(ListConfirmation.of(Map.of(), millis).value(), millis, "late");
+    byte[] signature =
+        KEY.holder().sign(SignedBytes.tableEntry(Header.clusterHash("loopback-test"), entry));
+    Setting signed = Setting.of(entry.withSignature(new Signature(signature)));
+    assertThat(node.restore(new StoredRevocations(List.of(signed), List.of(), null))).isEmpty();
   }
 
   private GossipNode holder(String id) {

@@ -82,7 +82,8 @@ public final class RevocationStore {
   /** Returns what is in force. */
   public RevocationList list() {
     Current known = current;
-    return isValid(known) ? known.list : update();
+    // Each look-up of a service comes here, so a node without revocations reads no clock.
+    return changes.get() == 0 || isValid(known) ? known.list : update();
   }
 
   /** Asks a source, and takes its answer. */
@@ -193,7 +194,9 @@ public final class RevocationStore {
         && !last.equals(confirmation)
         && isPlausible(Instant.ofEpochMilli(last.millis()))) {
       confirmation = last;
-      confirmedAt = notAfterNow(Instant.ofEpochMilli(last.millis()));
+      // Another holder of the key may have a clock that is late.
+      long known = confirmedAt == null ? 0 : confirmedAt.toEpochMilli();
+      confirmedAt = notAfterNow(Instant.ofEpochMilli(Math.max(known, last.millis())));
     }
     List<Revocation> entries =
         Stream.concat(RevocationWriter.read(values).stream(), answer.stream())

@@ -33,6 +33,11 @@ public final class RevocationWriter {
   private final Clock clock;
   private @Nullable Long incompleteSince;
 
+  /**
+   * When this node has last confirmed. Holders whose clocks differ would else answer each other.
+   */
+  private long confirmedMillis;
+
   RevocationWriter(TableCopy copy, Clock clock) {
     this.copy = copy;
     this.clock = clock;
@@ -89,7 +94,7 @@ public final class RevocationWriter {
     ListConfirmation last = ListConfirmation.in(copy.values());
     if (last == null || isComplete()) {
       incompleteSince = null;
-      if (last == null || Math.abs(clock.millis() - last.millis()) >= interval.toMillis()) {
+      if (last == null || (isOld(last.millis(), interval) && isOld(confirmedMillis, interval))) {
         write(Map.of(), true);
       }
     } else if (incompleteSince == null) {
@@ -152,7 +157,8 @@ public final class RevocationWriter {
               + ": lift some, or list only those of this cluster");
     }
     if (confirms) {
-      changes.put(ListConfirmation.KEY, ListConfirmation.of(after, clock.millis()).value());
+      confirmedMillis = clock.millis();
+      changes.put(ListConfirmation.KEY, ListConfirmation.of(after, confirmedMillis).value());
     }
     return copy.write(changes);
   }
@@ -162,6 +168,10 @@ public final class RevocationWriter {
     Map<String, String> values = copy.values();
     ListConfirmation last = ListConfirmation.in(values);
     return last != null && last.confirms(values);
+  }
+
+  private boolean isOld(long millis, Duration interval) {
+    return Math.abs(clock.millis() - millis) >= interval.toMillis();
   }
 
   private boolean hasEnded(Revocation entry) {
