@@ -224,7 +224,12 @@ public final class RevocationMonitor implements SmartLifecycle {
   /** An authority that has lost its list must not sign that nothing is revoked. */
   private void confirm() {
     boolean knowsList = file == null || file.wasRead() || node.revocations().list().revision() > 0;
-    if (isWritable() && knowsList && fetched.isDone() && !fetched.isCompletedExceptionally()) {
+    boolean isFetched = fetched.isDone() && !fetched.isCompletedExceptionally();
+    // Its seeds may be started only when it is ready, so it must not wait for them.
+    boolean wouldRefuseAlone =
+        properties.whenStale() == GossipRevocationProperties.WhenStale.REFUSE
+            && node.members().members().size() == 1;
+    if (isWritable() && knowsList && (isFetched || wouldRefuseAlone)) {
       node.revocations().confirm(properties.interval());
     }
   }

@@ -92,7 +92,10 @@ final class SourcePoller implements MessageListener {
 
   @Override
   public void onMissed(MissedMessages missed) {
-    askHere();
+    // Otherwise each message of a revoked member would make all members call the issuer.
+    if (missed.reason() != MissedMessages.Reason.REVOKED) {
+      askHere();
+    }
   }
 
   boolean hasSource() {

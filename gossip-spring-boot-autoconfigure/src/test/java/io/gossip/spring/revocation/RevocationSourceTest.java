@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.membership.NodeId;
+import io.gossip.message.MissedMessages;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.Cluster;
@@ -13,6 +15,8 @@ import io.gossip.spring.lifecycle.LocalService;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -172,19 +176,40 @@ class RevocationSourceTest {
   @Test
   void authorityWithADamagedFileDoesNotSignThatNothingIsRevoked() throws Exception {
     Path file = Files.writeString(folder.resolve("list"), "gossip-revocations 1\nsig");
-    SslBundles bundles =
-        new DefaultSslBundleRegistry(
-            "key",
-            bundle(
-                certificate().algorithm(CertificateBuilder.Algorithm.ed25519).buildSelfSigned()));
-    bare.withBean(SslBundles.class, () -> bundles)
-        .withPropertyValues("gossip.revocation.authority=key", "gossip.revocation.file=" + file)
+    keyHolder()
+        .withPropertyValues("gossip.revocation.file=" + file)
         .run(
             context -> {
               assertThat(revocations(context).list().confirmedAt()).isEmpty();
               Files.delete(file);
               soon().until(() -> revocations(context).list().isComplete());
             });
+  }
+
+  @Test
+  void authorityThatStartsBeforeItsSeedsDoesNotRefuseTraffic() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      keyHolder()
+          .withPropertyValues(
+              "gossip.seeds=127.0.0.1:" + silent.getLocalPort(),
+              "gossip.join.startup-timeout=0s",
+              "gossip.revocation.startup-timeout=0s",
+              "gossip.revocation.when-stale=refuse")
+          .run(context -> assertThat(revocations(context).whyRefusing()).isEmpty());
+    }
+  }
+
+  @Test
+  void droppedMessagesOfARevokedMemberDoNotMakeTheSourceBeAsked() {
+    runner.run(
+        context -> {
+          issuer.add(Revocation.member("c", LATER));
+          SourcePoller poller = context.getBean(RevocationMonitor.class).poller();
+          poller.onMissed(new MissedMessages(MissedMessages.Reason.REVOKED, new NodeId("b"), 1));
+          await()
+              .during(Duration.ofMillis(700))
+              .until(() -> revocations(context).list().entries().isEmpty());
+        });
   }
 
   @Test
@@ -218,6 +243,13 @@ class RevocationSourceTest {
       throw new IOException("issuer is down");
     }
     return issuer;
+  }
+
+  private ApplicationContextRunner keyHolder() throws Exception {
+    X509Bundle key =
+        certificate().algorithm(CertificateBuilder.Algorithm.ed25519).buildSelfSigned();
+    return bare.withBean(SslBundles.class, () -> new DefaultSslBundleRegistry("key", bundle(key)))
+        .withPropertyValues("gossip.revocation.authority=key");
   }
 
   private static CertificateBuilder certificate() {
