@@ -59,6 +59,11 @@ public final class ServiceAnnouncement {
       announcer.get().announce();
     }
     service.serving();
+    synchronized (othersLock) {
+      if (refusing) { // other registries list it since the web server has started
+        announcer.get().readiness(false);
+      }
+    }
   }
 
   void readiness(boolean accepting) {

@@ -36,6 +36,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
@@ -43,6 +44,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
 
 /** A shop that signs the list, a stock that obeys it, and a mailer whose node only holds it. */
 @Tag("once")
@@ -108,6 +110,8 @@ class RevocationTest {
     assertThat(isBalanced("mailer")).isTrue();
     assertThat(isBalanced("frozen")).isTrue();
     soon().until(() -> changes(events).equals(List.of(1)));
+    Shop gateway = shop.getBean(Shop.class);
+    soon().until(() -> gateway.mailersAtHeartbeat == 1);
 
     assertThat(actuator.text(POST, PATH, entry("member", "mailer-*", "1h")))
         .contains("\"heldByOthers\":true");
@@ -120,6 +124,7 @@ class RevocationTest {
         .until(
             () -> actuator.get("/gossip").toString().contains("member mailer-* is revoked until"));
     soon().until(() -> changes(events).equals(List.of(1, 0)));
+    soon().until(() -> gateway.mailersAtHeartbeat == 0);
     assertThat(events.of(RevocationsChangedEvent.class))
         .flatMap(RevocationsChangedEvent::added)
         .extracting(Revocation::subject)
@@ -131,6 +136,7 @@ class RevocationTest {
     assertThat(isBalanced("mailer")).isTrue();
     assertThat(isBalanced("frozen")).isTrue();
     soon().until(() -> changes(events).equals(List.of(1, 0, 1)));
+    soon().until(() -> gateway.mailersAtHeartbeat == 1);
   }
 
   @Test
@@ -203,7 +209,14 @@ class RevocationTest {
   @org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient(
       name = "frozen",
       configuration = FrozenList.class)
-  static class Shop {}
+  static class Shop {
+    volatile int mailersAtHeartbeat;
+
+    @EventListener
+    public void onHeartbeat(HeartbeatEvent event) {
+      mailersAtHeartbeat = ((DiscoveryClient) event.getSource()).getInstances("mailer").size();
+    }
+  }
 
   static class OnlyTheNode {
 
