@@ -1,10 +1,9 @@
 package io.gossip.spring.flag;
 
+import io.gossip.wire.Sha256;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +37,7 @@ record Percentage(int perMillion) {
    * Returns a number below a million. It must never change: members of all versions have to agree.
    */
   static long bucket(String flag, String targetingKey) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256")
-              .digest((flag + '\n' + targetingKey).getBytes(StandardCharsets.UTF_8));
-      return Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), MILLION);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM must have SHA-256", e);
-    }
+    byte[] hash = Sha256.of((flag + '\n' + targetingKey).getBytes(StandardCharsets.UTF_8));
+    return Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), MILLION);
   }
 }

@@ -4,6 +4,7 @@ import io.gossip.Revocations;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;
 import io.gossip.setting.SettingRefusedException;
+import io.gossip.spring.settings.SettingsService;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -73,7 +74,8 @@ public final class ClusterRevocations {
               : "this application cannot sign: use a member that has the private key in the SSL"
                   + " bundle of gossip.revocation.authority");
     }
-    boolean hasOthers = monitor.node().members().members().size() > 1;
+    boolean hasOthers =
+        SettingsService.hasOtherHolder(monitor.node().id(), monitor.node().members().members());
     CompletionStage<Void> held = change.apply(monitor.node().revocations());
     monitor.check();
     boolean stored = monitor.save();

@@ -180,8 +180,11 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     return node != null && hasOtherHolder(node.id(), node.members().members());
   }
 
-  /** Members of the first protocol version hold no settings, and a write does not wait for them. */
-  static boolean hasOtherHolder(NodeId self, Collection<Member> members) {
+  /**
+   * Members of the first protocol version hold no settings or revocations, and a write does not
+   * wait for them.
+   */
+  public static boolean hasOtherHolder(NodeId self, Collection<Member> members) {
     return members.stream()
         .anyMatch(each -> !each.id().equals(self) && Protocol.hasBroadcasts(each.protocol()));
   }
