@@ -18,6 +18,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -93,7 +94,8 @@ public class RefusalBenchmark {
               "benchmark-", 10, stats, new Membership(0, 0, self, List.of(self), List.of()));
       dispatcher.open();
       try {
-        shell = Shell.start(settings, dispatcher, protection, stats);
+        shell =
+            Shell.start(settings, NodeParts.of(settings, dispatcher, protection, stats, Map.of()));
       } catch (ShellStartException e) {
         throw new IllegalStateException(e);
       }
