@@ -112,7 +112,7 @@ class DashboardSizeTest {
     browser.size(400, 900);
     assertThat(browser.run("return document.documentElement.scrollWidth").asInt())
         .isLessThanOrEqualTo(400);
-    assertThat(tops(browser, "main > section:not([hidden]), .columns > section"))
+    assertThat(tops(browser, "main > section:not([hidden]), .columns > section:not([hidden])"))
         .as("one below the other")
         .hasSize(8)
         .doesNotHaveDuplicates()
