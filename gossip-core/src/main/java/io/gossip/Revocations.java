@@ -40,9 +40,9 @@ public interface Revocations {
   CompletionStage<Void> lift(Revocation.Kind kind, String subject);
 
   /**
-   * Signs that the list of this node is the whole one now, if it has changed or the last
-   * confirmation is older than {@code interval}. An authority without a source calls this every
-   * second or so, from the end of {@link #fetch} on.
+   * Signs that the list of this node is the whole one now, if the last confirmation is older than
+   * {@code interval}, or has not matched the list for ten seconds. An authority without a source
+   * calls this every second or so, from the end of {@link #fetch} on.
    *
    * @throws SettingRefusedException if this node cannot sign or is not running
    */

@@ -2,11 +2,10 @@ package io.gossip.sim;
 
 import io.gossip.swim.Signer;
 import io.gossip.wire.OwnerKey;
+import io.gossip.wire.Sha256;
 import io.gossip.wire.Signature;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * A signer that is fast enough for a world of hundreds of processes: its signature is a hash of key
@@ -21,7 +20,7 @@ public record SimSigner(OwnerKey key, boolean isRequired) implements Signer {
    * Returns a signer whose key is made from this name, and that refuses members that do not sign.
    */
   public static SimSigner of(String name) {
-    return new SimSigner(new OwnerKey(hash(bytes(name)), false), true);
+    return new SimSigner(new OwnerKey(Sha256.of(bytes(name)), false), true);
   }
 
   /** Returns this signer with a key that all processes of this name share. */
@@ -45,23 +44,11 @@ public record SimSigner(OwnerKey key, boolean isRequired) implements Signer {
   }
 
   private static Signature signature(OwnerKey owner, byte[] statement) {
-    byte[] half = hash(owner.bytes(), statement);
+    byte[] half = Sha256.of(owner.bytes(), statement);
     return new Signature(ByteBuffer.allocate(Signature.BYTES).put(half).put(half).array());
   }
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static byte[] hash(byte[]... parts) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (byte[] part : parts) {
-        digest.update(part);
-      }
-      return digest.digest();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }
