@@ -43,6 +43,7 @@
     <module>gossip-spring-boot-starter</module>
     <module>gossip-spring-boot-starter/test</module>
     <module>.ci/compatibility-tests</module>
+    <module>.ci/application-tests</module>
     <module>samples</module>
   </modules>
 
@@ -316,6 +317,7 @@
           <excludeArtifactId>
             <artifactId>gossip-spring-boot-starter-test</artifactId>
             <artifactId>gossip-compatibility</artifactId>
+            <artifactId>gossip-application-tests</artifactId>
             <artifactId>gossip-samples</artifactId>
             <artifactId>gossip-sample-admin</artifactId>
             <artifactId>gossip-sample-quickstart</artifactId>
