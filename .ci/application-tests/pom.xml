@@ -89,7 +89,8 @@
             <build.settings>${session.request.userSettingsFile.path}</build.settings>
             <build.global-settings>${session.request.globalSettingsFile.path}</build.global-settings>
             <build.repository>${settings.localRepository}</build.repository>
-            <build.offline>${settings.offline}</build.offline>
+            <!-- Alone, this value would be a Boolean, which Surefire refuses. -->
+            <build.network>offline=${settings.offline}</build.network>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -26,7 +26,7 @@ final class Build {
     ContextOverrides.Builder settings =
         ContextOverrides.create()
             .withUserSettings(true)
-            .offline(Boolean.getBoolean("build.offline"));
+            .offline("offline=true".equals(System.getProperty("build.network")));
     existing("build.settings").ifPresent(settings::withUserSettingsXmlOverride);
     existing("build.global-settings").ifPresent(settings::withGlobalSettingsXmlOverride);
     existing("build.repository").ifPresent(settings::withLocalRepositoryOverride);
