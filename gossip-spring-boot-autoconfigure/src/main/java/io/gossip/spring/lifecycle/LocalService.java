@@ -50,7 +50,10 @@ public final class LocalService {
   private boolean announced;
   private boolean serving;
   private boolean leaving;
-  private int webPort;
+
+  /** {@code null} without a web server, and 0 for a container whose port is not known. */
+  private @Nullable Integer webPort;
+
   private @Nullable Integer managementPort;
   private @Nullable Integer grpcPort;
   private @Nullable Boolean accepting;
@@ -340,15 +343,21 @@ public final class LocalService {
       known.putAll(ManagementMetadata.of(environment, managementPort, definition.scheme()));
     }
     known.putAll(registered);
-    ServiceDefinition defined = definition.withGrpcPort(grpcPort);
-    ServiceRecord own = defined.record(memberHost(), webPort, status(), known);
+    ServiceRecord own = record(known);
     List<String> others = new ArrayList<>(registeredElsewhere.get());
     others.remove(AddressText.of(own.host(), own.port()));
     if (others.isEmpty()) {
       return own;
     }
     known.put(ServiceRecord.REGISTERED_AT, String.join(",", others));
-    return defined.record(memberHost(), webPort, status(), known);
+    return record(known);
+  }
+
+  private ServiceRecord record(Map<String, String> known) {
+    ServiceDefinition defined = definition.withGrpcPort(grpcPort);
+    return webPort == null
+        ? MainPort.addTo(defined.record(memberHost(), 0, status(), known), environment)
+        : defined.record(memberHost(), webPort, status(), known);
   }
 
   private String memberHost() {

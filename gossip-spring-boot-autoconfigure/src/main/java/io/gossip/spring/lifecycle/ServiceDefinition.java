@@ -39,7 +39,7 @@ public record ServiceDefinition(
     Map<String, String> metadata,
     ServiceStatus initialStatus) {
 
-  private static final String GRPC = "grpc";
+  static final String GRPC = "grpc";
   private static final String GROUP = "gossip.instance.";
   private static final String LONGEST_ADDRESS = "ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255";
 
@@ -64,7 +64,9 @@ public record ServiceDefinition(
     check(properties.weight() >= 0, "weight", properties.weight(), "must not be negative");
     Map<String, Integer> ports = new TreeMap<>(properties.ports());
     Integer grpc = environment.getProperty("spring.grpc.server.port", Integer.class);
-    if (grpc != null && grpc > 0) {
+    if (grpc != null
+        && grpc > 0
+        && environment.getProperty("spring.grpc.server.enabled", Boolean.class, true)) {
       ports.putIfAbsent(GRPC, grpc);
     }
     ports.forEach(

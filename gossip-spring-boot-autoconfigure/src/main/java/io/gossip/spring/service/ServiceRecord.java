@@ -251,6 +251,22 @@ public record ServiceRecord(
     return host.indexOf(':') < 0 ? host : "[" + host + "]";
   }
 
+  /** Returns the same service with another scheme and port. */
+  public ServiceRecord at(String newScheme, int newPort) {
+    return new ServiceRecord(
+        serviceId,
+        instanceId,
+        host,
+        newPort,
+        newScheme,
+        status,
+        weight,
+        version,
+        region,
+        ports,
+        metadata);
+  }
+
   /** Returns the same service with another status. */
   public ServiceRecord with(ServiceStatus newStatus) {
     return new ServiceRecord(

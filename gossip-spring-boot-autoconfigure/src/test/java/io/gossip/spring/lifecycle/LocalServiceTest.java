@@ -74,6 +74,49 @@ class LocalServiceTest {
   }
 
   @Test
+  void aServerWithOnlyAGrpcPortIsCalledThere() {
+    LocalService service = service("gossip.instance.ports.admin", "7000");
+    service.grpcServer(9090);
+    service.announce();
+    assertThat(node.state())
+        .containsEntry("service.port", "9090")
+        .containsEntry("service.port.grpc", "9090")
+        .containsEntry("service.scheme", "http");
+  }
+
+  @Test
+  void aServerWithOnlyAnotherNamedPortIsCalledThere() {
+    environment.setProperty("spring.grpc.server.ssl.bundle", "own");
+    assertThat(service("gossip.instance.ports.rsocket", "7000").record().uri())
+        .hasPort(7000)
+        .hasScheme("http");
+  }
+
+  @Test
+  void aGrpcServerWithTlsIsSecureUnlessThePropertiesSayOtherwise() {
+    environment.setProperty("spring.grpc.server.port", "9090");
+    assertThat(service("spring.grpc.server.ssl.bundle", "own").record().scheme())
+        .isEqualTo("https");
+    assertThat(service("gossip.instance.secure", "false").record().scheme()).isEqualTo("http");
+  }
+
+  @Test
+  void callsForAWebServerNeverGoToTheGrpcPort() {
+    environment.setProperty("spring.grpc.server.port", "9090");
+    assertThat(up().record().port()).isEqualTo(8080);
+    LocalService inContainer = service();
+    inContainer.container(0); // the properties do not name its port
+    assertThat(inContainer.record().port()).isZero();
+    assertThat(service("gossip.instance.port", "80").record().port()).isEqualTo(80);
+  }
+
+  @Test
+  void aGrpcServerThatIsSwitchedOffHasNoPort() {
+    environment.setProperty("spring.grpc.server.port", "9090");
+    assertThat(service("spring.grpc.server.enabled", "false").record().hasPort()).isFalse();
+  }
+
+  @Test
   void leavingWinsOverTheOperatorAndTheOperatorOverReadiness() {
     LocalService service = up();
     service.override("OUT_OF_SERVICE", "a test");
