@@ -29,6 +29,11 @@ public final class InvalidServiceIdException extends RuntimeException {
 
   /** Returns a valid name that is similar. */
   public String proposal() {
+    return proposal(serviceId);
+  }
+
+  /** Returns a valid name that is similar to this text. */
+  public static String proposal(String serviceId) {
     String name =
         serviceId
             .toLowerCase(Locale.ROOT)

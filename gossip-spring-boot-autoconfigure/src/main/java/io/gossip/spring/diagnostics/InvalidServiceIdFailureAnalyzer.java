@@ -22,7 +22,7 @@ final class InvalidServiceIdFailureAnalyzer
     String action =
         "Set \"gossip.instance.service-id\" to \""
             + cause.proposal()
-            + "\", or rename the application. If it offers no service, set"
+            + "\". If the application offers no service, set"
             + " \"gossip.instance.register=false\": then it needs no service id.";
     return new FailureAnalysis(description, action, cause);
   }

@@ -2,6 +2,7 @@ package io.gossip.spring.lifecycle;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.AddressText;
+import io.gossip.spring.diagnostics.InvalidServiceIdException;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
 import io.gossip.spring.service.StatusCause;
@@ -44,6 +45,7 @@ public final class LocalService {
   private final GossipNode node;
   private final Environment environment;
   private final LocalServiceSettings settings;
+  private final boolean isOffered;
   private final Map<String, String> registered = new TreeMap<>();
 
   private ServiceDefinition definition;
@@ -77,11 +79,15 @@ public final class LocalService {
     this.environment = environment;
     this.definition = definition;
     this.settings = settings;
+    this.isOffered = settings.register() && ServiceRecord.isServiceId(definition.serviceId());
   }
 
-  /** Returns whether this application offers a service. If not, it only observes the cluster. */
+  /**
+   * Returns whether this application offers a service. If not, it is a member that only calls
+   * others: by choice, or because its name cannot be that of a service.
+   */
   public boolean isOffered() {
-    return settings.register();
+    return isOffered;
   }
 
   /** Returns whether the service is announced at the moment. */
@@ -144,6 +150,7 @@ public final class LocalService {
           leaving = false;
           serving = false;
           isLate = false;
+          warnIfNameIsInvalid();
         });
   }
 
@@ -370,7 +377,7 @@ public final class LocalService {
   }
 
   private void publish() {
-    if (!settings.register()) {
+    if (!isOffered) {
       return;
     }
     ServiceRecord wanted = announced ? record() : null;
@@ -442,6 +449,19 @@ public final class LocalService {
           definition.serviceId());
     }
     nameChecked = true;
+  }
+
+  private void warnIfNameIsInvalid() {
+    if (settings.register() && !isOffered && !nameChecked) {
+      nameChecked = true;
+      log.warn(
+          "The name '{}' (spring.application.name) cannot be the host of a URL, so this application"
+              + " offers no service in the cluster. It can call others, and its entries in other"
+              + " registries stay. Set gossip.instance.service-id={} and call it by that name, or set"
+              + " gossip.instance.register=false if it needs no calls through the cluster",
+          StatusCause.plain(definition.serviceId()),
+          InvalidServiceIdException.proposal(definition.serviceId()));
+    }
   }
 
   @Override

@@ -48,7 +48,7 @@ public record ServiceDefinition(
    *
    * @param buildVersion version from the build information, if there is any
    * @throws InvalidGossipPropertyException if a property has an invalid value
-   * @throws InvalidServiceIdException if the name of the service is invalid
+   * @throws InvalidServiceIdException if {@code gossip.instance.service-id} is invalid
    */
   public static ServiceDefinition of(
       GossipInstanceProperties properties,
@@ -96,18 +96,19 @@ public record ServiceDefinition(
         record(LONGEST_ADDRESS, 65_535, ServiceStatus.OUT_OF_SERVICE, automatic), state);
   }
 
+  /** Returns the name of the service, which is valid unless it is the application's own name. */
   private static String serviceId(GossipInstanceProperties properties, Environment environment) {
-    String id = properties.serviceId();
-    String property = GROUP + "service-id";
-    if (id == null) {
-      id = environment.getProperty("spring.application.name", "application");
-      property = "spring.application.name";
+    String own = properties.serviceId();
+    String id =
+        own == null ? environment.getProperty("spring.application.name", "application") : own;
+    if (ServiceRecord.isServiceId(id)) {
+      return id;
     }
-    if (!ServiceRecord.isServiceId(id)) {
-      if (!properties.register()) {
-        return "application"; // it is never announced
-      }
-      throw new InvalidServiceIdException(id, property);
+    if (!properties.register()) {
+      return "application"; // it is never announced
+    }
+    if (own != null) {
+      throw new InvalidServiceIdException(own, GROUP + "service-id");
     }
     return id;
   }

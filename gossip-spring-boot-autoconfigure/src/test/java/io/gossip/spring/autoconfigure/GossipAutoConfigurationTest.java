@@ -339,8 +339,8 @@ class GossipAutoConfigurationTest {
         InvalidGossipPropertyException.class,
         "gossip.status.health-group=calls",
         "management.endpoint.health.access=NONE");
-    failsWith(InvalidServiceIdException.class, "spring.application.name=order_app");
-    failsWith(InvalidServiceIdException.class, "spring.application.name=books.2");
+    failsWith(InvalidServiceIdException.class, "gossip.instance.service-id=order_app");
+    failsWith(InvalidServiceIdException.class, "gossip.instance.service-id=books.2");
     failsWith(MetadataTooLargeException.class, "gossip.instance.metadata.a=" + "x".repeat(1025));
   }
 

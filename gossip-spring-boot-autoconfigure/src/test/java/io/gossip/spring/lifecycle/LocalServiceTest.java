@@ -14,6 +14,8 @@ import io.gossip.wire.Limits;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -365,16 +367,26 @@ class LocalServiceTest {
 
   @Test
   void anInvalidServiceIdIsRefused() {
-    environment.setProperty("spring.application.name", "order_app");
+    environment.setProperty("gossip.instance.service-id", "order_app");
     assertThatThrownBy(this::definition)
         .isInstanceOfSatisfying(
             InvalidServiceIdException.class,
             e -> {
-              assertThat(e.property()).isEqualTo("spring.application.name");
+              assertThat(e.property()).isEqualTo("gossip.instance.service-id");
               assertThat(e.proposal()).isEqualTo("order-app");
             });
     environment.setProperty("gossip.instance.register", "false");
     assertThat(definition().serviceId()).isEqualTo("application");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"order_app", "Order Service", "books.2", "bücher", "", "a\nb"})
+  void anApplicationWhoseNameIsNoHostNameOffersNoService(String name) {
+    LocalService service = up("spring.application.name", name);
+    assertThat(service.isOffered()).isFalse();
+    assertThat(node.state()).isEmpty();
+    up("gossip.instance.service-id", "orders");
+    assertThat(node.state()).containsEntry("service.id", "orders");
   }
 
   @Test
