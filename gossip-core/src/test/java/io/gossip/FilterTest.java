@@ -6,10 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.netty.MemberFilter;
 import io.gossip.swim.SwimStats.Drop;
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Members that the application's filter refuses, over real sockets. */
 @Timeout(60)
@@ -54,14 +58,23 @@ class FilterTest {
     assertThat(names(b)).containsExactly("a", "b");
   }
 
-  @Test
-  void filterThatFailsRefuses() {
+  static List<Throwable> thrown() {
+    return List.of(
+        new IllegalStateException("on purpose"),
+        new IOException("on purpose"),
+        new AssertionError("on purpose"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("thrown")
+  void filterThatFailsRefuses(Throwable thrown) {
     GossipNode a =
         start(
             "a",
             "",
             member -> {
-              throw new IllegalStateException("on purpose");
+              Throwing.sneakily(thrown);
+              return true;
             });
     GossipNode b = nodes.start("b");
     await()

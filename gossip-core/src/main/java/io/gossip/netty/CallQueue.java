@@ -15,13 +15,18 @@ final class CallQueue {
   private static final Logger log = LoggerFactory.getLogger(CallQueue.class);
 
   final ListenerWatch watch;
-  private final ShellStats stats;
+  private final ListenerCalls calls;
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
   private boolean draining;
 
   CallQueue(Class<?> listener, ShellStats stats) {
     this.watch = new ListenerWatch(listener);
-    this.stats = stats;
+    this.calls =
+        new ListenerCalls(
+            watch,
+            stats,
+            "A listener threw an exception. It does not get this message or change again, and is"
+                + " called with the next one. Correct the listener");
   }
 
   synchronized int waiting() {
@@ -59,18 +64,7 @@ final class CallQueue {
 
   private void drain() {
     for (Runnable call = next(); call != null; call = next()) {
-      watch.begin();
-      try {
-        call.run();
-      } catch (Throwable e) { // other languages throw checked exceptions
-        stats.add(ShellStats.Counter.LISTENER_FAILURES);
-        log.error(
-            "A listener threw an exception. It does not get this message or change again, and is"
-                + " called with the next one. Correct the listener",
-            e);
-      } finally {
-        watch.end();
-      }
+      calls.run(call);
     }
   }
 

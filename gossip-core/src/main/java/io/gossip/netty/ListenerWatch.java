@@ -21,6 +21,7 @@ public final class ListenerWatch {
           "sun.",
           "kotlin.",
           "org.springframework.",
+          "io.gossip.netty.ListenerCalls",
           "io.gossip.netty.Mailbox",
           "io.gossip.netty.Message",
           "io.gossip.netty.CallQueue",

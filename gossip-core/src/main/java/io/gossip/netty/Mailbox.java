@@ -20,11 +20,31 @@ public final class Mailbox {
   private static final Logger log = LoggerFactory.getLogger(Mailbox.class);
 
   /** An event and the view after it; or, without an event, a view from which to start over. */
-  private record Entry(@Nullable MembershipEvent event, Membership view, int dropped) {}
+  private final class Entry implements Runnable {
+    final @Nullable MembershipEvent event;
+    final Membership view;
+    final int dropped;
+
+    Entry(@Nullable MembershipEvent event, Membership view, int dropped) {
+      this.event = event;
+      this.view = view;
+      this.dropped = dropped;
+    }
+
+    @Override
+    public void run() {
+      if (event != null) {
+        onEvent.accept(event, view);
+      } else {
+        onResync.accept(view, dropped);
+      }
+    }
+  }
 
   private final BiConsumer<MembershipEvent, Membership> onEvent;
   private final ObjIntConsumer<Membership> onResync;
   final ListenerWatch watch;
+  private final ListenerCalls calls;
   private final int capacity;
   private final ShellStats stats;
   private final ArrayDeque<Entry> waiting = new ArrayDeque<>();
@@ -38,6 +58,12 @@ public final class Mailbox {
       int capacity,
       ShellStats stats) {
     this.watch = new ListenerWatch(listener);
+    this.calls =
+        new ListenerCalls(
+            watch,
+            stats,
+            "A membership listener threw an exception and may have missed an event; it is called"
+                + " again with the next one. Correct the listener");
     this.onEvent = onEvent;
     this.onResync = onResync;
     this.capacity = capacity;
@@ -79,8 +105,8 @@ public final class Mailbox {
     int droppedBefore = 0;
     int droppedNow = 1;
     for (Entry entry : waiting) {
-      if (entry.event() == null) {
-        droppedBefore += entry.dropped();
+      if (entry.event == null) {
+        droppedBefore += entry.dropped;
       } else {
         droppedNow++;
       }
@@ -122,7 +148,9 @@ public final class Mailbox {
   private void drain() {
     Entry entry = next();
     while (entry != null) {
-      deliver(entry);
+      if (!closed) {
+        calls.run(entry);
+      }
       entry = next();
     }
   }
@@ -133,27 +161,5 @@ public final class Mailbox {
       draining = false;
     }
     return entry;
-  }
-
-  private void deliver(Entry entry) {
-    if (closed) {
-      return;
-    }
-    watch.begin();
-    try {
-      if (entry.event() != null) {
-        onEvent.accept(entry.event(), entry.view());
-      } else {
-        onResync.accept(entry.view(), entry.dropped());
-      }
-    } catch (RuntimeException | Error e) {
-      stats.add(ShellStats.Counter.LISTENER_FAILURES);
-      log.error(
-          "A membership listener threw an exception and may have missed an event; it is called"
-              + " again with the next one. Correct the listener",
-          e);
-    } finally {
-      watch.end();
-    }
   }
 }

@@ -148,7 +148,9 @@ public final class Protection {
     }
     try {
       return filter.accepts(member);
-    } catch (RuntimeException e) {
+    } catch (OutOfMemoryError e) {
+      throw e; // says nothing about the filter or the member
+    } catch (Throwable e) { // other languages throw checked exceptions
       if (filterFailed.compareAndSet(false, true)) {
         log.warn(
             "The member filter threw an exception for {}, so this member is refused. Correct the"

@@ -3,6 +3,7 @@ package io.gossip.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.Throwing;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
@@ -22,6 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class EventDispatcherTest {
 
@@ -176,6 +179,30 @@ class EventDispatcherTest {
 
     await().until(() -> heard.size() == 2);
     await().until(() -> stats.count(ShellStats.Counter.LISTENER_FAILURES) == 2);
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.gossip.Throwing#anything")
+  void listenerThatThrowsAnythingAndInterruptsItsThreadGetsTheNextEvents(Throwable thrown) {
+    List<Boolean> interrupted = new CopyOnWriteArrayList<>();
+    Runnable listener =
+        () -> {
+          interrupted.add(Thread.currentThread().isInterrupted());
+          Thread.currentThread().interrupt();
+          Throwing.sneakily(thrown);
+        };
+    dispatcher.subscribe(
+        getClass(), (event, view) -> listener.run(), EventDispatcherTest::noResync);
+    publish("a", "b");
+    await().until(() -> stats.count(ShellStats.Counter.LISTENER_FAILURES) == 2);
+
+    CallQueue queue = dispatcher.addQueue(getClass());
+    queue.add(listener);
+    queue.add(listener);
+    publish("c");
+
+    await().until(() -> stats.count(ShellStats.Counter.LISTENER_FAILURES) == 5);
+    assertThat(interrupted).hasSize(5).containsOnly(false);
   }
 
   @Test
