@@ -10,7 +10,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +55,7 @@ record Sockets(Channel streams, Channel datagrams) {
       int wanted = port == 0 ? 0 : port + i;
       ChannelFuture server = bindStreams(transport, loop, address(host, wanted));
       if (!server.isSuccess()) {
-        inUse = causeIfInUse(server.cause(), "TCP", host, wanted);
+        inUse = causeIfInUse(transport, server.cause(), "TCP", host, wanted);
         continue;
       }
       int bound = ((InetSocketAddress) server.channel().localAddress()).getPort();
@@ -67,7 +66,7 @@ record Sockets(Channel streams, Channel datagrams) {
         return new Sockets(server.channel(), datagrams.channel());
       }
       server.channel().close().awaitUninterruptibly();
-      inUse = causeIfInUse(datagrams.cause(), "UDP", host, bound);
+      inUse = causeIfInUse(transport, datagrams.cause(), "UDP", host, bound);
     }
     if (inUse == null) {
       throw new IllegalStateException("no port was tried, of " + tries);
@@ -122,11 +121,9 @@ record Sockets(Channel streams, Channel datagrams) {
   }
 
   private static Throwable causeIfInUse(
-      Throwable cause, String kind, @Nullable InetAddress host, int port)
+      Transport transport, Throwable cause, String kind, @Nullable InetAddress host, int port)
       throws ShellStartException {
-    // NIO and epoll throw different classes here, but with the same words in the message.
-    String message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-    if (message.contains("in use")) {
+    if (transport.errors().isInUse(cause, host)) {
       return cause;
     }
     throw ShellStartException.because(

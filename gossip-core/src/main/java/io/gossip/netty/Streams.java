@@ -20,15 +20,14 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.LengthFieldPrepender;
 import io.netty.handler.flow.FlowControlHandler;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,6 +87,7 @@ final class Streams {
     stats.add(ShellStats.Counter.STREAMS_OPENED);
     StreamHandler handler = new StreamHandler(this, id, null, limits);
     active.put(id, handler);
+    long began = System.nanoTime();
     ChannelFuture connecting =
         new Bootstrap()
             .group(loop)
@@ -100,7 +100,9 @@ final class Streams {
         done -> {
           if (!done.isSuccess()) {
             log.debug("Cannot open a stream to {}", AddressText.of(to), done.cause());
-            ended(handler, end(done.cause()));
+            Duration waited = Duration.ofNanos(System.nanoTime() - began);
+            boolean isRefused = transport.errors().isRefused(done.cause(), waited);
+            ended(handler, isRefused ? StreamEnd.REFUSED : StreamEnd.FAILED);
           } else if (protection.seals() && active.containsKey(id)) {
             driver.reached(id); // it opens only when both ends have shown their keys
           }
@@ -327,14 +329,5 @@ final class Streams {
       pipeline.addLast(
           new NoticeSender(protection, cluster, from.getAddress(), driver.swimStats()));
     }
-  }
-
-  /** Finds a refused connection by the message, because NIO and epoll throw different classes. */
-  static StreamEnd end(@Nullable Throwable cause) {
-    boolean refused =
-        cause instanceof ConnectException
-            && cause.getMessage() != null
-            && cause.getMessage().toLowerCase(Locale.ROOT).contains("refused");
-    return refused ? StreamEnd.REFUSED : StreamEnd.FAILED;
   }
 }

@@ -31,7 +31,8 @@ record Transport(
     IoHandlerFactory handlers,
     ChannelFactory<ServerChannel> servers,
     ChannelFactory<Channel> streams,
-    ChannelFactory<DatagramChannel> datagrams) {
+    ChannelFactory<DatagramChannel> datagrams,
+    SocketErrors errors) {
 
   /** The libraries in netty-transport-native-epoll, one for each architecture. */
   private static final List<String> LIBRARIES =
@@ -47,7 +48,8 @@ record Transport(
           NioIoHandler.newFactory(),
           NioServerSocketChannel::new,
           NioSocketChannel::new,
-          NioDatagramChannel::new);
+          NioDatagramChannel::new,
+          SocketErrors.NIO);
     }
     if (!Epoll.isAvailable()) {
       throw ShellStartException.because(
@@ -59,7 +61,8 @@ record Transport(
         EpollIoHandler.newFactory(),
         EpollServerSocketChannel::new,
         EpollSocketChannel::new,
-        EpollDatagramChannel::new);
+        EpollDatagramChannel::new,
+        SocketErrors.EPOLL);
   }
 
   /**
