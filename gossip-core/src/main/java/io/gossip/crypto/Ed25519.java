@@ -34,6 +34,14 @@ abstract class Ed25519 {
    */
   abstract boolean verify(byte[] publicKey, byte[] message, byte[] signature);
 
+  /** Returns the exception for a Java runtime without the algorithm. */
+  static IllegalStateException missing(GeneralSecurityException cause) {
+    return new IllegalStateException(
+        "this Java runtime has no Ed25519, which signatures need: up to Java 21, add the module"
+            + " jdk.crypto.ec (jlink --add-modules jdk.crypto.ec)",
+        cause);
+  }
+
   private static boolean isOnClassPath(String name) {
     try {
       Class.forName(name, false, Ed25519.class.getClassLoader());
@@ -53,7 +61,7 @@ abstract class Ed25519 {
         engine = Signature.getInstance(ALGORITHM);
         keys = KeyFactory.getInstance(ALGORITHM);
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("every JDK from 15 on has Ed25519", e);
+        throw missing(e);
       }
     }
 

@@ -34,7 +34,7 @@ public final class SigningKey {
       KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
       return of(pair.getPrivate(), pair.getPublic());
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK from 15 on has Ed25519", e);
+      throw Ed25519.missing(e);
     }
   }
 

@@ -82,4 +82,20 @@ public record RunSettings(
   public static void checkState(Map<String, String> state) {
     Swim.checkState(state);
   }
+
+  /** Returns the same settings with other seeds. */
+  RunSettings withSeeds(List<Seed> newSeeds) {
+    return new RunSettings(
+        id,
+        generation,
+        zone,
+        state,
+        swim,
+        newSeeds,
+        bindHost,
+        bindPort,
+        portAttempts,
+        address,
+        transport);
+  }
 }

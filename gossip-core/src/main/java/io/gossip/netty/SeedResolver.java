@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.naming.NamingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +43,7 @@ final class SeedResolver {
   private final ShellStats stats;
 
   SeedResolver(String threadName, ShellStats stats, LocalPorts local) {
-    this(threadName, stats, local, new ServiceRecords("dns:"));
+    this(threadName, stats, local, new ServiceRecords());
   }
 
   SeedResolver(String threadName, ShellStats stats, LocalPorts local, ServiceRecords services) {
@@ -71,22 +70,23 @@ final class SeedResolver {
    * no address. Does nothing if the same seed is being looked up already.
    */
   void resolve(Seed seed, Consumer<List<InetSocketAddress>> answer) {
-    if (!pending.add(seed)) {
-      return;
+    if (isLiteral(seed.host()) && !local.mayStandFor(seed)) {
+      answer.accept(lookUp(seed));
+    } else if (pending.add(seed)) {
+      later(
+          () -> ServiceRecords.isService(seed) ? lookUpService(seed) : lookUp(seed),
+          () -> pending.remove(seed),
+          answer);
     }
-    look(
-        isLiteral(seed.host()) && !local.mayStandFor(seed),
-        () -> ServiceRecords.isService(seed) ? lookUpService(seed) : lookUp(seed),
-        found -> {
-          pending.remove(seed);
-          answer.accept(found);
-        });
   }
 
   /** Looks up a host and waits for at most this time. Returns no address if that was too short. */
   List<InetAddress> await(String host, long timeoutNanos) {
+    if (isLiteral(host)) {
+      return lookUp(host);
+    }
     CompletableFuture<List<InetAddress>> answer = new CompletableFuture<>();
-    look(isLiteral(host), () -> lookUp(host), answer::complete);
+    later(() -> lookUp(host), () -> {}, answer::complete);
     try {
       return answer.get(Math.max(0, timeoutNanos), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
@@ -106,19 +106,37 @@ final class SeedResolver {
   }
 
   /**
-   * Runs a look-up: on this thread if it needs no name server, otherwise on the resolver's thread.
+   * Runs a look-up on the resolver's thread. One that cannot be made finds no address.
+   *
+   * @param ended runs before the answer, and also if there is no memory for one
    */
-  private <T> void look(boolean atOnce, Supplier<List<T>> lookUp, Consumer<List<T>> answer) {
-    if (atOnce) {
-      answer.accept(lookUp.get());
-      return;
-    }
+  private <T> void later(Supplier<List<T>> lookUp, Runnable ended, Consumer<List<T>> answer) {
     try {
-      executor.execute(() -> answer.accept(lookUp.get()));
-    } catch (RejectedExecutionException e) {
+      executor.execute(() -> answer.accept(resultOf(lookUp, ended)));
+    } catch (RejectedExecutionException | OutOfMemoryError e) {
+      ended.run();
       stats.add(ShellStats.Counter.LOOKUPS_FAILED);
-      log.debug("Too many look-ups are waiting; this one finds no address", e);
+      if (e instanceof OutOfMemoryError) {
+        log.warn(
+            "Cannot create a thread to look up a name; it is tried again. Check the limit on"
+                + " threads and the memory of this process",
+            e);
+      } else {
+        log.debug("Too many look-ups are waiting; this one finds no address", e);
+      }
       answer.accept(List.of());
+    }
+  }
+
+  private <T> List<T> resultOf(Supplier<List<T>> lookUp, Runnable ended) {
+    try {
+      return lookUp.get();
+    } catch (Throwable e) {
+      stats.add(ShellStats.Counter.LOOKUPS_FAILED);
+      log.warn("The look-up of a name threw an exception; it is tried again", e);
+      return List.of();
+    } finally {
+      ended.run();
     }
   }
 
@@ -128,13 +146,13 @@ final class SeedResolver {
 
   private List<InetSocketAddress> lookUpService(Seed service) {
     List<InetSocketAddress> addresses = new ArrayList<>();
-    try {
-      for (Seed target : services.lookUp(service.host(), MAX_ADDRESSES)) {
-        addresses.addAll(lookUp(target));
-      }
-    } catch (NamingException e) {
+    List<Seed> targets = services.lookUp(service.host(), MAX_ADDRESSES);
+    if (targets.isEmpty()) {
       stats.add(ShellStats.Counter.LOOKUPS_FAILED);
-      log.debug("No SRV records for {}", service.host(), e);
+      log.debug("No usable SRV record for {}", service.host());
+    }
+    for (Seed target : targets) {
+      addresses.addAll(lookUp(target));
     }
     return List.copyOf(addresses.subList(0, Math.min(addresses.size(), MAX_ADDRESSES)));
   }

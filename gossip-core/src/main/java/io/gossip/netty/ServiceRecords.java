@@ -2,19 +2,10 @@ package io.gossip.netty;
 
 import io.gossip.swim.Seed;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Hashtable;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import javax.naming.NameNotFoundException;
-import javax.naming.NamingEnumeration;
-import javax.naming.NamingException;
-import javax.naming.directory.Attribute;
-import javax.naming.directory.DirContext;
-import javax.naming.spi.NamingManager;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,18 +18,25 @@ final class ServiceRecords {
   private static final Logger log = LoggerFactory.getLogger(ServiceRecords.class);
   private static final Pattern SERVICE =
       Pattern.compile("_[a-z0-9-]+\\._(tcp|udp)\\.[a-z0-9._-]+", Pattern.CASE_INSENSITIVE);
-  private static final Path RESOLVER_SETTINGS = Path.of("/etc/resolv.conf");
+  private static final String MODULE = "jdk.naming.dns";
   private static final int FIELDS = 4; // priority, weight, port, target
 
   private final String servers;
+  private final Supplier<SearchList> searchList;
+
+  /** Creates a look-up with the name servers and search domains of this machine. */
+  ServiceRecords() {
+    this("dns:", SearchList::ofThisMachine);
+  }
 
   /**
    * Creates a look-up at these name servers.
    *
    * @param servers {@code dns:} for those of this machine, or {@code dns://host:port}
    */
-  ServiceRecords(String servers) {
+  ServiceRecords(String servers, Supplier<SearchList> searchList) {
     this.servers = servers;
+    this.searchList = searchList;
   }
 
   /** Returns whether the seed is the name of a service, so that its port comes from DNS as well. */
@@ -47,76 +45,72 @@ final class ServiceRecords {
   }
 
   /**
-   * Returns the hosts and ports of the service.
+   * Returns the seeds that this Java runtime can look up, and warns of the others.
+   *
+   * @throws ShellStartException if there are seeds, and it can look up none of them
+   */
+  static List<Seed> usable(List<Seed> seeds) throws ShellStartException {
+    List<String> services =
+        seeds.stream().filter(ServiceRecords::isService).map(Seed::host).toList();
+    if (services.isEmpty() || hasProvider()) {
+      return seeds;
+    }
+    String problem =
+        "gossip.seeds has the SRV name "
+            + String.join(", ", services)
+            + ", and this Java runtime lacks the module "
+            + MODULE
+            + " to look it up: add the module (jlink --add-modules "
+            + MODULE
+            + "), or give host names or addresses as seeds";
+    if (services.size() == seeds.size()) {
+      throw ShellStartException.because(problem, null);
+    }
+    log.warn("{}. The node uses only its other seeds", problem);
+    return seeds.stream().filter(seed -> !isService(seed)).toList();
+  }
+
+  private static boolean hasProvider() {
+    try {
+      Class.forName(
+          "com.sun.jndi.dns.DnsContextFactory", false, ClassLoader.getSystemClassLoader());
+      return true;
+    } catch (ClassNotFoundException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the hosts and ports of the service, from the first search domain that has records.
    *
    * @param most largest number of results; further ones are left out
-   * @throws NamingException if no name server knows the service, or none answers
    */
-  @SuppressWarnings({
-    "BanJNDI", // the DNS provider returns strings, and is used here without URL contexts
-    "JdkObsolete"
-  })
-  List<Seed> lookUp(String service, int most) throws NamingException {
-    Hashtable<String, String> settings = new Hashtable<>();
-    settings.put("java.naming.factory.initial", "com.sun.jndi.dns.DnsContextFactory");
-    settings.put("java.naming.provider.url", servers);
-    settings.put("com.sun.jndi.dns.timeout.initial", "1000");
-    settings.put("com.sun.jndi.dns.timeout.retries", "2");
-    DirContext dns = (DirContext) NamingManager.getInitialContext(settings);
-    try {
-      for (String name : candidates(service)) {
-        try {
-          Attribute records = dns.getAttributes(name, new String[] {"SRV"}).get("SRV");
-          if (records != null) {
-            return targets(records, most);
-          }
-        } catch (NameNotFoundException e) {
-          log.trace("No SRV record for {}", name, e); // the next search domain may have one
+  List<Seed> lookUp(String service, int most) {
+    for (String name : searchList.get().candidates(service)) {
+      try {
+        List<String> records = NameServerClient.serviceRecords(servers, name);
+        if (!records.isEmpty()) {
+          return records.stream().flatMap(ServiceRecords::target).limit(most).toList();
         }
-      }
-      throw new NameNotFoundException("no SRV record for " + service);
-    } finally {
-      dns.close();
-    }
-  }
-
-  private static List<Seed> targets(Attribute records, int most) throws NamingException {
-    List<Seed> targets = new ArrayList<>();
-    NamingEnumeration<?> all = records.getAll();
-    while (all.hasMore() && targets.size() < most) {
-      String[] fields = String.valueOf(all.next()).split(" ", -1);
-      if (fields.length == FIELDS && !fields[3].equals(".")) { // "." means that there is none
-        String host = fields[3].replaceFirst("\\.$", ""); // host files have names without the dot
-        targets.add(Seed.parse(host + ":" + fields[2], 1));
+      } catch (IOException e) {
+        log.debug("No answer for the SRV records of {}", name, e); // the next domain may have one
       }
     }
-    return targets;
+    return List.of();
   }
 
-  /** Returns the name as it is, and then with each search domain of this machine. */
-  private static List<String> candidates(String service) {
-    List<String> names = new ArrayList<>();
-    names.add(service);
-    if (!service.endsWith(".")) {
-      for (String domain : searchDomains()) {
-        names.add(service + "." + domain);
-      }
+  /** Returns the host and port of a record; nothing if no connection can be opened to them. */
+  private static Stream<Seed> target(String record) {
+    String[] fields = record.split(" ", -1);
+    if (fields.length != FIELDS || fields[3].equals(".")) { // "." means that there is none
+      return Stream.empty();
     }
-    return names;
-  }
-
-  private static List<String> searchDomains() {
-    List<String> domains = new ArrayList<>();
+    String host = fields[3].replaceFirst("\\.$", ""); // host files have names without the dot
     try {
-      for (String line : Files.readAllLines(RESOLVER_SETTINGS)) {
-        String[] words = line.strip().toLowerCase(Locale.ROOT).split("\\s+");
-        if (words[0].equals("search") || words[0].equals("domain")) {
-          domains = List.of(words).subList(1, words.length); // the last such line counts
-        }
-      }
-    } catch (IOException e) {
-      return List.of(); // as on Windows: there the name must be complete
+      return Stream.of(new Seed(host, Integer.parseInt(fields[2])));
+    } catch (IllegalArgumentException e) {
+      log.debug("The SRV record '{}' is skipped", record, e);
+      return Stream.empty();
     }
-    return domains;
   }
 }

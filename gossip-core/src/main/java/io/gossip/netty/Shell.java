@@ -79,10 +79,12 @@ public final class Shell {
   /**
    * Opens the sockets and begins to join the cluster.
    *
-   * @throws ShellStartException if the node cannot listen, or has no address to announce
+   * @throws ShellStartException if the node cannot listen, has no address to announce, or can look
+   *     up none of its seeds
    */
   public static Shell start(RunSettings settings, NodeParts parts) throws ShellStartException {
-    return start(settings, StreamLimits.DEFAULT, parts);
+    return start(
+        settings.withSeeds(ServiceRecords.usable(settings.seeds())), StreamLimits.DEFAULT, parts);
   }
 
   static Shell start(RunSettings settings, StreamLimits limits, NodeParts parts)
