@@ -78,7 +78,7 @@ public final class SwimStats {
      * Packets whose known messages were all read; with the dropped packets, all that were received.
      */
     PACKETS_HANDLED,
-    /** Messages skipped because this version does not know their type. */
+    /** Messages skipped because this version does not know their type or their table. */
     MESSAGES_SKIPPED,
     /** Messages lost with the tail of a packet that was cut short. */
     MESSAGES_LOST,

@@ -29,7 +29,10 @@ public final class EntryProof {
       String key, @Nullable String value, long stamp, String writer, byte[] proof) {
     ByteSource in = new ByteSource(ByteBuffer.wrap(proof));
     try {
-      TableName table = TableName.read(in);
+      TableName table = TableName.ofCode(in.int8());
+      if (table == null) {
+        return null;
+      }
       long hash = in.int64();
       TableEntry entry =
           new TableEntry(

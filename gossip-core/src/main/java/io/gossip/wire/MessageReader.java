@@ -23,17 +23,26 @@ final class MessageReader {
 
   private MessageReader() {}
 
-  /** Reads a body. It ignores bytes after the last known field, which later versions may add. */
-  static Message read(MessageType type, ByteSource in) throws MalformedPacketException {
+  /** Reads the fields of a message that follow its table. */
+  private interface TableFields {
+    Message read(TableName table) throws MalformedPacketException;
+  }
+
+  /**
+   * Reads a body. It ignores what later versions may add: bytes after the last known field, and the
+   * message of an unknown table, for which it returns {@code null}.
+   */
+  static @Nullable Message read(MessageType type, ByteSource in) throws MalformedPacketException {
     Message message = body(type, in);
-    String violation = MessageRules.violation(message);
+    String violation = message == null ? null : MessageRules.violation(message);
     if (violation != null) {
       throw malformed(violation);
     }
     return message;
   }
 
-  private static Message body(MessageType type, ByteSource in) throws MalformedPacketException {
+  private static @Nullable Message body(MessageType type, ByteSource in)
+      throws MalformedPacketException {
     return switch (type) {
       case PING -> {
         Message.Ping ping = new Message.Ping(in.int64(), in.int64());
@@ -102,15 +111,26 @@ final class MessageReader {
               (in.int8() & 1) != 0,
               journalVersions(in));
       case NUMBER_LIST -> NumberList.read(in);
-      case TABLE_ROOT -> new Message.TableRoot(TableName.read(in), in.int64());
-      case TABLE_ENTRY -> TableFormat.readEntry(in);
+      case TABLE_ROOT -> ofTable(in, table -> new Message.TableRoot(table, in.int64()));
+      case TABLE_ENTRY -> ofTable(in, table -> TableFormat.readEntry(table, in));
       case TABLE_REQUEST ->
-          new Message.TableRequest(
-              TableName.read(in), in.int64(), in.int64(), in.int64(), sums(in));
+          ofTable(
+              in,
+              table ->
+                  new Message.TableRequest(table, in.int64(), in.int64(), in.int64(), sums(in)));
       case TABLE_PAGE ->
-          new Message.TablePage(
-              TableName.read(in), in.int64(), in.int64(), in.int64(), (in.int8() & 1) != 0);
+          ofTable(
+              in,
+              table ->
+                  new Message.TablePage(
+                      table, in.int64(), in.int64(), in.int64(), (in.int8() & 1) != 0));
     };
+  }
+
+  private static @Nullable Message ofTable(ByteSource in, TableFields fields)
+      throws MalformedPacketException {
+    TableName table = TableName.ofCode(in.int8());
+    return table == null ? null : fields.read(table);
   }
 
   private static long version(ByteSource in) throws MalformedPacketException {

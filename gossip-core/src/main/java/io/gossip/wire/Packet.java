@@ -8,7 +8,7 @@ import java.util.List;
  * @param header the header of the packet
  * @param messages the messages of known types, in the order in which they were written;
  *     unmodifiable
- * @param skipped number of messages of unknown types
+ * @param skipped number of messages of unknown types or tables
  * @param lost 1 if the rest of the packet cannot be read, 0 otherwise; the number of messages in
  *     that rest is unknown, because their beginnings cannot be found
  */

@@ -107,7 +107,7 @@ public final class PacketReader {
     }
   }
 
-  /** Reads the next message. Returns {@code null} if its type is unknown. */
+  /** Reads the next message. Returns {@code null} if its type or its table is unknown. */
   private static @Nullable Message next(ByteSource source) throws MalformedPacketException {
     int code = source.int8();
     if (code == 0) {

@@ -52,9 +52,9 @@ final class TableFormat {
     }
   }
 
-  static TableEntry readEntry(ByteSource in) throws MalformedPacketException {
+  static TableEntry readEntry(TableName table, ByteSource in) throws MalformedPacketException {
     return new TableEntry(
-        TableName.read(in),
+        table,
         in.text(Limits.TABLE_KEY_BYTES),
         in.textOrNull(Limits.TABLE_ENTRY_BYTES),
         in.varint(Limits.MAX_STAMP),

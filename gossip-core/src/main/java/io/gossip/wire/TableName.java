@@ -1,5 +1,7 @@
 package io.gossip.wire;
 
+import org.jspecify.annotations.Nullable;
+
 /** The tables that all members hold together. */
 public enum TableName {
   SETTINGS(1),
@@ -11,13 +13,13 @@ public enum TableName {
     this.code = code;
   }
 
-  static TableName read(ByteSource in) throws MalformedPacketException {
-    int code = in.int8();
+  /** Returns the table with this code, or {@code null} if this version has none. */
+  static @Nullable TableName ofCode(int code) {
     for (TableName name : values()) {
       if (name.code == code) {
         return name;
       }
     }
-    throw MalformedPacketException.malformed("an unknown table");
+    return null;
   }
 }

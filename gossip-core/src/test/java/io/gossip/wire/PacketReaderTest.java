@@ -92,6 +92,18 @@ class PacketReaderTest {
   }
 
   @Test
+  void messagesOfAnUnknownTableAreSkippedWhateverTheirBodiesAre() throws MalformedPacketException {
+    String root = "50 09 03 0000000000000001";
+    String entry = "51 03 03 ffff";
+    String request = "52 01 ff";
+    String page = "53 02 00 01";
+
+    Packet packet = readTail(root + PAGE_HEX + entry + request + page + PAGE_HEX);
+
+    assertThat(packet).isEqualTo(new Packet(Samples.HEADER, List.of(PAGE, PAGE), 4, 0));
+  }
+
+  @Test
   void packetOfUnknownTypesOnlyIsAPacketWithoutMessages() throws MalformedPacketException {
     assertThat(readTail("c8 01 ff")).isEqualTo(new Packet(Samples.HEADER, List.of(), 1, 0));
   }
