@@ -12,7 +12,7 @@
 
   <artifactId>gossip-compatibility</artifactId>
   <name>gossip compatibility</name>
-  <description>Tests of this version against the released one; published nowhere. See CONTRIBUTING.md, "Compatibility".</description>
+  <description>Tests of this version against the released ones; published nowhere. See CONTRIBUTING.md, "Compatibility".</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -25,6 +25,22 @@
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-spring-boot-starter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-spring-boot-starter-test</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.openfeature</groupId>
+      <artifactId>sdk</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-bus</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -6,16 +6,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Nodes of the released version and of this one, each in a process of its own, on loopback. */
+/** Nodes of a released version and of this one, each in a process of its own, on loopback. */
 @Tag("once")
 class MixedClusterTest {
 
@@ -35,12 +37,18 @@ class MixedClusterTest {
     running.forEach(NodeProcess::close);
   }
 
+  static Stream<Arguments> releasesWithEachProtection() {
+    return Version.releases().stream()
+        .flatMap(
+            release -> Stream.of(Protection.values()).map(each -> Arguments.of(release, each)));
+  }
+
   @ParameterizedTest
-  @EnumSource
-  void nodesOfBothVersionsAreOneCluster(Protection protection) {
-    NodeProcess a = start("a", Version.RELEASED, protection);
+  @MethodSource("releasesWithEachProtection")
+  void nodesOfBothVersionsAreOneCluster(Version release, Protection protection) {
+    NodeProcess a = start("a", release, protection);
     NodeProcess b = start("b", Version.PRESENT, protection);
-    NodeProcess c = start("c", Version.RELEASED, protection);
+    NodeProcess c = start("c", release, protection);
     NodeProcess d = start("d", Version.PRESENT, protection);
     awaitAllSeeAll();
 
@@ -64,10 +72,10 @@ class MixedClusterTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void upgradeMemberByMemberLosesNone(Protection protection) {
+  @MethodSource("releasesWithEachProtection")
+  void upgradeMemberByMemberLosesNone(Version release, Protection protection) {
     List<String> names = List.of("a", "b", "c");
-    names.forEach(name -> start(name, Version.RELEASED, protection));
+    names.forEach(name -> start(name, release, protection));
     awaitAllSeeAll();
     for (String name : names) {
       NodeProcess former = running.remove(0);
@@ -82,10 +90,11 @@ class MixedClusterTest {
     }
   }
 
-  @Test
-  void newMembersShareMessagesSettingsAndNumbersBesideAReleasedOne() {
-    NodeProcess a = start("a", Version.RELEASED, Protection.KEYS);
-    NodeProcess b = start("b", Version.PRESENT, Protection.KEYS);
+  @ParameterizedTest
+  @EnumSource(names = {"C31D57B", "PRESENT"})
+  void membersShareMessagesSettingsAndNumbersBesideOneWithoutAddOns(Version sender) {
+    NodeProcess a = start("a", Version.A0BB93B, Protection.KEYS);
+    NodeProcess b = start("b", sender, Protection.KEYS);
     NodeProcess c = start("c", Version.PRESENT, Protection.KEYS);
     awaitAllSeeAll();
 
@@ -102,8 +111,9 @@ class MixedClusterTest {
   }
 
   private NodeProcess start(String name, Version version, Protection protection) {
-    List<String> seeds = running.stream().limit(1).map(NodeProcess::address).toList();
-    NodeProcess node = new NodeProcess(name, version, protection, certificate(), seeds);
+    List<String> arguments = new ArrayList<>(List.of(protection.name(), certificate().toString()));
+    running.stream().limit(1).map(NodeProcess::address).forEach(arguments::add);
+    NodeProcess node = new NodeProcess(name, version, NodeProgram.class, arguments);
     running.add(node);
     return node;
   }

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** A {@link NodeProgram} that runs in a process of its own, with the jars of one version. */
+/**
+ * A {@link NodeProgram} or {@link AddOnProgram} that runs in a process of its own, with the jars of
+ * one version.
+ */
 final class NodeProcess implements AutoCloseable {
 
   private final String name;
@@ -22,13 +24,13 @@ final class NodeProcess implements AutoCloseable {
   private final PrintStream input;
   private final List<String> printed = new CopyOnWriteArrayList<>();
 
-  NodeProcess(
-      String name, Version version, Protection protection, Path certificate, List<String> seeds) {
+  /** Starts a program whose first argument is the name. */
+  NodeProcess(String name, Version version, Class<?> program, List<String> arguments) {
     this.name = name;
     this.version = version;
-    List<String> command = version.java(NodeProgram.class, "-Xmx64m");
-    command.addAll(List.of(name, protection.name(), certificate.toString()));
-    command.addAll(seeds);
+    List<String> command = version.java(program, "-Xmx128m");
+    command.add(name);
+    command.addAll(arguments);
     try {
       process = new ProcessBuilder(command).redirectErrorStream(true).start();
     } catch (IOException e) {
@@ -57,7 +59,7 @@ final class NodeProcess implements AutoCloseable {
     return "127.0.0.1:" + awaitLine("started ").substring("started ".length());
   }
 
-  /** Sends a command to the node; see {@link NodeProgram}. */
+  /** Sends a command to the program. */
   void tell(String command) {
     input.println(command);
   }
@@ -92,6 +94,18 @@ final class NodeProcess implements AutoCloseable {
               assertThat(last("watches "))
                   .as("connections by which %s watches others; it printed\n%s", this, output())
                   .matches("([1-9]\\d*) of \\1");
+            });
+  }
+
+  /** Asks for reports until the line with this subject has this value. */
+  void awaitReport(String subject, String value) {
+    await()
+        .untilAsserted(
+            () -> {
+              tell("report");
+              assertThat(last(subject + " "))
+                  .as("%s of %s; it printed\n%s", subject, this, output())
+                  .isEqualTo(value);
             });
   }
 

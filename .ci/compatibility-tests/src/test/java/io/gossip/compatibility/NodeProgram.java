@@ -19,8 +19,8 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /**
- * A program that runs one node, with the jars of one of the two versions. It prints what the node
- * sees, line by line, and executes the commands that it reads, until its input ends.
+ * A program that runs one node, with the jars of any version. It prints what the node sees, line by
+ * line, and executes the commands that it reads, until its input ends.
  */
 final class NodeProgram {
 
@@ -106,7 +106,7 @@ final class NodeProgram {
     System.out.println("watches " + report.watched() + " of " + report.toWatch());
   }
 
-  /** What the released version does not have, so it must never load this class. */
+  /** What the first release does not have, so it must never load this class. */
   private static final class PresentFeatures {
     static void share(GossipNode node) {
       node.messages().publish("hello", "");

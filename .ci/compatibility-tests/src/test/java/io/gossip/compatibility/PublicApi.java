@@ -11,6 +11,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,8 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
 /**
- * The public API of the released version: the types that applications may use. These are the types
- * of {@link #ENTRIES} and all types that a program can reach from them: the types of fields,
+ * The public API of a released version: the types that applications may use. These are the types of
+ * {@link #ENTRIES} and all types that a program can reach from them: the types of fields,
  * parameters, results and exceptions, supertypes and nested types. Everything else may change at
  * any time.
  */
@@ -44,7 +45,22 @@ final class PublicApi {
           "io.gossip.spring.discovery.GossipServiceInstance",
           "io.gossip.spring.loadbalancer.GossipServiceInstanceListSupplier",
           "io.gossip.spring.registry.GossipRegistration",
-          "io.gossip.spring.registry.GossipServiceRegistry");
+          "io.gossip.spring.registry.GossipServiceRegistry",
+          // The add-ons.
+          "io.gossip.spring.message.ClusterMessage",
+          "io.gossip.spring.message.ClusterMessages",
+          "io.gossip.spring.message.MessagesMissedEvent",
+          "io.gossip.message.MessageRefusedException",
+          "io.gossip.spring.bus.BusEventRefusedException",
+          "io.gossip.spring.settings.ClusterSettings",
+          "io.gossip.spring.settings.*Event",
+          "io.gossip.setting.SettingRefusedException",
+          "io.gossip.spring.flag.GossipFlagProvider",
+          "io.gossip.spring.number.ClusterNumbers",
+          "io.gossip.spring.revocation.ClusterRevocations",
+          "io.gossip.revocation.RevocationSource",
+          // The support for tests.
+          "io.gossip.spring.test.*");
 
   /**
    * The types of messages on the network: nodes have to understand them, programs never see one.
@@ -80,16 +96,22 @@ final class PublicApi {
 
   private final Set<String> all = new TreeSet<>();
   private final Map<String, Class<?>> types = new TreeMap<>();
+  private final List<String> absentEntries = new ArrayList<>();
   private final Deque<Class<?>> unread = new ArrayDeque<>();
 
-  /** Reads the public API from the jars of the released version. */
-  PublicApi(ClassLoader released, Path... jars) {
+  /** Reads the public API from the jars of a released version. */
+  PublicApi(ClassLoader released, List<Path> jars) {
     for (Path jar : jars) {
       all.addAll(classes(jar));
     }
-    Pattern entries =
-        Pattern.compile(String.join("|", ENTRIES).replace(".", "\\.").replace("*", "\\w*"));
-    all.stream().filter(entries.asMatchPredicate()).forEach(name -> add(load(released, name)));
+    for (String entry : ENTRIES) {
+      Pattern names = Pattern.compile(entry.replace(".", "\\.").replace("*", "\\w*"));
+      List<String> found = all.stream().filter(names.asMatchPredicate()).toList();
+      found.forEach(name -> add(load(released, name)));
+      if (found.isEmpty()) {
+        absentEntries.add(entry);
+      }
+    }
     while (!unread.isEmpty()) {
       read(unread.remove());
     }
@@ -98,6 +120,11 @@ final class PublicApi {
   /** Returns the types of the public API by their binary names. */
   Map<String, Class<?>> types() {
     return types;
+  }
+
+  /** Returns the entries for which this version has no type. */
+  List<String> absentEntries() {
+    return absentEntries;
   }
 
   /** Returns whether a record may gain components. */

@@ -8,36 +8,44 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.filter.BehaviorFilter;
 import japicmp.filter.ClassFilter;
 import japicmp.model.JApiClass;
-import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that programs written for the released version still compile and run with this one. */
+/** Checks that programs written for a released version still compile and run with this one. */
 @Tag("once")
+@ParameterizedClass
+@MethodSource(Version.RELEASES)
 class PublicApiTest {
 
-  private static URLClassLoader released;
-  private static PublicApi api;
+  private final Version release;
+  @AutoClose private final URLClassLoader loader;
+  private final PublicApi api;
 
-  @BeforeAll
-  static void readReleased() {
-    Version.assumeReleased();
-    released = Version.RELEASED.loader();
-    api = new PublicApi(released, Version.RELEASED.core(), Version.RELEASED.spring());
+  PublicApiTest(Version release) {
+    this.release = release;
+    loader = release.loader();
+    api = new PublicApi(loader, release.jars());
   }
 
-  @AfterAll
-  static void close() throws IOException {
-    if (released != null) {
-      released.close();
-    }
+  @BeforeAll
+  static void assumeReleased() {
+    Version.assumeReleased();
+  }
+
+  @Test
+  void eachEntryOfTheListNamesATypeUnlessTheReleaseHasNoAddOns() {
+    assertThat(api.absentEntries().isEmpty())
+        .as("entries without a type: %s", api.absentEntries())
+        .isEqualTo(release.hasAddOns());
   }
 
   @Test
@@ -114,9 +122,9 @@ class PublicApiTest {
         : Arrays.stream(type.getEnumConstants()).map(Object::toString).toList();
   }
 
-  private static List<JApiClass> compare() {
+  private List<JApiClass> compare() {
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
-    Version.RELEASED.classPath().forEach(each -> options.getOldClassPath().add(each.toString()));
+    release.classPath().forEach(each -> options.getOldClassPath().add(each.toString()));
     Version.PRESENT.classPath().forEach(each -> options.getNewClassPath().add(each.toString()));
     options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
     options.getFilters().getIncludes().add((ClassFilter) t -> api.types().containsKey(t.getName()));
@@ -130,13 +138,12 @@ class PublicApiTest {
                         b.getDeclaringClass().getName(),
                         b.getMethodInfo().getName(),
                         b.getSignature()));
-    return new JarArchiveComparator(options)
-        .compare(archives(Version.RELEASED), archives(Version.PRESENT));
+    return new JarArchiveComparator(options).compare(archives(release), archives(Version.PRESENT));
   }
 
   private static List<JApiCmpArchive> archives(Version version) {
-    return List.of(
-        new JApiCmpArchive(version.core().toFile(), version.name()),
-        new JApiCmpArchive(version.spring().toFile(), version.name()));
+    return version.jars().stream()
+        .map(jar -> new JApiCmpArchive(jar.toFile(), version.name()))
+        .toList();
   }
 }

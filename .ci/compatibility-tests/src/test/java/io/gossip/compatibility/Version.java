@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.test.TestCluster;
 import java.io.File;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
@@ -14,45 +15,63 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A version of the library: its two jars, and the class path of an application that has them. All
- * other jars are the same for both versions.
+ * A version of the library: its jars, and the class path of an application that has them. All other
+ * jars are the same for all versions.
  */
 enum Version {
-  /** The released version, in the folder that {@code .ci/compatibility} fills. */
-  RELEASED,
+  /** The first release: discovery. */
+  A0BB93B(false),
+  /** The second release: with messages, caches, settings, numbers, revocations and test support. */
+  C31D57B(true),
   /** The version that this build has created. */
-  PRESENT;
+  PRESENT(true);
 
-  /** System property: the folder with the jars of the released version. */
+  /** The source of arguments for a test that runs once for each release. */
+  static final String RELEASES = "io.gossip.compatibility.Version#releases";
+
+  /** System property: the folder in which {@code .ci/compatibility} has one for each release. */
   private static final String FOLDER = "compatibility.released";
 
-  /** Skips the calling test where there is no released version, and says why. */
+  private final boolean hasAddOns;
+
+  Version(boolean hasAddOns) {
+    this.hasAddOns = hasAddOns;
+  }
+
+  /** Returns the released versions, the oldest first. */
+  static List<Version> releases() {
+    return Stream.of(values()).filter(version -> version != PRESENT).toList();
+  }
+
+  /** Skips the calling test where there are no released versions, and says why. */
   static void assumeReleased() {
     assumeTrue(
         System.getProperty(FOLDER) != null,
-        "no released version to compare with: run .ci/compatibility, which builds it");
+        "no released versions to compare with: run .ci/compatibility, which builds them");
   }
 
-  Path core() {
-    return this == PRESENT ? jarOf(GossipNode.class) : released("gossip-core.jar");
+  /** Returns whether it has messages, caches, settings, numbers, revocations and test support. */
+  boolean hasAddOns() {
+    return hasAddOns;
   }
 
-  Path spring() {
-    return this == PRESENT
-        ? jarOf(GossipProperties.class)
-        : released("gossip-spring-boot-autoconfigure.jar");
+  /** Returns the jars of the library. */
+  List<Path> jars() {
+    List<Path> jars = new ArrayList<>(applicationJars());
+    if (hasAddOns) {
+      jars.add(jar("gossip-spring-boot-starter-test", TestCluster.class));
+    }
+    return jars;
   }
 
-  /** The class path of these tests with this version's jars. */
+  /** The class path of these tests with all jars of this version. */
   List<Path> classPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .map(Path::of)
-        .map(this::ownJar)
-        .toList();
+    return besideOthers(jars());
   }
 
   /** The command that runs a program with this version's jars. */
@@ -63,22 +82,39 @@ enum Version {
     command.addAll(List.of(options));
     command.add("-cp");
     command.add(
-        classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        besideOthers(applicationJars()).stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator)));
     command.add(program.getName());
     return command;
-  }
-
-  private Path ownJar(Path entry) {
-    if (entry.equals(PRESENT.core())) {
-      return core();
-    }
-    return entry.equals(PRESENT.spring()) ? spring() : entry;
   }
 
   /** A loader that sees this version's classes and not those of the running test. */
   URLClassLoader loader() {
     URL[] urls = classPath().stream().map(Version::url).toArray(URL[]::new);
     return new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
+  }
+
+  /** Returns the jars without the test support, which would change how an application runs. */
+  private List<Path> applicationJars() {
+    return List.of(
+        jar("gossip-core", GossipNode.class),
+        jar("gossip-spring-boot-autoconfigure", GossipProperties.class));
+  }
+
+  private static List<Path> besideOthers(List<Path> own) {
+    List<Path> present = PRESENT.jars();
+    Stream<Path> others =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(Path::of)
+            .filter(entry -> !present.contains(entry));
+    return Stream.concat(own.stream(), others).toList();
+  }
+
+  private Path jar(String artifact, Class<?> inside) {
+    return this == PRESENT
+        ? jarOf(inside)
+        : released(name().toLowerCase(Locale.ROOT) + "/" + artifact + ".jar");
   }
 
   private static URL url(Path entry) {

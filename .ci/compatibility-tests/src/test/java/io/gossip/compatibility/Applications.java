@@ -1,0 +1,64 @@
+package io.gossip.compatibility;
+
+import io.gossip.GossipNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
+
+/** Starts the Spring Boot applications of the programs here, on loopback. */
+final class Applications {
+
+  private static final List<String> COMMON =
+      List.of(
+          "--spring.main.banner-mode=off",
+          "--logging.level.root=warn",
+          "--server.port=0",
+          "--server.address=127.0.0.1",
+          "--gossip.bind.host=127.0.0.1",
+          "--gossip.bind.port=0",
+          "--gossip.encryption.keys=" + "A".repeat(43) + "=",
+          "--gossip.shutdown.drain-delay=0s",
+          "--management.endpoints.web.exposure.include=*",
+          "--management.endpoint.gossipkeys.access=unrestricted",
+          "--management.endpoint.health.show-details=always",
+          "--management.info.gossip.enabled=true");
+
+  private Applications() {}
+
+  /**
+   * Starts an application, whose node has the name of the service with {@code -1} as its id.
+   *
+   * @param listener gets all events of the application
+   */
+  static ConfigurableApplicationContext start(
+      Class<?> configuration,
+      WebApplicationType type,
+      String name,
+      Consumer<Object> listener,
+      List<String> arguments) {
+    List<String> all = new ArrayList<>(COMMON);
+    all.add("--spring.application.name=" + name);
+    all.add("--gossip.node-id=" + name + "-1");
+    all.addAll(arguments);
+    ApplicationListener<ApplicationEvent> events =
+        event ->
+            listener.accept(
+                event instanceof PayloadApplicationEvent<?> wrapper ? wrapper.getPayload() : event);
+    return new SpringApplicationBuilder(configuration)
+        .web(type)
+        .registerShutdownHook(false)
+        .listeners(events)
+        .run(all.toArray(String[]::new));
+  }
+
+  /** Returns the gossip port of a running application. */
+  static int port(ConfigurableApplicationContext application) {
+    return application.getBean(GossipNode.class).members().self().address().getPort();
+  }
+}
