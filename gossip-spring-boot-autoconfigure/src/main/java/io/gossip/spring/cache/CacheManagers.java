@@ -1,7 +1,6 @@
 package io.gossip.spring.cache;
 
-import java.lang.reflect.Modifier;
-import java.util.Arrays;
+import io.gossip.spring.beans.ProxyingPostProcessor;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -12,16 +11,13 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.aop.scope.ScopedObject;
-import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 
 /** Gives each cache manager a proxy of its own class, which wraps the listed caches. */
-public final class CacheManagers implements SmartInstantiationAwareBeanPostProcessor {
+public final class CacheManagers extends ProxyingPostProcessor {
 
   private static final String OF_LOAD_BALANCER =
       "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
@@ -50,37 +46,27 @@ public final class CacheManagers implements SmartInstantiationAwareBeanPostProce
     return caches;
   }
 
-  /** Generates the class of the proxy when the application is built ahead of time. */
   @Override
-  public Class<?> determineBeanType(Class<?> type, String name) {
-    return isOfApplication(type) && canBeExtended(type)
-        ? factory(type, true).getProxyClass(type.getClassLoader())
-        : type;
+  protected boolean isCandidate(Class<?> type) {
+    return isOfApplication(type);
   }
 
   @Override
-  public Object postProcessAfterInitialization(Object bean, String name) {
-    // The target of a scoped proxy comes here by itself.
-    if (caches.names().isEmpty()
-        || !isOfApplication(bean.getClass())
-        || bean instanceof ScopedObject) {
-      return bean;
-    }
-    if (canBeExtended(bean.getClass())) {
-      try {
-        return proxy(bean, true);
-      } catch (
-          RuntimeException e) { // a native image has only the class that the bean method declares
-        log.debug("Cache manager '{}' cannot be extended", name, e);
-      }
-    }
+  protected @Nullable MethodInterceptor interceptor(Object bean, String name) {
+    return caches.names().isEmpty() ? null : new Wrapping();
+  }
+
+  @Override
+  protected Object withoutSubclass(Object bean, String name, MethodInterceptor interceptor) {
     log.info(
         "Cache manager '{}' can be injected by its interfaces only, because {} needs a proxy, and"
             + " {} cannot be extended",
         name,
         SharedCaches.PROPERTY,
         bean.getClass().getName());
-    return proxy(bean, false);
+    return NativeDetector.inNativeImage()
+        ? interfaceProxy(bean, interceptor, CacheManager.class)
+        : interfaceProxy(bean, interceptor, ClassUtils.getAllInterfaces(bean));
   }
 
   /** Returns whether this is a cache manager, and not the one that Spring Cloud has for itself. */
@@ -88,37 +74,6 @@ public final class CacheManagers implements SmartInstantiationAwareBeanPostProce
     return CacheManager.class.isAssignableFrom(type)
         && ClassUtils.getAllInterfacesForClassAsSet(type).stream()
             .noneMatch(each -> each.getName().equals(OF_LOAD_BALANCER));
-  }
-
-  /** A final method would run on the empty fields of the proxy. */
-  private static boolean canBeExtended(Class<?> type) {
-    return !type.isInterface()
-        && !Modifier.isFinal(type.getModifiers())
-        && Arrays.stream(ClassUtils.getUserClass(type).getMethods())
-            .noneMatch(
-                method ->
-                    method.getDeclaringClass() != Object.class
-                        && Modifier.isFinal(method.getModifiers()));
-  }
-
-  private Object proxy(Object manager, boolean ofClass) {
-    ProxyFactory factory = factory(manager.getClass(), ofClass);
-    factory.setTarget(manager);
-    return factory.getProxy(manager.getClass().getClassLoader());
-  }
-
-  private ProxyFactory factory(Class<?> type, boolean ofClass) {
-    ProxyFactory factory = new ProxyFactory();
-    factory.setTargetClass(type);
-    factory.setProxyTargetClass(ofClass);
-    if (!ofClass) {
-      factory.setInterfaces(
-          NativeDetector.inNativeImage()
-              ? new Class<?>[] {CacheManager.class}
-              : ClassUtils.getAllInterfacesForClass(type));
-    }
-    factory.addAdvice(new Wrapping());
-    return factory;
   }
 
   /** Wraps the listed caches of one manager. */
