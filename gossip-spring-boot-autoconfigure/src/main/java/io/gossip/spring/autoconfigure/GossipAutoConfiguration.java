@@ -91,6 +91,11 @@ public final class GossipAutoConfiguration {
   }
 
   @Bean
+  static StarterFallbacks gossipFallbacks() {
+    return new StarterFallbacks();
+  }
+
+  @Bean
   UnknownProperties gossipUnknownProperties(Environment environment) {
     return new UnknownProperties(environment);
   }
