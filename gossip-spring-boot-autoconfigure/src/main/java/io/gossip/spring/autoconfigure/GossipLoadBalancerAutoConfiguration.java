@@ -5,14 +5,16 @@ import io.gossip.membership.Identity;
 import io.gossip.number.MemberNumber;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.calls.LeastBusy;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.external.ClosedAddresses;
-import io.gossip.spring.loadbalancer.CacheBypass;
 import io.gossip.spring.loadbalancer.CallFeedback;
 import io.gossip.spring.loadbalancer.CallTracker;
+import io.gossip.spring.loadbalancer.CancelledCalls;
+import io.gossip.spring.loadbalancer.ConfigurationOrder;
 import io.gossip.spring.loadbalancer.GatewayCalls;
 import io.gossip.spring.loadbalancer.GossipLoadBalancerClientConfiguration;
 import io.gossip.spring.loadbalancer.LoadBalancerChoice;
@@ -25,7 +27,9 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -40,18 +44,21 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
 /** Lets the load balancer choose from the current view. */
 @AutoConfiguration(
     after = GossipAutoConfiguration.class,
     before = LoadBalancerAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE) // after other libraries that set the zone
 @ConditionalOnClass(LoadBalancerClientConfigurationRegistrar.class)
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnDiscoveryEnabled
 @ConditionalOnBooleanProperty(name = "gossip.loadbalancer.enabled", matchIfMissing = true)
 @Import(ServiceInstancesConfiguration.class)
-@LoadBalancerClients(defaultConfiguration = GossipLoadBalancerClientConfiguration.class)
+@LoadBalancerClients(
+    defaultConfiguration = {GossipLoadBalancerClientConfiguration.class, ConfigurationOrder.class})
 public final class GossipLoadBalancerAutoConfiguration {
 
   /**
@@ -65,12 +72,6 @@ public final class GossipLoadBalancerAutoConfiguration {
     String zone = instance.zone();
     return new LoadBalancerZoneConfig(
         zone == null ? environment.getProperty("spring.cloud.loadbalancer.zone") : zone);
-  }
-
-  @Bean
-  @ConditionalOnBooleanProperty(name = "gossip.loadbalancer.bypass-cache", matchIfMissing = true)
-  static CacheBypass gossipCacheBypass() {
-    return new CacheBypass();
   }
 
   @Bean
@@ -155,6 +156,16 @@ public final class GossipLoadBalancerAutoConfiguration {
           .flatMap(member -> node.numbers().find(number, member))
           .map(MemberNumber::value)
           .orElse(Double.NaN);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.web.reactive.function.client.WebClient")
+    static class WebClientConfiguration {
+
+      @Bean
+      static CancelledCalls gossipCancelledCalls(ConfigurableListableBeanFactory beans) {
+        return new CancelledCalls(new Declarations(beans));
+      }
     }
 
     @Configuration(proxyBeanMethods = false)

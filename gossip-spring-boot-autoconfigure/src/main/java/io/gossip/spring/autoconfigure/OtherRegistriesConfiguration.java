@@ -1,6 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.discovery.GossipDiscoveryClient;
 import io.gossip.spring.discovery.GossipReactiveDiscoveryClient;
@@ -13,6 +14,7 @@ import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.OtherRegistries;
 import io.gossip.spring.external.ReactiveRegistry;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
@@ -73,8 +75,8 @@ class OtherRegistriesConfiguration {
 
     @Bean
     static MergedDiscoveryClients gossipMergedDiscoveryClients(
-        ObjectProvider<OtherInstances> others) {
-      return new MergedDiscoveryClients(others);
+        ConfigurableListableBeanFactory beans, ObjectProvider<OtherInstances> others) {
+      return new MergedDiscoveryClients(new Declarations(beans), others);
     }
   }
 
@@ -108,8 +110,8 @@ class OtherRegistriesConfiguration {
 
     @Bean
     static MergedReactiveDiscoveryClients gossipMergedReactiveDiscoveryClients(
-        ObjectProvider<OtherInstances> others) {
-      return new MergedReactiveDiscoveryClients(others);
+        ConfigurableListableBeanFactory beans, ObjectProvider<OtherInstances> others) {
+      return new MergedReactiveDiscoveryClients(new Declarations(beans), others);
     }
   }
 }

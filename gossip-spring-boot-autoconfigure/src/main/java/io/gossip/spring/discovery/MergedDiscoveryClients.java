@@ -1,16 +1,18 @@
 package io.gossip.spring.discovery;
 
+import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.external.OtherInstances;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 
 /**
- * Replaces the application's discovery client by one that shows the instances of all registries,
- * each once.
+ * Replaces Spring Cloud's composite discovery client by a subclass that shows the instances of all
+ * registries, each once. A composite that the application declares stays.
  */
 public final class MergedDiscoveryClients implements BeanPostProcessor {
 
+  private final Declarations declarations;
   private final ObjectProvider<OtherInstances> others;
 
   /**
@@ -19,13 +21,15 @@ public final class MergedDiscoveryClients implements BeanPostProcessor {
    * @param others the instances that only other registries know; looked up when they are first
    *     needed
    */
-  public MergedDiscoveryClients(ObjectProvider<OtherInstances> others) {
+  public MergedDiscoveryClients(Declarations declarations, ObjectProvider<OtherInstances> others) {
+    this.declarations = declarations;
     this.others = others;
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
     return bean.getClass() == CompositeDiscoveryClient.class
+            && declarations.isSpringClouds(beanName)
         ? new MergingDiscoveryClient(
             ((CompositeDiscoveryClient) bean).getDiscoveryClients(), others::getObject)
         : bean;

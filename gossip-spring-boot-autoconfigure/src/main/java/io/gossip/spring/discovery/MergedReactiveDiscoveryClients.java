@@ -1,16 +1,18 @@
 package io.gossip.spring.discovery;
 
+import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.external.OtherInstances;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 
 /**
- * Replaces the application's reactive discovery client, as {@link MergedDiscoveryClients} does with
- * the blocking one.
+ * Replaces Spring Cloud's reactive composite, as {@link MergedDiscoveryClients} does with the
+ * blocking one.
  */
 public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
 
+  private final Declarations declarations;
   private final ObjectProvider<OtherInstances> others;
 
   /**
@@ -19,13 +21,16 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
    * @param others the instances that only other registries know; looked up when they are first
    *     needed
    */
-  public MergedReactiveDiscoveryClients(ObjectProvider<OtherInstances> others) {
+  public MergedReactiveDiscoveryClients(
+      Declarations declarations, ObjectProvider<OtherInstances> others) {
+    this.declarations = declarations;
     this.others = others;
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
     return bean.getClass() == ReactiveCompositeDiscoveryClient.class
+            && declarations.isSpringClouds(beanName)
         ? new MergingReactiveDiscoveryClient(
             ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(), others::getObject)
         : bean;

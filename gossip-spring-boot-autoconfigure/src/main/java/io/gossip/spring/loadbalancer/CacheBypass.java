@@ -4,7 +4,6 @@ import io.gossip.spring.discovery.GossipServiceInstance;
 import java.util.Collection;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cache.Cache;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 
@@ -14,29 +13,17 @@ import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
  * instances of other registries are cached. It would not be enough to remove instances from the
  * cache when they change, because a look-up in progress would then put the old list back.
  */
-public final class CacheBypass implements BeanPostProcessor {
+record CacheBypass(LoadBalancerCacheManager manager) implements LoadBalancerCacheManager {
 
   @Override
-  public Object postProcessAfterInitialization(Object bean, String beanName) {
-    return bean instanceof LoadBalancerCacheManager manager
-            && !(bean instanceof BypassingCacheManager)
-        ? new BypassingCacheManager(manager)
-        : bean;
+  public @Nullable Cache getCache(String name) {
+    Cache cache = manager.getCache(name);
+    return cache == null ? null : new BypassingCache(cache);
   }
 
-  private record BypassingCacheManager(LoadBalancerCacheManager manager)
-      implements LoadBalancerCacheManager {
-
-    @Override
-    public @Nullable Cache getCache(String name) {
-      Cache cache = manager.getCache(name);
-      return cache == null ? null : new BypassingCache(cache);
-    }
-
-    @Override
-    public Collection<String> getCacheNames() {
-      return manager.getCacheNames();
-    }
+  @Override
+  public Collection<String> getCacheNames() {
+    return manager.getCacheNames();
   }
 
   private record BypassingCache(Cache cache) implements Cache {

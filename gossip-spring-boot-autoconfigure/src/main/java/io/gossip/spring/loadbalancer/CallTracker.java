@@ -65,6 +65,7 @@ public final class CallTracker
     }
     Call call =
         table.begin(service(instance), ServiceInstances.identity(instance), request, choice);
+    Cancellation.whenCancelled(request, () -> cancelled(request, choice));
     if (feedback != null) {
       feedback.started(instance, call);
     }
@@ -103,11 +104,15 @@ public final class CallTracker
 
   /** Ends the call with this choice because nobody waits for it, unless it has ended already. */
   public void cancelled(@Nullable Response<ServiceInstance> choice) {
+    cancelled(null, choice);
+  }
+
+  private void cancelled(@Nullable Request<?> request, @Nullable Response<ServiceInstance> choice) {
     ServiceInstance instance = instance(choice);
     if (choice == null || instance == null) {
       return;
     }
-    Call call = table.end(null, choice, Call.End.CANCELLED);
+    Call call = table.end(request, choice, Call.End.CANCELLED);
     if (feedback != null) {
       feedback.cancelled(instance, call);
     }

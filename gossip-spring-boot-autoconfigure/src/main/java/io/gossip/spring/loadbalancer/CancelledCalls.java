@@ -1,54 +1,72 @@
 package io.gossip.spring.loadbalancer;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import io.gossip.spring.beans.Declarations;
+import io.gossip.spring.beans.ProxyingPostProcessor;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.loadbalancer.Request;
-import org.springframework.cloud.client.loadbalancer.Response;
-import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
-import reactor.core.publisher.Mono;
+import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
+import org.springframework.web.reactive.function.client.ClientRequest;
+import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
+import org.springframework.web.reactive.function.client.ExchangeFunction;
 
 /**
  * Notices when a call of a {@code WebClient} is cancelled, which the load balancer does not report.
- * The choice of an instance is the first step of the call, so it is cancelled as well.
+ * It watches the filters that Spring Cloud declares. A filter of the application stays as it is:
+ * {@code @LoadBalanced} clients reach it through Spring Cloud's deferring filter.
  */
-final class CancelledCalls implements BeanPostProcessor {
+public final class CancelledCalls extends ProxyingPostProcessor {
 
-  private final ObjectProvider<CallTracker> tracker;
+  private final Declarations declarations;
 
-  CancelledCalls(ObjectProvider<CallTracker> tracker) {
-    this.tracker = tracker;
+  /** Creates the post-processor. */
+  public CancelledCalls(Declarations declarations) {
+    this.declarations = declarations;
   }
 
   @Override
-  public Object postProcessAfterInitialization(Object bean, String beanName) {
-    CallTracker calls =
-        bean instanceof ReactorServiceInstanceLoadBalancer ? tracker.getIfAvailable() : null;
-    return calls == null
-        ? bean
-        : new Watched((ReactorServiceInstanceLoadBalancer) bean, calls::cancelled);
+  protected boolean isCandidate(Class<?> type) {
+    return LoadBalancedExchangeFilterFunction.class.isAssignableFrom(type)
+        || DeferringLoadBalancerExchangeFilterFunction.class.isAssignableFrom(type);
   }
 
-  /** A load balancer that reports the chosen instance when a call is cancelled. */
-  record Watched(
-      ReactorServiceInstanceLoadBalancer balancer,
-      Consumer<@Nullable Response<ServiceInstance>> cancelled)
-      implements ReactorServiceInstanceLoadBalancer {
-
-    @Override
-    @SuppressWarnings("rawtypes") // as inherited
-    public Mono<Response<ServiceInstance>> choose(Request request) {
-      return Mono.defer(
-          () -> {
-            AtomicReference<@Nullable Response<ServiceInstance>> chosen = new AtomicReference<>();
-            return balancer
-                .choose(request)
-                .doOnNext(chosen::set)
-                .doOnCancel(() -> cancelled.accept(chosen.get()));
-          });
+  @Override
+  protected @Nullable MethodInterceptor interceptor(Object bean, String name) {
+    if (!declarations.isSpringClouds(name)) {
+      return null;
     }
+    ExchangeFilterFunction watched = watched((ExchangeFilterFunction) bean);
+    // The bean's own andThen and apply would call its filter method without the proxy.
+    return call -> {
+      Object[] arguments = call.getArguments();
+      return switch (call.getMethod().getName()) {
+        case "filter" ->
+            watched.filter((ClientRequest) arguments[0], (ExchangeFunction) arguments[1]);
+        case "andThen" -> watched.andThen((ExchangeFilterFunction) arguments[0]);
+        case "apply" -> watched.apply((ExchangeFunction) arguments[0]);
+        default -> call.proceed();
+      };
+    };
+  }
+
+  @Override
+  protected Object withoutSubclass(Object bean, String name, MethodInterceptor interceptor) {
+    return bean; // the table of calls forgets a call whose end is not reported
+  }
+
+  /** Returns a filter that reports when a call through this one is cancelled. */
+  static ExchangeFilterFunction watched(ExchangeFilterFunction filter) {
+    return (request, next) -> {
+      if (request.attributes().containsKey(Cancellation.ATTRIBUTE)) {
+        return filter.filter(request, next); // the deferring filter watches it already
+      }
+      Cancellation cancellation = new Cancellation();
+      return filter
+          .filter(
+              ClientRequest.from(request).attribute(Cancellation.ATTRIBUTE, cancellation).build(),
+              next)
+          .doOnTerminate(cancellation::callEnded)
+          .doOnCancel(cancellation::callCancelled);
+    };
   }
 }

@@ -1,18 +1,20 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.discovery.ServiceInstances;
-import io.gossip.spring.revocation.RevocationMonitor;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplierBuilder;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -21,6 +23,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -43,9 +46,23 @@ public final class GossipLoadBalancerClientConfiguration {
   }
 
   @Bean
-  static RevocationFilter gossipRevocationFilter(
-      ObjectProvider<RevocationMonitor> monitor, ObjectProvider<GossipNode> node) {
-    return new RevocationFilter(monitor, node);
+  static RevocationFilter gossipRevocationFilter(GenericApplicationContext context) {
+    return new RevocationFilter(context);
+  }
+
+  /**
+   * A list that asks for caching finds this manager before that of the application's context, which
+   * stays as it is. Null if the load balancer has no cache.
+   */
+  @Bean(autowireCandidate = false)
+  @Fallback
+  @ConditionalOnBooleanProperty(name = "gossip.loadbalancer.bypass-cache", matchIfMissing = true)
+  @Nullable LoadBalancerCacheManager gossipCacheBypass(ConfigurableApplicationContext context) {
+    LoadBalancerCacheManager manager =
+        Objects.requireNonNull(context.getParent())
+            .getBeanProvider(LoadBalancerCacheManager.class)
+            .getIfUnique();
+    return manager == null ? null : new CacheBypass(manager);
   }
 
   private static ServiceInstanceListSupplier liveView(
@@ -73,15 +90,11 @@ public final class GossipLoadBalancerClientConfiguration {
       ObjectProvider<ServiceInstances> instances,
       ObjectProvider<GossipProperties> properties) {
     return new OneRegistryLists(
+        new Declarations(context.getBeanFactory()),
         () -> {
           ServiceInstances all = instances.getObject();
           return all.hasOthers() ? liveView(context, all, properties.getObject()) : null;
         });
-  }
-
-  @Bean
-  static CancelledCalls gossipCancelledCalls(ObjectProvider<CallTracker> tracker) {
-    return new CancelledCalls(tracker);
   }
 
   @Bean

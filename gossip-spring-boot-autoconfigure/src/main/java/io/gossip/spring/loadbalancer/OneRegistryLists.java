@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
+import io.gossip.spring.beans.Declarations;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -15,6 +16,7 @@ final class OneRegistryLists implements BeanPostProcessor {
   private static final String LIBRARIES = "org.springframework.cloud.";
   private static final String LOAD_BALANCER = LIBRARIES + "loadbalancer.";
 
+  private final Declarations declarations;
   private final Supplier<@Nullable ServiceInstanceListSupplier> all;
 
   /**
@@ -23,13 +25,17 @@ final class OneRegistryLists implements BeanPostProcessor {
    * @param all called when there is a list to replace; returns the list of all instances, or {@code
    *     null} to replace nothing
    */
-  OneRegistryLists(Supplier<@Nullable ServiceInstanceListSupplier> all) {
+  OneRegistryLists(Declarations declarations, Supplier<@Nullable ServiceInstanceListSupplier> all) {
+    this.declarations = declarations;
     this.all = all;
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    if (bean instanceof ServiceInstanceListSupplier one && isOfARegistry(one)) {
+    if (bean instanceof ServiceInstanceListSupplier one
+        && declarations.isSpringClouds(beanName)
+        && !declarations.isLoadBalancers(beanName)
+        && isOfARegistry(one)) {
       ServiceInstanceListSupplier list = all.get();
       return list == null ? bean : list;
     }

@@ -5,6 +5,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistryEndpoint;
 
 /**
@@ -22,6 +23,11 @@ final class EveryRegistryEndpoint extends ServiceRegistryEndpoint {
     super(registry);
     this.other = other;
     this.service = service;
+  }
+
+  @Override
+  public void setRegistration(Registration registration) {
+    other.setRegistration(registration);
   }
 
   @Override

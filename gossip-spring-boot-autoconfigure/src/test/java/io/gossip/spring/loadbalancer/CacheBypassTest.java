@@ -13,9 +13,11 @@ import org.springframework.cache.Cache;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.cache.DefaultLoadBalancerCacheManager;
-import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheProperties;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 class CacheBypassTest {
 
@@ -26,14 +28,11 @@ class CacheBypassTest {
   private static final List<ServiceInstance> OURS =
       new ServiceInstances(new GossipServices(() -> VIEW, true)).all("stock");
 
-  private final Cache cache = cache(new CacheBypass());
+  private final Cache cache = cache();
 
-  private static Cache cache(CacheBypass bypass) {
-    Object manager =
-        bypass.postProcessAfterInitialization(
-            new DefaultLoadBalancerCacheManager(new LoadBalancerCacheProperties()), "manager");
+  private static Cache cache() {
     Cache cache =
-        ((LoadBalancerCacheManager) manager)
+        new CacheBypass(new DefaultLoadBalancerCacheManager(new LoadBalancerCacheProperties()))
             .getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME);
     assertThat(cache).isNotNull();
     return cache;
@@ -62,8 +61,20 @@ class CacheBypassTest {
   }
 
   @Test
-  void beansOfOtherKindsAreLeftAlone() {
-    Object other = new Object();
-    assertThat(new CacheBypass().postProcessAfterInitialization(other, "other")).isSameAs(other);
+  void aListThatAsksForCachingWorksIfTheCacheIsSwitchedOff() {
+    Caller.with(CachedList.class)
+        .withPropertyValues("spring.cloud.loadbalancer.cache.enabled=false")
+        .run(context -> assertThat(Caller.listed(context)).hasSize(1));
+  }
+
+  static class CachedList {
+
+    @Bean
+    ServiceInstanceListSupplier list(ConfigurableApplicationContext context) {
+      return ServiceInstanceListSupplier.builder()
+          .withBase(new OneInstance("stock"))
+          .withCaching()
+          .build(context);
+    }
   }
 }

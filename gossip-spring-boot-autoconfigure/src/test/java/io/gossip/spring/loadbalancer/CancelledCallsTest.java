@@ -45,7 +45,9 @@ class CancelledCallsTest {
 
   private Mono<String> call(Mono<ClientResponse> answer) {
     return WebClient.builder()
-        .filter(new ReactorLoadBalancerExchangeFilterFunction(new Balancers(), List.of()))
+        .filter(
+            CancelledCalls.watched(
+                new ReactorLoadBalancerExchangeFilterFunction(new Balancers(), List.of())))
         .exchangeFunction(request -> answer)
         .build()
         .get()
@@ -64,7 +66,10 @@ class CancelledCallsTest {
 
     @Override
     public ReactiveLoadBalancer<ServiceInstance> getInstance(String serviceId) {
-      return new CancelledCalls.Watched(request -> Mono.just(choice), cancelled::add);
+      return request -> {
+        Cancellation.whenCancelled(request, () -> cancelled.add(choice));
+        return Mono.just(choice);
+      };
     }
 
     @Override

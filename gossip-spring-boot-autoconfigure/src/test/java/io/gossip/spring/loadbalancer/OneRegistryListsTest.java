@@ -1,37 +1,45 @@
 package io.gossip.spring.loadbalancer;
 
+import static io.gossip.spring.loadbalancer.Caller.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.zookeeper.discovery.ListOfOneRegistry;
+import org.springframework.cloud.zookeeper.discovery.ListOfOneRegistryConfiguration;
 import reactor.core.publisher.Flux;
 
 class OneRegistryListsTest {
 
-  private final ServiceInstanceListSupplier all = new EmptySupplier("stock");
-  private final OneRegistryLists lists = new OneRegistryLists(() -> all);
-
   @Test
   void theListOfOneRegistryIsReplacedByThatOfAll() {
-    ServiceInstanceListSupplier one = new ListOfOneRegistry();
-    assertThat(lists.postProcessAfterInitialization(one, "list")).isSameAs(all);
-    assertThat(lists.postProcessAfterInitialization(new Around(one), "list")).isSameAs(all);
+    Caller.with(ListOfOneRegistryConfiguration.class)
+        .run(
+            context ->
+                assertThat(bean(context, ServiceInstanceListSupplier.class))
+                    .isInstanceOf(GossipServiceInstanceListSupplier.class));
   }
 
   @Test
-  void aListOfTheApplicationStays() {
-    ServiceInstanceListSupplier own = new Around(new EmptySupplier("stock"));
-    assertThat(lists.postProcessAfterInitialization(own, "list")).isSameAs(own);
+  void aListOfTheApplicationStaysEvenIfItIsBasedOnThatOfOneRegistry() {
+    Caller.with(Around.class)
+        .withPropertyValues("spring.cloud.loadbalancer.retry.enabled=true")
+        .run(
+            context ->
+                assertThat(bean(context, ServiceInstanceListSupplier.class))
+                    .isInstanceOfSatisfying(
+                        RetryAwareServiceInstanceListSupplier.class,
+                        list -> assertThat(list.getDelegate()).isExactlyInstanceOf(Around.class)));
   }
 
-  private static final class Around extends DelegatingServiceInstanceListSupplier {
+  static final class Around extends DelegatingServiceInstanceListSupplier {
 
-    Around(ServiceInstanceListSupplier inner) {
-      super(inner);
+    Around() {
+      super(new ListOfOneRegistry());
     }
 
     @Override
