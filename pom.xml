@@ -41,10 +41,8 @@
     <module>gossip-core</module>
     <module>gossip-spring-boot-autoconfigure</module>
     <module>gossip-spring-boot-starter</module>
-    <module>gossip-spring-boot-starter/test</module>
-    <module>.ci/compatibility-tests</module>
-    <module>.ci/application-tests</module>
     <module>samples</module>
+    <!-- The profile all-modules has the others. -->
   </modules>
 
   <properties>
@@ -522,10 +520,68 @@
       </build>
     </profile>
     <profile>
-      <!-- Builds and starts the sample of that name; the build ends when it is stopped. -->
+      <id>all-modules</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <modules>
+        <module>gossip-spring-boot-starter/test</module>
+        <module>.ci/compatibility-tests</module>
+        <module>.ci/application-tests</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- mvn -Dquickstart builds and starts the sample of that name; the build ends when it is stopped.
+           It stops before the phases of tests, which would download and compile much that the sample does not need. -->
       <id>quickstart</id>
+      <activation>
+        <property>
+          <name>quickstart</name>
+        </property>
+      </activation>
       <properties>
         <skipTests>true</skipTests>
+        <source-checker>-Xdiags:compact</source-checker>
+      </properties>
+      <build>
+        <defaultGoal>process-classes</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>enforce</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-jar</id>
+                <phase>process-classes</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Tests with the tag slow run in .ci/run, those with the tag long in .ci/long. A test that is asked for by name
+           runs whatever its tags are. -->
+      <id>quick-tests</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>slow,long</excludedGroups>
       </properties>
     </profile>
     <profile>

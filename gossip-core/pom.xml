@@ -14,8 +14,6 @@
   <description>The SWIM state machine and its Netty shell; needs no Spring.</description>
 
   <properties>
-    <!-- Scenarios of minutes: CONTRIBUTING.md says how to run them. -->
-    <excludedGroups>long</excludedGroups>
     <!-- With the usual inlining, the JIT compiler takes as much CPU time as the simulations. -->
     <test-jvm>-XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500</test-jvm>
     <!-- With -Pbench: what exec:exec@cluster is told. -->

@@ -15,11 +15,6 @@
   <description>Applications to run and to read; built with the rest, published nowhere.</description>
 
   <modules>
-    <module>admin</module>
-    <module>chaos</module>
-    <module>console</module>
-    <module>drill</module>
-    <module>eureka</module>
     <module>quickstart</module>
   </modules>
 
@@ -29,4 +24,22 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
+
+  <profiles>
+    <profile>
+      <id>all-modules</id>
+      <activation>
+        <property>
+          <name>!quickstart</name>
+        </property>
+      </activation>
+      <modules>
+        <module>admin</module>
+        <module>chaos</module>
+        <module>console</module>
+        <module>drill</module>
+        <module>eureka</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

@@ -96,10 +96,25 @@
 
   <profiles>
     <profile>
-      <!-- mvn -q -Pquickstart package: builds what is needed and starts it. -->
+      <!-- mvn -Dquickstart builds what is needed and starts it; see the same profile in the parent. -->
       <id>quickstart</id>
+      <activation>
+        <property>
+          <name>quickstart</name>
+        </property>
+      </activation>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lib</id>
+                <phase>process-classes</phase>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -108,7 +123,7 @@
                 <!-- In Maven's own JVM, so that Maven ends when the launcher has stopped its processes, and not
                      before. -->
                 <id>quickstart</id>
-                <phase>package</phase>
+                <phase>process-classes</phase>
                 <goals>
                   <goal>java</goal>
                 </goals>

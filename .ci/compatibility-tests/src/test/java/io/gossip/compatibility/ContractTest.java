@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares what operators of an application rely on, in a running application of each version:
  * configuration, endpoints, meters and events.
  */
+@Tag("slow")
 @Tag("once")
 class ContractTest {
 

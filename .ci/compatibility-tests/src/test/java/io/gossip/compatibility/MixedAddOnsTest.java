@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Applications of the release with add-ons and of this version, each in a process of its own, on
  * loopback.
  */
+@Tag("slow")
 @Tag("once")
 class MixedAddOnsTest {
 

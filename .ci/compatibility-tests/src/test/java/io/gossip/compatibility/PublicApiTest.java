@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that programs written for a released version still compile and run with this one. */
+@Tag("slow")
 @Tag("once")
 @ParameterizedClass
 @MethodSource(Version.RELEASES)

@@ -21,11 +21,21 @@ final class Guide {
     return text.append(
             """
 
+            In another terminal, kill an inventory, order from the other one, and bring it back:
+
+              kill -9 %d
+              curl %s
+              %s
+
+            The same under load:
+
+              %s
+
             In a browser, the cluster as an inventory sees it:
 
               %s
 
-            In another terminal:
+            Look at the shop and its cluster:
 
               curl %s       an order; which inventory answered? ask again
               curl %s          what the DiscoveryClient of the shop knows
@@ -45,18 +55,13 @@ final class Guide {
               curl %s
               %s   the shop's calls, numbers and flags
 
-            Kill one, watch it disappear, and bring it back:
-
-              kill -9 %d
-              %s
-
-            The same under load:
-
-              %s
-
             Ctrl-C stops everything.
             """
                 .formatted(
+                    target.pid(),
+                    Instance.SHOP.url("/order/apple"),
+                    startCommand(target.instance(), classPath),
+                    loadCommand(classPath),
                     Instance.INVENTORY_1.url("/actuator/gossipdashboard"),
                     Instance.SHOP.url("/order/apple"),
                     Instance.SHOP.url("/services"),
@@ -67,10 +72,7 @@ final class Guide {
                     Instance.SHOP.url("/actuator/gossipsettings"),
                     Instance.INVENTORY_2.url("/delay/200"),
                     Instance.SHOP.url("/inventories"),
-                    Instance.SHOP.url("/actuator/gossipdashboard"),
-                    target.pid(),
-                    startCommand(target.instance(), classPath),
-                    loadCommand(classPath)))
+                    Instance.SHOP.url("/actuator/gossipdashboard")))
         .toString();
   }
 
