@@ -1,0 +1,107 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Compiles and runs the examples of the README and of the page for getting started. */
+@Tag("slow")
+@Tag("once") // the pom of the page names its Spring Boot
+class ReadmeTest {
+
+  private static final ManualPage README = ManualPage.read("README.md");
+  private static final ManualPage GETTING_STARTED = ManualPage.read("docs/GETTING-STARTED.md");
+  private static final String POM = GETTING_STARTED.firstExample("xml");
+
+  private static final String WEB_CLIENT =
+      """
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter-webclient</artifactId>
+      </dependency>
+      """;
+
+  /** A field of JSON with a text or a number as its value. */
+  private static final Pattern FIELD = Pattern.compile("\"\\w+\": (\"[^\"]*\"|\\d+)");
+
+  @Test
+  void applicationForGettingStartedCallsItsTwinByName() throws IOException {
+    Application application = gettingStarted();
+    try (ApplicationProcess stock = application.start("stock").awaitStarted();
+        ApplicationProcess shop = application.start("shop", stock.asSeed())) {
+      shop.awaitThat(() -> assertThat(shop.get("/order")).isEqualTo("42 in stock"));
+
+      assertThat(stock.warnings()).isEmpty();
+      assertThat(shop.warnings()).isEmpty();
+    }
+  }
+
+  @Test
+  void examplesOfTheReadmeCallListenAndShowHealth() throws IOException {
+    assertThat(POM).containsIgnoringWhitespaces(README.firstExample("xml"));
+    Application readme = readme();
+    try (ApplicationProcess stock =
+            gettingStarted()
+                .start("stock", "--gossip.cluster-name=production", "--gossip.node-id=stock-0")
+                .awaitStarted();
+        ApplicationProcess shop =
+            readme.start(
+                "shop", stock.asSeed(), "--management.endpoint.health.show-details=always")) {
+      shop.awaitThat(() -> assertThat(shop.get("/apples")).isEqualTo("[\"42\",\"42\",\"42\"]"));
+      assertThat(shop.get("/stocks")).isEqualTo("[\"" + stock.url("") + "\"]");
+      shop.awaitThat(() -> assertThat(shop.output().lines()).contains("stock-0 joined"));
+      shop.awaitThat(() -> assertThat(shop.get("/actuator/health")).contains(healthFields()));
+      assertThat(shop.warnings()).isEmpty();
+
+      stock.close();
+
+      shop.awaitThat(
+          () ->
+              assertThat(shop.output().lines())
+                  .anyMatch(line -> line.startsWith("stock-0 failed: ")));
+      assertThat(shop.get("/stocks")).isEqualTo("[]");
+    }
+  }
+
+  private static Application gettingStarted() throws IOException {
+    return compile("shop.Application", GETTING_STARTED.firstExample("java"), POM);
+  }
+
+  private static Application readme() throws IOException {
+    String source =
+        Files.readString(Build.MODULE.resolve("src/test/resources/readme-application.txt"))
+            .formatted(String.join("\n", README.examples("java")));
+    int end = POM.lastIndexOf("</dependencies>");
+    String pom = POM.substring(0, end) + WEB_CLIENT + POM.substring(end);
+    Application application = compile("readme.Shop", source, pom);
+    Files.writeString(
+        application.classes().resolve("application.yml"), README.firstExample("yaml"));
+    return application;
+  }
+
+  private static Application compile(String mainClass, String source, String pom)
+      throws IOException {
+    Path sources = Build.newFolder("sources");
+    Path file = sources.resolve(mainClass.replace('.', '/') + ".java");
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, source);
+    return Application.compile(mainClass, sources, ClassPath.of(pom));
+  }
+
+  /** Returns the fields of the README's health answer, as an application writes them. */
+  private static List<String> healthFields() {
+    return FIELD
+        .matcher(README.firstExample("json"))
+        .results()
+        .map(MatchResult::group)
+        .map(field -> field.replace("\": ", "\":"))
+        .toList();
+  }
+}
