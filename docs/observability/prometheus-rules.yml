@@ -253,6 +253,26 @@ groups:
           description: >-
             The pause was at least gossip.swim.pause-warning (2 s). Its log (PAUSED) says how long. It runs again, and needs no restart.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipprocesspauses
+      - alert: GossipNodeFailed
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="node-failed"}) == 1
+        for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: 'An error has stopped the gossip node {{ $labels.member }} at {{ $labels.instance }}'
+          description: >-
+            It starts again by itself. Its log (NODE_FAILED) names the error. After an OutOfMemoryError, find what has used up the memory.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnodefailed
+      - alert: GossipNoSockets
+        expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="no-sockets"}) == 1
+        for: 15s
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The process of {{ $labels.member }} at {{ $labels.instance }} cannot create sockets'
+          description: >-
+            Its log (NO_SOCKETS) has the error. If it has no free file descriptor, find what keeps files open, or raise its limit.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnosockets
       - alert: GossipFlapping
         # The problem is absent while the member is dead.
         expr: max by (gossip_cluster, member) (max_over_time(gossip_problems{kind="flapping"}[1m])) == 1

@@ -13,6 +13,8 @@ tests:
       - {series: 'gossip_problems{instance="e", kind="not-ready", member="e"}', values: '1 1 0'}
       - {series: 'gossip_problems{instance="f", kind="listener-blocked", member="f"}', values: '1 1 0'}
       - {series: 'gossip_problems{instance="g", kind="paused", member="g"}', values: '1 1 0'}
+      - {series: 'gossip_problems{instance="m", kind="node-failed", member="m"}', values: '1 1 0'}
+      - {series: 'gossip_problems{instance="n", kind="no-sockets", member="n"}', values: '1 1 0'}
     promql_expr_test:
       - expr: &firing count by (alertname, member) (ALERTS{alertstate="firing"})
         eval_time: 0m
@@ -27,6 +29,8 @@ tests:
           - {labels: '{alertname="GossipNotReady", member="e"}', value: 1}
           - {labels: '{alertname="GossipListenerBlocked", member="f"}', value: 1}
           - {labels: '{alertname="GossipProcessPauses", member="g"}', value: 1}
+          - {labels: '{alertname="GossipNodeFailed", member="m"}', value: 1}
+          - {labels: '{alertname="GossipNoSockets", member="n"}', value: 1}
       - expr: *firing
         eval_time: 2m
         exp_samples: []

@@ -52,6 +52,7 @@ public final class GossipNode implements AutoCloseable {
 
   private static final long STOP_NANOS = TimeUnit.SECONDS.toNanos(4);
   private static final long LISTENERS_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final SpreadResult NOBODY = new SpreadResult(0, 0, Duration.ZERO);
 
   private final ShellStats shellStats = new ShellStats();
   private final EventDispatcher dispatcher;
@@ -101,7 +102,8 @@ public final class GossipNode implements AutoCloseable {
       if (closed) {
         throw new IllegalStateException("node " + id() + " has been closed");
       }
-      if (shell == null) {
+      if (!isRunning()) {
+        halt();
         startRun();
       }
     } finally {
@@ -110,33 +112,73 @@ public final class GossipNode implements AutoCloseable {
   }
 
   private void startRun() {
-    Map<String, String> initial = state.current();
-    long generation = Math.max(System.currentTimeMillis(), members().self().generation() + 1);
     if (joined.isDone()) {
       joined = new CompletableFuture<>();
     }
     dispatcher.open();
-    Shell started = null;
     try {
-      started = Shell.start(settings.run(generation, initial), parts);
+      Map<String, String> initial = state.current();
+      adopt(Shell.start(settings.run(nextGeneration(), initial), parts, this::replace), initial);
     } catch (ShellStartException e) {
-      throw e.isPortInUse()
-          ? new PortInUseException(settings.bindPort(), settings.portAttempts(), e)
-          : new GossipStartException("Gossip node " + id() + " cannot start: " + e.getMessage(), e);
+      throw cannotStart(e);
     } finally {
-      if (started == null) {
+      if (shell == null) {
         dispatcher.close(0);
       }
     }
-    runs = runs.next(started.swimStats());
-    started.joined().thenAcceptAsync(joined::complete, dispatcher::execute);
-    shell = started;
-    state.attach(started, initial);
   }
 
-  /** Returns whether the node has been started, and neither stopped nor closed since then. */
+  /** Starts a new run in place of one that an error has ended, unless the node leaves or stops. */
+  private void replace(Shell failed) {
+    lifecycle.lock();
+    try {
+      if (shell == failed) {
+        failed.release();
+        if (!closed && !failed.isLeaving()) {
+          Map<String, String> initial = state.current();
+          adopt(failed.replacement(nextGeneration(), initial, this::replace), initial);
+        }
+      }
+    } catch (ShellStartException e) {
+      throw cannotStart(e);
+    } finally {
+      lifecycle.unlock();
+    }
+  }
+
+  private long nextGeneration() {
+    return Math.max(System.currentTimeMillis(), members().self().generation() + 1);
+  }
+
+  private void adopt(Shell started, Map<String, String> initial) {
+    shell = started;
+    try {
+      runs = runs.next(started.swimStats());
+      started.joined().thenAcceptAsync(joined::complete, dispatcher::execute);
+      state.attach(started, initial);
+    } catch (OutOfMemoryError e) {
+      started.fail(e); // it is replaced in turn
+    }
+  }
+
+  private GossipStartException cannotStart(ShellStartException e) {
+    return e.isPortInUse()
+        ? new PortInUseException(settings.bindPort(), settings.portAttempts(), e)
+        : new GossipStartException("Gossip node " + id() + " cannot start: " + e.getMessage(), e);
+  }
+
+  /**
+   * Returns whether the node has been started, and neither stopped nor closed since then. After an
+   * error such as {@link OutOfMemoryError} it is {@code false} until the node has started again by
+   * itself; {@link #problems} then says why.
+   */
   public boolean isRunning() {
-    return shell != null;
+    return running() != null;
+  }
+
+  private @Nullable Shell running() {
+    Shell current = shell;
+    return current == null || current.hasFailed() ? null : current;
   }
 
   /** Returns this node's id. */
@@ -248,7 +290,7 @@ public final class GossipNode implements AutoCloseable {
 
   /** Reports that a call to a member failed; the node probes it at once. Never blocks. */
   public void reportFailure(NodeId id) {
-    Shell running = shell;
+    Shell running = running();
     if (running != null) {
       running.reportFailure(id);
     }
@@ -272,7 +314,7 @@ public final class GossipNode implements AutoCloseable {
 
   /** Returns the phase of this node; {@link SwimReport.Phase#LEFT} when it is not running. */
   public SwimReport.Phase phase() {
-    Shell running = shell;
+    Shell running = running();
     return running == null ? SwimReport.Phase.LEFT : running.phase();
   }
 
@@ -327,7 +369,7 @@ public final class GossipNode implements AutoCloseable {
    * @return completes on the I/O thread; fails with {@link IllegalStateException} when not running
    */
   public CompletionStage<NodeReport> report() {
-    Shell running = shell;
+    Shell running = running();
     if (running == null) {
       return notRunning();
     }
@@ -353,7 +395,7 @@ public final class GossipNode implements AutoCloseable {
    * @return completes on the I/O thread; fails with {@link IllegalStateException} when not running
    */
   public CompletionStage<List<TrailEntry>> trail(NodeId id) {
-    Shell running = shell;
+    Shell running = running();
     return running == null ? notRunning() : running.trail(id);
   }
 
@@ -387,13 +429,15 @@ public final class GossipNode implements AutoCloseable {
       Function<Shell, CompletableFuture<BroadcastProgress.Result>> begin) {
     Shell running = shell;
     if (running == null) {
-      return CompletableFuture.completedFuture(new SpreadResult(0, 0, Duration.ZERO));
+      return CompletableFuture.completedFuture(NOBODY);
     }
-    return begin
-        .apply(running)
-        .thenApplyAsync(
-            done -> new SpreadResult(done.members(), done.informed(), done.took()),
-            dispatcher::execute);
+    CompletableFuture<BroadcastProgress.Result> result = begin.apply(running);
+    if (running.hasFailed()) { // after the call, so that a node that leaves does not start again
+      return CompletableFuture.completedFuture(NOBODY);
+    }
+    return result.thenApplyAsync(
+        done -> new SpreadResult(done.members(), done.informed(), done.took()),
+        dispatcher::execute);
   }
 
   /** Closes sockets and threads without leaving. Takes at most 5 seconds. Can be started again. */

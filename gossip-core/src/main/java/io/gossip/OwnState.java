@@ -37,10 +37,11 @@ final class OwnState {
             next.put(key, value);
           }
         });
-    current = checked(next);
+    Map<String, String> valid = checked(next);
     if (running != null) {
-      running.update(copy);
+      running.update(copy); // first: on a full heap it throws, and nothing has changed
     }
+    current = valid;
   }
 
   /**

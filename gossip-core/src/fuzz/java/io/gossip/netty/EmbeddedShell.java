@@ -58,17 +58,20 @@ public final class EmbeddedShell {
         new NodeDriver(
             settings,
             new AddressMonitor(settings.id(), SELF),
-            server.eventLoop(),
-            Transport.of(TransportType.NIO),
+            new RunIo(
+                Transport.of(TransportType.NIO),
+                server.eventLoop(),
+                new EngineFaults(stats),
+                new SeedResolver("fuzz-resolver", stats, LocalPorts.NONE),
+                StreamLimits.DEFAULT),
             new Sockets(server, datagrams),
-            new SeedResolver("fuzz-resolver", stats, LocalPorts.NONE),
-            StreamLimits.DEFAULT,
             NodeParts.of(
                 settings,
                 dispatcher,
                 new Protection(List.of(), encryption, tls, null, null),
                 stats,
-                Map.of()));
+                Map.of()),
+            null);
     driver.begin();
     initialView = dispatcher.view();
   }
@@ -87,7 +90,8 @@ public final class EmbeddedShell {
 
   /** Returns the number of exceptions in the state machine that the node has caught. */
   public long caughtExceptions() {
-    return stats.count(ShellStats.Counter.ENGINE_FAULTS);
+    return stats.count(ShellStats.Counter.ENGINE_FAULTS)
+        + (driver.faults.breakdown.cause() == null ? 0 : 1);
   }
 
   /** Returns whether the view still has the same members as at the start. */

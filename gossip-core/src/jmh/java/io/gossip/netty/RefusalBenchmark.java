@@ -95,7 +95,10 @@ public class RefusalBenchmark {
       dispatcher.open();
       try {
         shell =
-            Shell.start(settings, NodeParts.of(settings, dispatcher, protection, stats, Map.of()));
+            Shell.start(
+                settings,
+                StreamLimits.DEFAULT,
+                NodeParts.of(settings, dispatcher, protection, stats, Map.of()));
       } catch (ShellStartException e) {
         throw new IllegalStateException(e);
       }

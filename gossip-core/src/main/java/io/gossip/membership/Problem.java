@@ -14,6 +14,8 @@ public record Problem(Kind kind, NodeId member, String description, String remed
   public enum Kind {
     /** Another process has the id of this node, which is therefore silent. */
     ID_CONFLICT,
+    /** This process could not create a socket within the last minute. */
+    NO_SOCKETS,
     /** No seed has accepted this node. */
     NOT_JOINED,
     /** Other members cannot reach this node at the address that it announces. */
@@ -32,6 +34,10 @@ public record Problem(Kind kind, NodeId member, String description, String remed
     LARGE_DATAGRAMS_LOST,
     /** The sidecar of a service mesh forwards the TCP connections of members. */
     SERVICE_MESH,
+    /**
+     * An error has stopped this node. It starts again by itself, or did so within the last minute.
+     */
+    NODE_FAILED,
     /** This process stood still within the last minute. */
     PAUSED,
     /** Other members declared this node dead within the last minute. */

@@ -14,10 +14,14 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
 
   private final Streams streams;
   private final ShellStats stats;
+  private final Breakdown breakdown;
+  private final SocketShortage shortage;
 
-  Acceptor(Streams streams, ShellStats stats) {
+  Acceptor(Streams streams, ShellStats stats, Breakdown breakdown, SocketShortage shortage) {
     this.streams = streams;
     this.stats = stats;
+    this.breakdown = breakdown;
+    this.shortage = shortage;
   }
 
   @Override
@@ -27,13 +31,15 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    // Most likely there are no free file descriptors: an attempt at once would fail again and
-    // again.
+    if (breakdown.beginIfFatal(cause)) {
+      return;
+    }
     stats.add(ShellStats.Counter.ACCEPTS_FAILED);
-    log.warn(
-        "Cannot accept TCP connections on the gossip port; trying again in a second. If this goes"
-            + " on, raise the limit on open files",
-        cause);
+    if (!shortage.isPresent()) { // which is listed as a problem
+      log.warn(
+          "Cannot accept a TCP connection on the gossip port; trying again in a second", cause);
+    }
+    // An attempt at once would fail again and again.
     ctx.channel().config().setAutoRead(false);
     ctx.executor().schedule(() -> ctx.channel().config().setAutoRead(true), 1, TimeUnit.SECONDS);
   }

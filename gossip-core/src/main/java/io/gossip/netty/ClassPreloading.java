@@ -55,7 +55,10 @@ public final class ClassPreloading {
       Transport transport = Transport.of(type);
       EventLoop loop = transport.newLoop(NAME);
       try {
-        Shell shell = new Shell(settings, transport, loop, resolver, StreamLimits.DEFAULT, parts);
+        EngineFaults faults = new EngineFaults(stats);
+        RunIo io = new RunIo(transport, loop, faults, resolver, StreamLimits.DEFAULT);
+        Shell shell =
+            new Shell(settings, io, parts, new Recovery(settings.id(), faults.breakdown, null));
         shell.sockets.datagrams().close();
         shell.sockets.streams().close();
       } finally {

@@ -41,6 +41,8 @@ final class DatagramHandler extends SimpleChannelInboundHandler<DatagramPacket> 
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    log.debug("Cannot read a datagram; the gossip node reads the next one", cause);
+    if (!driver.faults.breakdown.beginIfFatal(cause)) {
+      log.debug("Cannot read a datagram; the gossip node reads the next one", cause);
+    }
   }
 }

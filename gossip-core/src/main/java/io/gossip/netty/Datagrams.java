@@ -75,7 +75,7 @@ final class Datagrams {
   }
 
   private void sent(ChannelFuture sending) {
-    if (!sending.isSuccess()) {
+    if (!sending.isSuccess() && !driver.faults.breakdown.beginIfFatal(sending.cause())) {
       stats.add(ShellStats.Counter.SENDS_FAILED);
       log.debug("Cannot send a datagram", sending.cause());
     }

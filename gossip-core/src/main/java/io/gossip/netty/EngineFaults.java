@@ -5,13 +5,17 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts exceptions that the state machine throws, and logs each kind once. They are bugs. */
+/**
+ * Handles what is thrown on the I/O thread. An error of the Java runtime ends the run. All else is
+ * a bug: it is counted, each kind is logged once, and the node goes on.
+ */
 final class EngineFaults {
 
   private static final int MAX_KINDS = 64;
 
   private static final Logger log = LoggerFactory.getLogger(EngineFaults.class);
 
+  final Breakdown breakdown = new Breakdown();
   private final ShellStats stats;
   private final Set<String> kinds = new HashSet<>();
 
@@ -19,7 +23,18 @@ final class EngineFaults {
     this.stats = stats;
   }
 
+  /** Never throws. */
   void add(Throwable fault) {
+    if (!breakdown.beginIfFatal(fault)) {
+      try {
+        report(fault);
+      } catch (Throwable e) {
+        breakdown.beginIfFatal(e);
+      }
+    }
+  }
+
+  private void report(Throwable fault) {
     stats.add(ShellStats.Counter.ENGINE_FAULTS);
     StackTraceElement[] stack = fault.getStackTrace();
     String kind = fault.getClass().getName() + (stack.length == 0 ? "" : " in " + stack[0]);

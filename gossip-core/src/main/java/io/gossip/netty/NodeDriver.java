@@ -12,9 +12,11 @@ import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.engine.Swim;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,11 +58,12 @@ final class NodeDriver {
   private final Swim swim;
   private final Datagrams datagrams;
   private final Streams streams;
-  private final EngineFaults faults;
+  private final SocketShortage shortage;
 
   private final long firstVersion;
   private final CompletableFuture<Membership> joined = new CompletableFuture<>();
   private final BroadcastProgress departure = new BroadcastProgress();
+  final EngineFaults faults;
   final NettyOutput output;
   final ProblemMonitor problems;
 
@@ -67,6 +71,7 @@ final class NodeDriver {
 
   // For the event loop only
   private Membership lastView;
+  private @Nullable FormerView former;
   private @Nullable ScheduledFuture<?> timer;
   private @Nullable ScheduledFuture<?> looks;
   private long armedFor = Long.MAX_VALUE;
@@ -77,19 +82,24 @@ final class NodeDriver {
   private boolean stopped;
   private BroadcastProgress spreading = new BroadcastProgress();
 
+  /**
+   * Creates the state machine, and does not start it.
+   *
+   * @param failure the end of the run that this one replaces; {@code null} if it replaces none
+   */
   NodeDriver(
       RunSettings settings,
       AddressMonitor address,
-      EventLoop loop,
-      Transport transport,
+      RunIo io,
       Sockets sockets,
-      SeedResolver resolver,
-      StreamLimits limits,
-      NodeParts parts) {
+      NodeParts parts,
+      @Nullable Failure failure) {
     Protection protection = parts.protection();
     ShellStats stats = parts.stats();
     this.id = settings.id();
-    this.loop = loop;
+    this.loop = io.loop();
+    this.faults = io.faults();
+    this.shortage = new SocketShortage(io.transport());
     this.sockets = sockets;
     this.address = address;
     this.dispatcher = parts.dispatcher();
@@ -102,13 +112,14 @@ final class NodeDriver {
         new SourceSocket(
             sockets.datagrams(),
             address,
-            own -> Sockets.bindDatagrams(transport, loop, own, budget, true),
+            own -> Sockets.bindDatagrams(io.transport(), loop, own, budget, true),
             this::datagramHandler);
     this.datagrams =
         new Datagrams(source, this, protection, cipher(protection, cluster, secure), stats);
-    this.streams = new Streams(loop, transport, limits, stats, this, protection, cluster, secure);
+    this.streams = new Streams(io, shortage, stats, this, protection, cluster, secure);
     this.output =
-        new NettyOutput(datagrams, streams, resolver, parts, this::resolved, this::joinRequested);
+        new NettyOutput(
+            datagrams, streams, io.resolver(), parts, this::resolved, this::joinRequested);
     this.swim =
         new Swim(
             settings.self(address.address()),
@@ -118,8 +129,8 @@ final class NodeDriver {
             output,
             Sharing.NONE,
             signing == null ? null : new NodeSigner(signing));
-    this.faults = new EngineFaults(stats);
-    this.problems = new ProblemMonitor(swim, dispatcher, cluster);
+    this.problems = new ProblemMonitor(swim, dispatcher, cluster, shortage, failure);
+    this.former = failure == null ? null : new FormerView(dispatcher.view());
     this.lastView = swim.membership();
     this.firstVersion = dispatcher.view().version() + 1;
   }
@@ -132,13 +143,20 @@ final class NodeDriver {
 
   /** Registers the handlers and starts the state machine. */
   void begin() {
-    dispatcher.begin(numbered(lastView));
-    sockets.streams().pipeline().addLast(new Acceptor(streams, parts.stats()));
+    FormerView kept = former;
+    if (kept == null) {
+      dispatcher.begin(numbered(lastView));
+    }
+    sockets
+        .streams()
+        .pipeline()
+        .addLast(new Acceptor(streams, parts.stats(), faults.breakdown, shortage));
     sockets.datagrams().pipeline().addLast(datagramHandler());
-    sockets.streams().closeFuture().addListener(closed -> socketClosed("TCP"));
-    sockets.datagrams().closeFuture().addListener(closed -> socketClosed("UDP"));
     source.follow();
     input(swim::start);
+    if (kept != null) {
+      input(now -> swim.returnTo(now, kept.others()));
+    }
     looks = loop.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     sockets.streams().config().setAutoRead(true);
     sockets.datagrams().config().setAutoRead(true);
@@ -148,8 +166,13 @@ final class NodeDriver {
     return new DatagramHandler(this, datagrams);
   }
 
-  /** Checks the address and the clock of the machine, and logs lasting problems. */
+  /** Checks the sockets, the address and the clock of the machine, and logs lasting problems. */
   private void look() {
+    if (!sockets.streams().isOpen() || !sockets.datagrams().isOpen()) {
+      String kind = sockets.streams().isOpen() ? "UDP" : "TCP";
+      faults.breakdown.begin(new SocketException("its " + kind + " socket has closed"));
+      return;
+    }
     lookAtAddress();
     if (clock.wasSet(now())) {
       input(now -> swim.clockSet(now, clock.millis()));
@@ -163,8 +186,13 @@ final class NodeDriver {
   }
 
   private void lookAtAddress() {
+    if (shortage.isPresent()) {
+      return; // routes and interfaces cannot be read without a socket
+    }
     if (address.checkAddress(phase, lastView)) {
       addressChanged();
+    } else {
+      source.retry();
     }
   }
 
@@ -182,14 +210,11 @@ final class NodeDriver {
     input(now -> swim.moved(now, address.address()));
   }
 
-  private void socketClosed(String kind) {
-    if (!stopped) {
-      log.error("The {} socket of gossip node {} closed unexpectedly; restart the node", kind, id);
-    }
-  }
-
   /** Closes the sockets. After this, no input is handled and nothing is sent. */
   void end() {
+    if (isOver()) {
+      return;
+    }
     stopped = true;
     parts.end();
     departure.end(now(), swim.leaveConfirmed());
@@ -204,6 +229,23 @@ final class NodeDriver {
     streams.closeAll();
     sockets.streams().close();
     sockets.datagrams().close();
+  }
+
+  /**
+   * Ends a run that has failed, after its loop has ended. The state machine is not asked, and the
+   * sockets are closed that the loop could not close.
+   */
+  void abandon() {
+    parts.end();
+    departure.end(now(), 0);
+    spreading.end(now(), 0);
+    Stream.of(sockets.streams(), sockets.datagrams(), source.channel())
+        .filter(Channel::isOpen)
+        .forEach(channel -> channel.unsafe().closeForcibly());
+  }
+
+  private boolean isOver() {
+    return stopped || faults.breakdown.cause() != null;
   }
 
   // For any thread
@@ -256,6 +298,9 @@ final class NodeDriver {
 
   /** Sends the node's state to the others. An earlier such announcement ends. */
   void spread(BroadcastProgress progress) {
+    if (isOver()) {
+      progress.end(now(), 0);
+    }
     input(
         now -> {
           spreading.end(now, swim.spreadConfirmed());
@@ -279,9 +324,13 @@ final class NodeDriver {
     boolean asked =
         execute(
             () -> {
+              if (faults.breakdown.cause() != null) {
+                answer.completeExceptionally(new IllegalStateException("the node has failed"));
+                return;
+              }
               try {
                 answer.complete(question.apply(swim, now()));
-              } catch (RuntimeException | Error e) {
+              } catch (Throwable e) {
                 faults.add(e);
                 answer.completeExceptionally(e);
               }
@@ -362,22 +411,24 @@ final class NodeDriver {
   }
 
   private void handle(LongConsumer input) {
-    if (stopped) {
+    if (isOver()) {
       return;
     }
     long now = now();
     handlingInput = true;
     try {
       input.accept(now);
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       faults.add(e);
       notBefore = now + FAULT_PAUSE_NANOS;
     } finally {
       handlingInput = false;
     }
     try {
-      show(now);
-    } catch (RuntimeException | Error e) {
+      if (faults.breakdown.cause() == null) { // otherwise the view may be half changed
+        show(now);
+      }
+    } catch (Throwable e) {
       faults.add(e);
     }
   }
@@ -388,7 +439,9 @@ final class NodeDriver {
     Membership current = swim.membership();
     if (current != lastView) {
       lastView = current;
-      dispatcher.show(numbered(current));
+      if (former == null) {
+        dispatcher.show(numbered(current));
+      }
     }
     SwimReport.Phase reached = swim.phase();
     if (reached != phase) {
@@ -398,12 +451,14 @@ final class NodeDriver {
       phase = reached;
     }
     List<MembershipEvent> events = output.takeEvents();
-    if (!events.isEmpty()) {
+    if (former != null) {
+      takeOver(former, events, now);
+    } else if (!events.isEmpty()) {
       dispatcher.publish(events);
     } else if (dispatcher.isStuck()) {
       dispatcher.deliver();
     }
-    if (reached == SwimReport.Phase.JOINED && !joined.isDone()) {
+    if (reached == SwimReport.Phase.JOINED && former == null && !joined.isDone()) {
       joined.complete(dispatcher.view());
     }
     if (reached == SwimReport.Phase.LEFT) {
@@ -414,11 +469,31 @@ final class NodeDriver {
     }
   }
 
+  /** Listeners get what is new, and then start over, because they have missed the rest. */
+  private void takeOver(FormerView kept, List<MembershipEvent> events, long now) {
+    kept.keep(events);
+    if (kept.isReplacedBy(lastView, phase, now)) {
+      former = null;
+      Membership first = numbered(lastView);
+      dispatcher.show(first);
+      dispatcher.publish(kept.news());
+      dispatcher.begin(first);
+    }
+  }
+
   private void flushAndSetTimer() {
-    if (stopped) {
+    if (isOver()) {
       return;
     }
-    datagrams.flush();
+    try {
+      datagrams.flush();
+      setTimer();
+    } catch (Throwable e) {
+      faults.add(e);
+    }
+  }
+
+  private void setTimer() {
     long deadline = Math.max(swim.nextDeadline(), notBefore);
     if (deadline == armedFor) {
       return;

@@ -17,8 +17,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,77 +38,113 @@ public final class Shell {
 
   private final Protection protection;
   private final RunSettings settings;
-  private final Transport transport;
+  private final RunIo io;
+  private final Breakdown breakdown;
   private final NodeParts parts;
   final EventLoop loop;
   final Sockets sockets;
-  private final SeedResolver resolver;
+  private final InetSocketAddress bound;
   private final AddressMonitor address;
   final NodeDriver driver;
   private final Set<NodeId> failing = ConcurrentHashMap.newKeySet();
+  private final Recovery recovery;
+  private volatile boolean isLeaving;
 
-  Shell(
-      RunSettings settings,
-      Transport transport,
-      EventLoop loop,
-      SeedResolver resolver,
-      StreamLimits limits,
-      NodeParts parts)
+  Shell(RunSettings settings, RunIo io, NodeParts parts, Recovery recovery)
       throws ShellStartException {
     this.protection = parts.protection();
     this.settings = settings;
-    this.transport = transport;
+    this.io = io;
+    this.breakdown = io.faults().breakdown;
     this.parts = parts;
-    this.loop = loop;
-    this.resolver = resolver;
-    AddressChooser chooser = new AddressChooser(settings.address(), resolver);
+    this.loop = io.loop();
+    this.recovery = recovery;
+    AddressChooser chooser = new AddressChooser(settings.address(), io.resolver());
     AdvertisedAddress chosen = chooser.choose(settings.bindHost(), settings.seeds());
-    this.sockets =
-        Sockets.bind(
-            transport,
-            loop,
-            settings.bindHost(),
-            settings.bindPort(),
-            settings.portAttempts(),
-            settings.swim().maxPacketSize());
+    this.sockets = bind(recovery.before());
+    this.bound = sockets.bound();
     Integer port = settings.address().port();
     this.address =
-        new AddressMonitor(settings.id(), chooser, chosen, port != null ? port : bound().getPort());
-    this.driver =
-        new NodeDriver(settings, address, loop, transport, sockets, resolver, limits, parts);
+        new AddressMonitor(settings.id(), chooser, chosen, port != null ? port : bound.getPort());
+    this.driver = new NodeDriver(settings, address, io, sockets, parts, recovery.before());
+  }
+
+  /** A run that replaces another one keeps its port if it can: the others know that one. */
+  private Sockets bind(@Nullable Failure before) throws ShellStartException {
+    if (before != null) {
+      try {
+        return bind(before.port(), 1);
+      } catch (ShellStartException e) {
+        log.debug("Gossip node {} cannot keep port {}", settings.id(), before.port(), e);
+      }
+    }
+    return bind(settings.bindPort(), settings.portAttempts());
+  }
+
+  private Sockets bind(int port, int attempts) throws ShellStartException {
+    return Sockets.bind(
+        io.transport(), loop, settings.bindHost(), port, attempts, settings.swim().maxPacketSize());
   }
 
   /**
    * Opens the sockets and begins to join the cluster.
    *
+   * @param onFailure is called on a thread of the node when an error has ended this run, and again
+   *     after a pause as long as it throws; it may call {@link #replacement}
    * @throws ShellStartException if the node cannot listen, has no address to announce, or can look
    *     up none of its seeds
    */
-  public static Shell start(RunSettings settings, NodeParts parts) throws ShellStartException {
-    return start(
-        settings.withSeeds(ServiceRecords.usable(settings.seeds())), StreamLimits.DEFAULT, parts);
+  public static Shell start(RunSettings settings, NodeParts parts, Consumer<Shell> onFailure)
+      throws ShellStartException {
+    RunSettings usable = settings.withSeeds(ServiceRecords.usable(settings.seeds()));
+    return start(usable, StreamLimits.DEFAULT, parts, onFailure, null);
   }
 
   static Shell start(RunSettings settings, StreamLimits limits, NodeParts parts)
+      throws ShellStartException {
+    return start(settings, limits, parts, Shell::release, null);
+  }
+
+  private static Shell start(
+      RunSettings settings,
+      StreamLimits limits,
+      NodeParts parts,
+      Consumer<Shell> onFailure,
+      @Nullable Failure before)
       throws ShellStartException {
     Transport transport = Transport.of(settings.transport());
     String threadName = "gossip-" + settings.id();
     LocalPorts local = new LocalPorts(settings.bindPort(), settings.portAttempts());
     SeedResolver resolver = new SeedResolver(threadName + "-resolver", parts.stats(), local);
-    EventLoop loop = transport.newLoop(threadName);
-    boolean started = false;
+    EngineFaults faults = new EngineFaults(parts.stats());
+    Recovery recovery = new Recovery(settings.id(), faults.breakdown, before);
+    NodeLoop loop = new NodeLoop(threadName, transport.handlers(), faults, recovery);
     try {
-      Shell shell = new Shell(settings, transport, loop, resolver, limits, parts);
-      loop.submit(shell::begin).syncUninterruptibly();
+      Shell shell =
+          new Shell(
+              settings, new RunIo(transport, loop, faults, resolver, limits), parts, recovery);
       shell.logStart();
-      started = true;
+      recovery.replaceWith(() -> onFailure.accept(shell));
+      NodeLoop.await(loop, loop.submit(shell::begin)).syncUninterruptibly();
       return shell;
-    } finally {
-      if (!started) {
-        resolver.close();
-        end(loop, TimeUnit.SECONDS.toNanos(5));
-      }
+    } catch (Throwable e) {
+      recovery.replaceWith(null);
+      loop.fail(e); // frees the port even if there is no memory for the next lines
+      end(loop, TimeUnit.SECONDS.toNanos(5));
+      resolver.close();
+      throw e;
     }
+  }
+
+  /**
+   * Starts the run that replaces this one, which has failed and was {@linkplain #release released}.
+   *
+   * @throws ShellStartException as {@link #start} does
+   */
+  public Shell replacement(long generation, Map<String, String> state, Consumer<Shell> onFailure)
+      throws ShellStartException {
+    Failure failure = recovery.failure(bound.getPort());
+    return start(settings.run(generation, state), io.limits(), parts, onFailure, failure);
   }
 
   private void begin() {
@@ -120,7 +158,7 @@ public final class Shell {
         settings.id(),
         settings.swim().cluster(),
         AddressText.of(bound()),
-        transport.name(),
+        transport(),
         AddressText.of(address.address()),
         address.source(),
         settings.seeds());
@@ -149,7 +187,7 @@ public final class Shell {
 
   /** Returns the address that the node listens on. */
   public InetSocketAddress bound() {
-    return sockets.bound();
+    return bound;
   }
 
   /** Returns the address that the node announces to the others. */
@@ -164,7 +202,7 @@ public final class Shell {
 
   /** Returns {@code epoll} or {@code nio}. */
   public String transport() {
-    return transport.name();
+    return io.transport().name();
   }
 
   /** Returns the phase of the node. */
@@ -174,7 +212,23 @@ public final class Shell {
 
   /** Returns the problems that the last check found. */
   public List<Problem> problems() {
-    return driver.problems.current();
+    Problem failed = recovery.problem();
+    return failed == null ? driver.problems.current() : isLeaving ? List.of() : List.of(failed);
+  }
+
+  /** Ends this run because of an error on another thread. Needs no memory. */
+  public void fail(Throwable error) {
+    breakdown.note(error); // the loop wakes at least once a second
+  }
+
+  /** Returns whether an error has ended this run. */
+  public boolean hasFailed() {
+    return breakdown.cause() != null;
+  }
+
+  /** Returns whether the node has been told to leave. */
+  public boolean isLeaving() {
+    return isLeaving;
   }
 
   /** Returns the counters of the state machine. */
@@ -203,11 +257,16 @@ public final class Shell {
    */
   public void reportFailure(NodeId id) {
     if (failing.add(id)) {
-      driver.post(
-          (swim, now) -> {
-            failing.remove(id);
-            swim.reportFailure(now, id);
-          });
+      try {
+        driver.post(
+            (swim, now) -> {
+              failing.remove(id);
+              swim.reportFailure(now, id);
+            });
+      } catch (OutOfMemoryError e) {
+        failing.remove(id); // or no later report would count
+        throw e;
+      }
     }
   }
 
@@ -252,6 +311,7 @@ public final class Shell {
    *     leave time-out, or when the node is stopped
    */
   public CompletableFuture<BroadcastProgress.Result> leave() {
+    isLeaving = true;
     parts.refuseFurther();
     driver.execute(driver::leave);
     return driver.left();
@@ -264,7 +324,7 @@ public final class Shell {
       return;
     }
     CompletableFuture<BroadcastProgress.Result> leaving = leave();
-    if (isIoThread()) {
+    if (isIoThread() || hasFailed()) {
       return;
     }
     try {
@@ -282,15 +342,30 @@ public final class Shell {
   /** Closes sockets and threads. Waits for at most this time, and not at all on the I/O thread. */
   public void stop(long nanos) {
     long deadline = System.nanoTime() + nanos;
+    breakdown.giveUp();
     parts.refuseFurther();
     if (loop.inEventLoop()) {
       driver.end();
     } else {
       // First the driver: a loop that shuts down closes the sockets before it runs waiting tasks.
-      loop.submit(driver::end).awaitUninterruptibly(nanos, TimeUnit.NANOSECONDS);
+      try {
+        loop.submit(driver::end).awaitUninterruptibly(nanos, TimeUnit.NANOSECONDS);
+      } catch (RejectedExecutionException e) {
+        log.debug("The loop of gossip node {} has ended already", settings.id(), e);
+      }
     }
     end(loop, deadline - System.nanoTime());
-    resolver.close();
+    io.resolver().close();
+    if (hasFailed()) {
+      release();
+    }
+  }
+
+  /** Gives back what a run that has failed still holds, and ends the waits of its callers. */
+  public void release() {
+    parts.refuseFurther();
+    driver.abandon();
+    io.resolver().close();
   }
 
   private static void end(EventLoop loop, long nanos) {

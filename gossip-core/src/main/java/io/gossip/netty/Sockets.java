@@ -53,19 +53,19 @@ record Sockets(Channel streams, Channel datagrams) {
     int tries = port == 0 ? ANY_PORT_ATTEMPTS : Math.min(attempts, 0x10000 - port);
     for (int i = 0; i < tries; i++) {
       int wanted = port == 0 ? 0 : port + i;
-      ChannelFuture server = bindStreams(transport, loop, address(host, wanted));
+      ChannelFuture server =
+          NodeLoop.await(loop, bindStreams(transport, loop, address(host, wanted)));
       if (!server.isSuccess()) {
         inUse = causeIfInUse(transport, server.cause(), "TCP", host, wanted);
         continue;
       }
       int bound = ((InetSocketAddress) server.channel().localAddress()).getPort();
       ChannelFuture datagrams =
-          bindDatagrams(transport, loop, address(host, bound), budget, false)
-              .awaitUninterruptibly();
+          NodeLoop.await(loop, bindDatagrams(transport, loop, address(host, bound), budget, false));
       if (datagrams.isSuccess()) {
         return new Sockets(server.channel(), datagrams.channel());
       }
-      server.channel().close().awaitUninterruptibly();
+      NodeLoop.await(loop, server.channel().close());
       inUse = causeIfInUse(transport, datagrams.cause(), "UDP", host, bound);
     }
     if (inUse == null) {
@@ -86,8 +86,7 @@ record Sockets(Channel streams, Channel datagrams) {
         .option(ChannelOption.SO_REUSEADDR, true) // old streams may still be in TIME_WAIT
         .option(ChannelOption.AUTO_READ, false)
         .handler(new ChannelInboundHandlerAdapter())
-        .bind(address)
-        .awaitUninterruptibly();
+        .bind(address);
   }
 
   /**

@@ -26,6 +26,7 @@ final class SourceSocket {
   private final Function<InetSocketAddress, ChannelFuture> binding;
   private final Supplier<ChannelHandler> handlers;
   private @Nullable Channel bound;
+  private boolean lacksSocket;
 
   /**
    * Sends from the existing socket until {@link #follow} is called.
@@ -53,6 +54,7 @@ final class SourceSocket {
   /** Sends from the address that is announced now. */
   void follow() {
     close();
+    lacksSocket = false;
     if (!(everywhere.localAddress() instanceof InetSocketAddress listening)
         || !listening.getAddress().isAnyLocalAddress()
         || !address.isOneOfSeveral()) {
@@ -62,6 +64,11 @@ final class SourceSocket {
         new InetSocketAddress(address.address().getAddress(), listening.getPort());
     share(everywhere, true); // otherwise the port counts as in use
     ChannelFuture opening = binding.apply(source);
+    if (!opening.channel().isRegistered()) { // it has no loop, so no listener would run on ours
+      share(everywhere, false);
+      lacksSocket = true;
+      return;
+    }
     bound = opening.channel();
     opening.addListener(
         done -> {
@@ -76,6 +83,13 @@ final class SourceSocket {
                 done.cause());
           }
         });
+  }
+
+  /** Opens the second socket if it could not be created before. */
+  void retry() {
+    if (lacksSocket) {
+      follow();
+    }
   }
 
   void close() {

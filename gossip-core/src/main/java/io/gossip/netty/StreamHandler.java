@@ -128,6 +128,9 @@ final class StreamHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+    if (streams.endsRun(cause)) {
+      return;
+    }
     end = StreamEnd.FAILED;
     if (cause instanceof TooLongFrameException) {
       streams.count(ShellStats.Counter.FRAMES_TOO_LONG);

@@ -48,6 +48,8 @@ final class Streams {
 
   private final EventLoop loop;
   private final Transport transport;
+  private final Breakdown breakdown;
+  private final SocketShortage shortage;
   private final StreamLimits limits;
   private final ShellStats stats;
   private final NodeDriver driver;
@@ -64,17 +66,18 @@ final class Streams {
   private long lastAccepted;
 
   Streams(
-      EventLoop loop,
-      Transport transport,
-      StreamLimits limits,
+      RunIo io,
+      SocketShortage shortage,
       ShellStats stats,
       NodeDriver driver,
       Protection protection,
       String cluster,
       SecureRandom random) {
-    this.loop = loop;
-    this.transport = transport;
-    this.limits = limits;
+    this.loop = io.loop();
+    this.transport = io.transport();
+    this.breakdown = io.faults().breakdown;
+    this.shortage = shortage;
+    this.limits = io.limits();
     this.stats = stats;
     this.driver = driver;
     this.protection = protection;
@@ -96,17 +99,36 @@ final class Streams {
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) StreamLimits.CONNECT.toMillis())
             .handler(pipeline(handler, true, protection.seals() ? encryption(true) : null))
             .connect(to);
+    if (connecting.isDone() && !connecting.channel().isRegistered()) {
+      // Without a socket there is no loop either: Netty's global thread would call a listener.
+      if (!breakdown.beginIfFatal(connecting.cause())) {
+        shortage.add(connecting.cause());
+        ended(handler, StreamEnd.FAILED);
+      }
+      return;
+    }
     connecting.addListener(
         done -> {
-          if (!done.isSuccess()) {
-            log.debug("Cannot open a stream to {}", AddressText.of(to), done.cause());
-            Duration waited = Duration.ofNanos(System.nanoTime() - began);
-            boolean isRefused = transport.errors().isRefused(done.cause(), waited);
-            ended(handler, isRefused ? StreamEnd.REFUSED : StreamEnd.FAILED);
-          } else if (protection.seals() && active.containsKey(id)) {
-            driver.reached(id); // it opens only when both ends have shown their keys
+          try {
+            connectEnded(handler, to, done.cause(), began);
+          } catch (Throwable e) { // Netty would only log it, and the stream would never end
+            driver.faults.add(e);
           }
         });
+  }
+
+  private void connectEnded(
+      StreamHandler handler, InetSocketAddress to, @Nullable Throwable failure, long began) {
+    if (failure == null) {
+      if (protection.seals() && active.containsKey(handler.id())) {
+        driver.reached(handler.id()); // it opens only when both ends have shown their keys
+      }
+    } else if (!breakdown.beginIfFatal(failure)) {
+      log.debug("Cannot open a stream to {}", AddressText.of(to), failure);
+      Duration waited = Duration.ofNanos(System.nanoTime() - began);
+      boolean isRefused = transport.errors().isRefused(failure, waited);
+      ended(handler, isRefused ? StreamEnd.REFUSED : StreamEnd.FAILED);
+    }
   }
 
   /** Accepts a stream of another process, or closes it at once if there are too many. */
@@ -264,6 +286,15 @@ final class Streams {
     protection
         .refusals()
         .add(((InetSocketAddress) other).getAddress(), Refusals.Reason.RATE, "on a stream");
+  }
+
+  /**
+   * Ends the whole run of the node if a stream has failed for lack of memory, and returns whether
+   * so. Other errors end only the stream, because a stranger's bytes may have caused them.
+   */
+  boolean endsRun(Throwable cause) {
+    return (cause instanceof OutOfMemoryError || cause.getCause() instanceof OutOfMemoryError)
+        && breakdown.beginIfFatal(cause);
   }
 
   void count(ShellStats.Counter counter) {

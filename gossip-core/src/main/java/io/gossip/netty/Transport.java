@@ -6,7 +6,6 @@ import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollDatagramChannel;
@@ -18,11 +17,9 @@ import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.File;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 
 /** The I/O implementation: an event loop, and the kinds of sockets that run on it. */
@@ -96,16 +93,8 @@ record Transport(
         : datagrams;
   }
 
-  /** Creates an event loop with one daemon thread, which starts with the first task. */
+  /** Creates an event loop for sockets that belong to no running node. */
   EventLoop newLoop(String threadName) {
-    ThreadFactory threads =
-        task -> {
-          Thread thread = new FastThreadLocalThread(task, threadName);
-          thread.setDaemon(true);
-          return thread;
-        };
-    // Not a group with one loop: Netty's global thread reports the end of a group, and then stays
-    // for a while.
-    return new SingleThreadIoEventLoop(null, threads, handlers);
+    return new NodeLoop(threadName, handlers, new EngineFaults(new ShellStats()), () -> {});
   }
 }

@@ -13,6 +13,7 @@ import io.gossip.swim.SwimStats;
 import io.gossip.swim.diagnosis.Diagnosis;
 import io.gossip.swim.diagnosis.PathProblems;
 import io.gossip.swim.join.Admission;
+import io.gossip.swim.join.FormerMembers;
 import io.gossip.swim.join.JoinRules;
 import io.gossip.swim.join.Joining;
 import io.gossip.swim.join.SeedList;
@@ -124,6 +125,7 @@ public final class Components {
   final GossipRounds rounds;
   final Joining joining;
   final SeedList seeds;
+  final FormerMembers formerMembers;
   final Admission admission;
   final WatchLinks links;
   final IncomingWatchLinks incomingLinks;
@@ -268,6 +270,7 @@ public final class Components {
     returns.listener(reconciler::returned);
     failureReports = new FailureReports(trails, prober, stats);
     relays = new Relays(context, roundTrips, outbox);
+    formerMembers = new FormerMembers(context, streamPings, joining);
     this.seeds = new SeedList(context, seeds, self, joining);
     antiEntropy =
         new AntiEntropy(

@@ -273,6 +273,13 @@ public final class Swim {
     settle(now);
   }
 
+  /** Joins through members that the failed run before this one knew, if they still run. */
+  public void returnTo(long now, List<Member> former) {
+    enter(now);
+    components.formerMembers.returnTo(now, former);
+    settle(now);
+  }
+
   /**
    * Sends this member's current state to all members, until all of them have it or the leave
    * time-out is over: see {@link #isSpreading} and {@link #spreadConfirmed}.

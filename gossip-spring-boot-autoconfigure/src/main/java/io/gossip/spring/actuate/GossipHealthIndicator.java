@@ -57,9 +57,7 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
   protected void doHealthCheck(Health.Builder builder) {
     NodeReport report = reports.recent();
     if (report == null) {
-      builder
-          .down()
-          .withDetail("reason", node.isRunning() ? "the node does not answer" : "not running");
+      builder.down().withDetail("reason", whyNoReport());
       return;
     }
     Membership view = node.members();
@@ -83,6 +81,13 @@ public final class GossipHealthIndicator extends AbstractHealthIndicator {
     if (swim.localHealth() >= properties.degradedScore()) {
       builder.withDetail("degraded", true);
     }
+  }
+
+  private String whyNoReport() {
+    if (node.isRunning()) {
+      return "the node does not answer";
+    }
+    return node.problems().stream().map(Problem::toString).findFirst().orElse("not running");
   }
 
   private Status status(SwimReport swim, Membership view) {

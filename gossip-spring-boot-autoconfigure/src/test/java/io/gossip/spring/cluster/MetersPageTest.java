@@ -42,7 +42,7 @@ class MetersPageTest {
   @Test
   void tagsHaveFewValues() {
     Predicate<Meter> ofSettings = meter -> meter.getId().getName().startsWith("gossip.settings.");
-    assertThat(application.meters()).filteredOn(ofSettings.negate()).hasSizeLessThan(250);
+    assertThat(application.meters()).filteredOn(ofSettings.negate()).hasSizeLessThan(260);
     assertThat(application.meters()).filteredOn(ofSettings).hasSize(8);
   }
 }

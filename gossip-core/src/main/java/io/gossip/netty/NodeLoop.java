@@ -1,0 +1,123 @@
+package io.gossip.netty;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The event loop of one run, with one daemon thread that starts with the first task. Netty's own
+ * loop keeps what a scheduled task throws in a future that nobody reads, and an error ends its
+ * thread. Here both reach the {@link EngineFaults}. After a {@link Breakdown}, the loop closes its
+ * sockets and ends.
+ */
+final class NodeLoop extends SingleThreadIoEventLoop {
+
+  /** Attempts to end in good order. After them, Netty releases what it can. */
+  private static final int MAX_ERRORS = 10;
+
+  private static final long ANSWER_SECONDS = 60;
+
+  private final EngineFaults faults;
+
+  /**
+   * Creates the loop.
+   *
+   * @param afterwards runs on the thread of the loop when the loop has ended
+   */
+  NodeLoop(String threadName, IoHandlerFactory handlers, EngineFaults faults, Runnable afterwards) {
+    // Not a group with one loop: Netty's global thread reports the end of a group, and then stays
+    // for a while.
+    super(null, threads(threadName, faults, afterwards), handlers);
+    this.faults = faults;
+  }
+
+  private static ThreadFactory threads(String name, EngineFaults faults, Runnable afterwards) {
+    return loop -> {
+      Runnable work =
+          () -> {
+            try {
+              loop.run();
+            } catch (Throwable e) {
+              faults.breakdown.begin(e);
+            }
+            afterwards.run();
+          };
+      Thread thread = new FastThreadLocalThread(work, name);
+      thread.setDaemon(true);
+      return thread;
+    };
+  }
+
+  /**
+   * Waits on another thread for work of a loop. An error may have lost its result.
+   *
+   * @throws ShellStartException if the loop ends first, or does not answer
+   */
+  static <F extends Future<?>> F await(EventLoop loop, F work) throws ShellStartException {
+    for (int waited = 0; !work.awaitUninterruptibly(1, TimeUnit.SECONDS); waited++) {
+      if (loop.isShuttingDown() || waited == ANSWER_SECONDS) {
+        throw ShellStartException.because("its I/O thread does not answer", null);
+      }
+    }
+    return work;
+  }
+
+  /** Ends the run from any thread. Needs no memory. */
+  void fail(Throwable error) {
+    faults.breakdown.note(error);
+    wakeup(inEventLoop());
+  }
+
+  @Override
+  protected void run() {
+    for (int errors = 0; errors < MAX_ERRORS; errors++) {
+      try {
+        super.run();
+        return;
+      } catch (Throwable e) {
+        faults.breakdown.begin(e);
+      }
+    }
+  }
+
+  @Override
+  protected int runIo() {
+    Thread.interrupted(); // by code of the application, such as a member filter
+    if (faults.breakdown.cause() != null) {
+      faults.breakdown.awaitMemory();
+      shutdownGracefully(0, 2, TimeUnit.SECONDS);
+    }
+    return super.runIo();
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    super.execute(guarded(task));
+  }
+
+  @Override
+  public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+    return super.schedule(guarded(task), delay, unit);
+  }
+
+  @Override
+  public ScheduledFuture<?> scheduleWithFixedDelay(
+      Runnable task, long first, long delay, TimeUnit unit) {
+    return super.scheduleWithFixedDelay(guarded(task), first, delay, unit);
+  }
+
+  private Runnable guarded(Runnable task) {
+    return () -> {
+      try {
+        task.run();
+      } catch (Throwable e) {
+        faults.add(e);
+      }
+    };
+  }
+}

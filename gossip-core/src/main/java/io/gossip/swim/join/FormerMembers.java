@@ -1,0 +1,48 @@
+package io.gossip.swim.join;
+
+import io.gossip.membership.Member;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.transmit.StreamPings;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The way back for a node that replaces its own failed run, whatever its seeds are: it asks members
+ * that this run knew. Their addresses may belong to another cluster by now, so a member is pinged
+ * first, and asked only if the very same process answers.
+ */
+public final class FormerMembers {
+
+  /** One answer is enough. */
+  private static final int MAX_PINGED = 8;
+
+  private final EngineContext context;
+  private final StreamPings pings;
+  private final Joining joining;
+
+  public FormerMembers(EngineContext context, StreamPings pings, Joining joining) {
+    this.context = context;
+    this.pings = pings;
+    this.joining = joining;
+  }
+
+  /** Pings some of these members, chosen at random. */
+  public void returnTo(long now, List<Member> members) {
+    List<Member> rest = new ArrayList<>(members);
+    long deadline = now + context.config().joinTimeout().toNanos();
+    for (int i = 0; i < MAX_PINGED && !rest.isEmpty(); i++) {
+      Member member = rest.remove(context.random().nextInt(rest.size()));
+      pings.ping(
+          member.address(),
+          context.random().nextLong(),
+          member.identity().handle(),
+          deadline,
+          (then, outcome) -> {
+            if (outcome.evidence() == null && context.list().activeCount() == 1) {
+              joining.ask(then, member.address(), null);
+            }
+            return true;
+          });
+    }
+  }
+}
