@@ -233,6 +233,15 @@ public final class GossipNode implements AutoCloseable {
     return () -> dispatcher.unsubscribe(mailbox);
   }
 
+  /**
+   * Keeps events and messages for listeners that subscribe later, until the result is closed. Such
+   * a listener first gets what was kept, as if it had subscribed now and been slow.
+   */
+  public Subscription keepEvents() {
+    dispatcher.keepEvents(true);
+    return () -> dispatcher.keepEvents(false);
+  }
+
   /** Returns where this node publishes messages to all members, and receives theirs. */
   public Messages messages() {
     return new NodeMessages(dispatcher.messages());

@@ -47,9 +47,10 @@ public final class EventDispatcher {
   private int runs;
   private final MessageExchange messages;
 
-  /**
-   * Whether the last delivery found no thread for some listener. Written by the event loop only.
-   */
+  /** The events for listeners that subscribe later; {@code null} for none. Guarded by this. */
+  private @Nullable Mailbox kept;
+
+  /** Whether the last delivery found no thread for some listener. */
   private volatile boolean isStuck;
 
   /**
@@ -100,8 +101,26 @@ public final class EventDispatcher {
       BiConsumer<MembershipEvent, Membership> onEvent,
       ObjIntConsumer<Membership> onResync) {
     Mailbox mailbox = new Mailbox(listener, onEvent, onResync, capacity, stats);
-    mailboxes.add(mailbox);
+    synchronized (this) {
+      if (kept != null) {
+        mailbox.addAll(kept);
+      }
+      mailboxes.add(mailbox);
+    }
+    deliver();
     return mailbox;
+  }
+
+  /** Begins or ends to keep events and messages for listeners that subscribe later. */
+  public void keepEvents(boolean keeps) {
+    messages.keep(keeps);
+    synchronized (this) {
+      kept =
+          keeps
+              ? new Mailbox(
+                  Mailbox.class, (event, after) -> {}, (from, lost) -> {}, capacity, stats)
+              : null;
+    }
   }
 
   /** Ends the calls of a listener; a call in progress still finishes. */
@@ -204,9 +223,14 @@ public final class EventDispatcher {
 
   /** Queues the events that led to the latest view, and starts their delivery. */
   void publish(List<MembershipEvent> events) {
-    for (Mailbox mailbox : mailboxes) {
+    synchronized (this) {
       for (MembershipEvent event : events) {
-        mailbox.offer(event, view);
+        for (Mailbox mailbox : mailboxes) {
+          mailbox.offer(event, view);
+        }
+        if (kept != null) {
+          kept.offer(event, view);
+        }
       }
     }
     deliver();

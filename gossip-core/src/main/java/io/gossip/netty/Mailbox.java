@@ -94,6 +94,11 @@ public final class Mailbox {
     }
   }
 
+  /** Queues the events that wait in another mailbox, which must not change meanwhile. */
+  synchronized void addAll(Mailbox other) {
+    other.waiting.forEach(entry -> waiting.add(new Entry(entry.event, entry.view, entry.dropped)));
+  }
+
   /** Tells the listener that the next event follows on this view, not on the last one it saw. */
   synchronized void resync(Membership view) {
     if (!closed) {

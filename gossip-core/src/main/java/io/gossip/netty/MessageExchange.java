@@ -17,6 +17,7 @@ import io.gossip.wire.Limits;
 import io.gossip.wire.Protocol;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class MessageExchange {
 
   private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
+  private static final MissedMessages OVERFLOW =
+      new MissedMessages(MissedMessages.Reason.SLOW_LISTENER, null, 0);
   private static final Logger log = LoggerFactory.getLogger(MessageExchange.class);
 
   private final EventDispatcher dispatcher;
@@ -53,6 +56,7 @@ public final class MessageExchange {
   private final Map<Long, CompletableFuture<Void>> unconfirmed = new HashMap<>();
   private final Map<CallQueue, MessageListener> listeners = new LinkedHashMap<>();
   private final TokenBucket logLines = new TokenBucket(10, 1.0 / 6);
+  private @Nullable List<Consumer<MessageListener>> kept;
   private @Nullable Run run;
   private boolean hasRun;
   private long published;
@@ -146,7 +150,16 @@ public final class MessageExchange {
   public synchronized Runnable subscribe(MessageListener listener) {
     CallQueue queue = dispatcher.addQueue(listener.getClass());
     listeners.put(queue, listener);
+    if (kept != null) {
+      kept.forEach(call -> queue.add(() -> call.accept(listener)));
+      dispatcher.deliver();
+    }
     return () -> unsubscribe(queue);
+  }
+
+  /** Begins or ends to keep messages for listeners that subscribe later. */
+  synchronized void keep(boolean keeps) {
+    kept = keeps ? new ArrayList<>() : null;
   }
 
   private synchronized void unsubscribe(CallQueue queue) {
@@ -230,18 +243,22 @@ public final class MessageExchange {
    * them.
    */
   private void offer(Consumer<MessageListener> call) {
+    if (kept != null && kept.size() < capacity) {
+      kept.add(call);
+    } else if (kept != null) {
+      kept.clear();
+      kept.add(listener -> listener.onMissed(OVERFLOW));
+    }
     listeners.forEach(
         (queue, listener) -> {
           if (queue.waiting() < capacity) {
             queue.add(() -> call.accept(listener));
             return;
           }
-          MissedMessages overflow =
-              new MissedMessages(MissedMessages.Reason.SLOW_LISTENER, null, 0);
           stats.add(ShellStats.Counter.EVENTS_DROPPED, queue.waiting() + 1);
-          count(overflow);
+          count(OVERFLOW);
           queue.clear();
-          queue.add(() -> listener.onMissed(overflow));
+          queue.add(() -> listener.onMissed(OVERFLOW));
         });
     dispatcher.deliver();
   }
