@@ -26,7 +26,9 @@ import io.gossip.spring.lifecycle.GrpcServerListener;
 import io.gossip.spring.lifecycle.KeyRefreshListener;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.lifecycle.LocalServiceSettings;
+import io.gossip.spring.lifecycle.LookUpPreparation;
 import io.gossip.spring.lifecycle.MembershipLog;
+import io.gossip.spring.lifecycle.NodeStart;
 import io.gossip.spring.lifecycle.PlainAnnouncer;
 import io.gossip.spring.lifecycle.ReadinessListener;
 import io.gossip.spring.lifecycle.RefreshListener;
@@ -169,9 +171,12 @@ public final class GossipAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
-  GossipServices gossipServices(GossipNode node, GossipProperties properties) {
+  GossipServices gossipServices(GossipNode node, GossipProperties properties, NodeStart start) {
     return new GossipServices(
-        node::members, node.revocations()::list, properties.discovery().includeSelf());
+        node::members,
+        node.revocations()::list,
+        properties.discovery().includeSelf(),
+        start::lookUp);
   }
 
   @Bean
@@ -230,19 +235,25 @@ public final class GossipAutoConfiguration {
   }
 
   @Bean
-  GossipLifecycle gossipLifecycle(
+  NodeStart gossipNodeStart(
       GossipNode node,
-      ServiceAnnouncement announcement,
       ApplicationContext context,
       GossipProperties properties,
       SwimConfig swim,
+      ObjectProvider<LookUpPreparation> preparation) {
+    return new NodeStart(
+        node, JoinWaits.of(properties.join(), swim, context), preparation.getIfAvailable());
+  }
+
+  @Bean
+  GossipLifecycle gossipLifecycle(
+      GossipNode node,
+      ServiceAnnouncement announcement,
+      NodeStart start,
+      SwimConfig swim,
       ObjectProvider<MembershipListener> listeners) {
     return new GossipLifecycle(
-        node,
-        announcement,
-        JoinWaits.of(properties.join(), swim, context),
-        swim.leaveTimeout(),
-        listeners.orderedStream().toList());
+        node, announcement, start, swim.leaveTimeout(), listeners.orderedStream().toList());
   }
 
   @Bean

@@ -6,7 +6,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /**
  * Spring Cloud's discovery client for the services of the cluster. It reads this node's view, so it
- * never blocks and never sends a request.
+ * never sends a request. It waits only briefly at the start, until the node has joined.
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
 
@@ -33,11 +33,13 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
 
   @Override
   public List<ServiceInstance> getInstances(String serviceId) {
+    instances.awaitCluster();
     return includeSuspect ? instances.all(serviceId) : instances.unsuspected(serviceId);
   }
 
   @Override
   public List<String> getServices() {
+    instances.awaitCluster();
     return instances.names();
   }
 

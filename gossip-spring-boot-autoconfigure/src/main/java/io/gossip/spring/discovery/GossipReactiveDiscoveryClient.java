@@ -34,7 +34,8 @@ public final class GossipReactiveDiscoveryClient implements ReactiveDiscoveryCli
 
   @Override
   public Flux<ServiceInstance> getInstances(String serviceId) {
-    return Flux.defer(
+    return ReactiveLookUp.of(
+        instances,
         () ->
             Flux.fromIterable(
                 includeSuspect ? instances.all(serviceId) : instances.unsuspected(serviceId)));
@@ -42,7 +43,7 @@ public final class GossipReactiveDiscoveryClient implements ReactiveDiscoveryCli
 
   @Override
   public Flux<String> getServices() {
-    return Flux.defer(() -> Flux.fromIterable(instances.names()));
+    return ReactiveLookUp.of(instances, () -> Flux.fromIterable(instances.names()));
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -70,6 +71,15 @@ public final class ServiceInstances {
     this.scores = scores;
     this.quarantine = quarantine;
     this.others = others;
+  }
+
+  /** Does what {@link GossipServices#awaitCluster} does. No other method waits for the node. */
+  boolean awaitCluster() {
+    return services.awaitCluster();
+  }
+
+  CompletionStage<Void> whenClusterIsKnown() {
+    return services.whenClusterIsKnown();
   }
 
   /**
@@ -176,12 +186,12 @@ public final class ServiceInstances {
 
   /** Returns the names of the services that have an instance, ordered. */
   public List<String> names() {
-    return List.copyOf(services.names());
+    return List.copyOf(services.peek().services());
   }
 
   private InstanceLists of(String name) {
     String serviceId = name.toLowerCase(Locale.ROOT);
-    List<GossipInstance> now = services.instances(serviceId);
+    List<GossipInstance> now = services.peek().instances(serviceId);
     InstanceLists former = made.get(serviceId);
     if (former != null && former.from == now) {
       return former;
@@ -191,7 +201,7 @@ public final class ServiceInstances {
       return InstanceLists.NOTHING;
     }
     if (former == null) { // a new service: forget those that are gone
-      made.keySet().removeIf(id -> services.instances(id).isEmpty());
+      made.keySet().removeIf(id -> services.peek().instances(id).isEmpty());
       chosen.keySet().retainAll(made.keySet());
     }
     InstanceLists latest = make(now, former);

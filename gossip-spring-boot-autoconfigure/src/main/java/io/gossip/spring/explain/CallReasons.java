@@ -79,7 +79,7 @@ public final class CallReasons {
   /** Returns whether a {@link NotCalled#member} still has an instance. */
   boolean exists(String member) {
     NodeId id = new NodeId(member);
-    return services.current().of(id) != null || choice.isListedElsewhere(id);
+    return services.peek().of(id) != null || choice.isListedElsewhere(id);
   }
 
   /** Returns the members that no call has reached since their quarantine. */
@@ -112,7 +112,7 @@ public final class CallReasons {
     errors()
         .forEach(
             (identity, error) -> {
-              GossipInstance instance = services.current().of(identity.id());
+              GossipInstance instance = services.peek().of(identity.id());
               if (instance != null
                   && instance.isRoutable()
                   && services.revocations().find(instance.member()).isEmpty()
@@ -134,7 +134,7 @@ public final class CallReasons {
               }
             });
     for (NodeId id : scores == null ? Set.<NodeId>of() : scores.damped().until().keySet()) {
-      if (services.current().of(id) != null) {
+      if (services.peek().of(id) != null) {
         problems.add(
             new Problem(
                 Problem.Kind.FLAPPING,
@@ -157,7 +157,7 @@ public final class CallReasons {
   }
 
   private @Nullable GossipInstance instance(Member member) {
-    GossipInstance known = services.current().of(member.id());
+    GossipInstance known = services.peek().of(member.id());
     return known != null && known.member().equals(member) ? known : GossipInstance.of(member);
   }
 

@@ -33,7 +33,7 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
 
   private final GossipNode node;
   private final ServiceAnnouncement announcement;
-  private final JoinWait joinWait;
+  private final NodeStart start;
   private final Duration leaveTimeout;
   private final List<MembershipListener> listeners;
   private final List<Subscription> subscriptions = new ArrayList<>();
@@ -48,19 +48,22 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
   public GossipLifecycle(
       GossipNode node,
       ServiceAnnouncement announcement,
-      JoinWait joinWait,
+      NodeStart start,
       Duration leaveTimeout,
       List<MembershipListener> listeners) {
     this.node = node;
     this.announcement = announcement;
-    this.joinWait = joinWait;
+    this.start = start;
     this.leaveTimeout = leaveTimeout;
     this.listeners = List.copyOf(listeners);
   }
 
-  /** Sets an action that runs once, before the next start. */
+  /** Sets an action that runs once, before the next start. Ends a run that a look-up has begun. */
   void beforeNextStart(Runnable action) {
     beforeStart = action;
+    if (start.abandonLookUp()) {
+      leaveAndStop();
+    }
   }
 
   @Override
@@ -76,10 +79,10 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
     if (subscriptions.isEmpty()) {
       listeners.forEach(listener -> subscriptions.add(node.subscribe(listener)));
     }
-    node.start();
+    start.start();
     try {
       announcement.nodeStarted();
-      joinWait.await(node);
+      start.awaitJoin();
     } catch (RuntimeException e) {
       node.stop();
       throw e;
@@ -93,6 +96,10 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
       return;
     }
     running = false;
+    leaveAndStop();
+  }
+
+  private void leaveAndStop() {
     if (node.phase() != SwimReport.Phase.CONFLICT) { // otherwise the other process keeps the id
       leave();
     }

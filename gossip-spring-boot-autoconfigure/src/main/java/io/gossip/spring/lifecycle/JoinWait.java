@@ -42,11 +42,12 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
   /**
    * Waits until a node that has been started knows enough members.
    *
+   * @param startedAt the {@link System#nanoTime} at which the node has started
    * @throws SeedsUnreachableException if they are not found in time and {@code failFast} is set
    * @throws DuplicateNodeIdException if another process has the same id and {@code failFast} is set
    */
-  void await(GossipNode node) {
-    if (timeout.isZero()) {
+  void await(GossipNode node, long startedAt) {
+    if (timeout.isZero() || isEnough(node, node.members())) {
       return;
     }
     CountDownLatch over = new CountDownLatch(1);
@@ -57,8 +58,8 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
                 over.countDown();
               }
             })) {
-      long end = System.nanoTime() + timeout.toNanos();
-      boolean ended = false;
+      long end = startedAt + timeout.toNanos();
+      boolean ended = node.phase() == SwimReport.Phase.CONFLICT;
       while (!ended && System.nanoTime() < end) {
         if (isEnough(node, node.members())) {
           return;
@@ -78,7 +79,7 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
    * Returns whether enough members are known. A node without a seed other than itself is the first
    * node, and has no other member to wait for.
    */
-  private boolean isEnough(GossipNode node, Membership view) {
+  boolean isEnough(GossipNode node, Membership view) {
     int members = view.members().size();
     return members >= minMembers && (members > 1 || node.phase() == SwimReport.Phase.ALONE);
   }

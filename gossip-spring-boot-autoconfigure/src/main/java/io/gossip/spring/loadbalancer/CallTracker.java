@@ -136,7 +136,7 @@ public final class CallTracker
 
   private ServiceInstance unwrap(ServiceInstance instance) {
     if (!(instance instanceof GossipServiceInstance)) {
-      for (GossipInstance member : services.instances(service(instance))) {
+      for (GossipInstance member : services.peek().instances(service(instance))) {
         if (member.service().port() == instance.getPort()
             && member.service().uriHost().equals(instance.getHost())) {
           return new GossipServiceInstance(member);

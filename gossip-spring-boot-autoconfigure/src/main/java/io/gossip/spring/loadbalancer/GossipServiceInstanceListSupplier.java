@@ -1,6 +1,7 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.discovery.ReactiveLookUp;
 import io.gossip.spring.discovery.ServiceInstances;
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
@@ -38,7 +39,8 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
 
   @Override
   public Flux<List<ServiceInstance>> get() {
-    return Flux.defer(
+    return ReactiveLookUp.of(
+        instances,
         () -> {
           String id = getServiceId();
           List<ServiceInstance> now = instances.preferred(id, avoidSuspects);

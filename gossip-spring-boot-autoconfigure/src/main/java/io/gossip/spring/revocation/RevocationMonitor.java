@@ -10,6 +10,7 @@ import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Debouncer;
 import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.gossip.spring.lifecycle.LookUpPreparation;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.service.RevocationObserver;
 import io.gossip.spring.service.RevocationText;
@@ -29,10 +30,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /** Gets the revocation list when the application starts, and keeps it up to date. */
-public final class RevocationMonitor implements SmartLifecycle {
+public final class RevocationMonitor implements SmartLifecycle, LookUpPreparation, DisposableBean {
 
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Logger log = LoggerFactory.getLogger(RevocationMonitor.class);
@@ -107,6 +109,21 @@ public final class RevocationMonitor implements SmartLifecycle {
     if (file != null) {
       file.close();
     }
+  }
+
+  /** Gets the list, so that a look-up during the start finds no revoked instance. */
+  @Override
+  public void prepareLookUp() {
+    if (file != null) {
+      file.open();
+    }
+    awaitList();
+  }
+
+  /** Ends what a look-up has begun, if the context fails before this monitor has started. */
+  @Override
+  public void destroy() {
+    poller.stop();
   }
 
   @Override
@@ -202,7 +219,7 @@ public final class RevocationMonitor implements SmartLifecycle {
         .toList();
   }
 
-  private void awaitList() {
+  private synchronized void awaitList() {
     CompletableFuture<?> asked = poller.start();
     fetched = node.revocations().fetch().toCompletableFuture();
     if (node.revocations().canSign()) {

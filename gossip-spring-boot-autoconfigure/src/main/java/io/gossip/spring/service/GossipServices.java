@@ -3,14 +3,22 @@ package io.gossip.spring.service;
 import io.gossip.membership.Membership;
 import io.gossip.revocation.RevocationList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The services of the cluster at this moment. This bean finds the instances of a service without
  * Spring Cloud. Thread-safe. A call costs a few volatile reads, unless the view has changed since
  * the last call.
+ *
+ * <p>A look-up that comes before the application has started its node starts it. Until the node has
+ * joined, a look-up waits for a few seconds at most, but never on an event loop.
  */
 public final class GossipServices {
 
@@ -22,9 +30,12 @@ public final class GossipServices {
     }
   }
 
+  private static final CompletableFuture<Void> STARTED = CompletableFuture.completedFuture(null);
+
   private final Supplier<Membership> view;
   private final Supplier<RevocationList> revocations;
   private final boolean includeSelf;
+  private final Supplier<CompletableFuture<Void>> start;
   private volatile @Nullable Reading last;
 
   /**
@@ -39,6 +50,20 @@ public final class GossipServices {
   /** Creates the services of a view, without the instances of revoked members. */
   public GossipServices(
       Supplier<Membership> view, Supplier<RevocationList> revocations, boolean includeSelf) {
+    this(view, revocations, includeSelf, () -> STARTED);
+  }
+
+  /**
+   * Creates the services of a node that may not know the cluster yet.
+   *
+   * @param start called at each look-up; its result completes when the look-up can go on
+   */
+  public GossipServices(
+      Supplier<Membership> view,
+      Supplier<RevocationList> revocations,
+      boolean includeSelf,
+      Supplier<CompletableFuture<Void>> start) {
+    this.start = start;
     this.view = view;
     this.revocations = revocations;
     this.includeSelf = includeSelf;
@@ -46,6 +71,39 @@ public final class GossipServices {
 
   /** Returns the services of the current view. */
   public ServiceDirectory current() {
+    awaitCluster();
+    return peek();
+  }
+
+  /**
+   * Starts the node if necessary, and waits briefly until it knows the cluster.
+   *
+   * @return {@code false} if the wait is not over, because this thread is an event loop or was
+   *     interrupted
+   * @throws io.gossip.GossipStartException if the node cannot start
+   */
+  public boolean awaitCluster() {
+    CompletableFuture<Void> known = start.get();
+    try {
+      if (known.isDone() || !EventLoops.isCurrentThread()) {
+        known.get();
+        return true;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException e) {
+      ReflectionUtils.rethrowRuntimeException(Objects.requireNonNullElse(e.getCause(), e));
+    }
+    return false;
+  }
+
+  /** Does the same as {@link #awaitCluster} without blocking; completes when the wait is over. */
+  public CompletionStage<Void> whenClusterIsKnown() {
+    return start.get().copy();
+  }
+
+  /** Returns the services of the current view, and neither starts the node nor waits for it. */
+  public ServiceDirectory peek() {
     Reading reading = last;
     return reading != null && reading.isOf(view.get(), revocations.get())
         ? reading.directory
