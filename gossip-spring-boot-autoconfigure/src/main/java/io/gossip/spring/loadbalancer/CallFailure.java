@@ -7,7 +7,6 @@ import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.net.http.HttpTimeoutException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
@@ -41,7 +40,7 @@ enum CallFailure {
       if (isCancelled(cause)) {
         return timedOut ? BROKEN : NONE; // clients cancel calls that take too long
       }
-      timedOut |= cause instanceof HttpTimeoutException || cause instanceof TimeoutException;
+      timedOut |= isTimeout(cause);
       if (isUnreachable(cause)) {
         return UNREACHABLE;
       }
@@ -88,6 +87,12 @@ enum CallFailure {
     return cause instanceof InterruptedException
         || cause instanceof CancellationException
         || cause instanceof ClosedByInterruptException;
+  }
+
+  private static boolean isTimeout(Throwable cause) {
+    return cause instanceof TimeoutException
+        // By its name, because a runtime need not have the module java.net.http.
+        || cause.getClass().getName().equals("java.net.http.HttpTimeoutException");
   }
 
   private static boolean isUnreachable(Throwable cause) {

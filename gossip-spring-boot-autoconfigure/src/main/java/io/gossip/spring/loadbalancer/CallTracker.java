@@ -17,21 +17,10 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
-import org.springframework.cloud.client.loadbalancer.ResponseData;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.HttpStatusCode;
-import org.springframework.http.client.ClientHttpResponse;
-import org.springframework.util.ClassUtils;
-import org.springframework.web.servlet.function.ServerResponse;
 
 /** Passes the start and the end of each load-balanced call to the table and to the feedback. */
 public final class CallTracker
     implements LoadBalancerLifecycle<Object, Object, ServiceInstance>, CalledInstances {
-
-  private static final boolean WEB_MVC =
-      ClassUtils.isPresent(
-          "org.springframework.web.servlet.function.ServerResponse",
-          CallTracker.class.getClassLoader());
 
   private final CallTable table;
   private final GossipServices services;
@@ -85,7 +74,9 @@ public final class CallTracker
           table.end(
               request,
               choice,
-              isError(completion.getClientResponse()) ? Call.End.FAILED : Call.End.ANSWERED);
+              ErrorAnswers.isError(completion.getClientResponse())
+                  ? Call.End.FAILED
+                  : Call.End.ANSWERED);
       if (feedback != null) {
         feedback.answered(instance, call);
       }
@@ -148,21 +139,5 @@ public final class CallTracker
 
   private static String service(ServiceInstance instance) {
     return Objects.requireNonNullElse(instance.getServiceId(), "");
-  }
-
-  private static boolean isError(@Nullable Object answer) {
-    if (answer instanceof ResponseData data) {
-      return isErrorStatus(data.getHttpStatus());
-    }
-    if (WEB_MVC && answer instanceof ServerResponse routed) {
-      return isErrorStatus(routed.statusCode());
-    }
-    // Blocking clients pass on the response itself only if they could not read its status.
-    return answer instanceof ClientHttpResponse;
-  }
-
-  private static boolean isErrorStatus(@Nullable HttpStatusCode status) {
-    return status != null
-        && (status.is5xxServerError() || status.isSameCodeAs(HttpStatus.TOO_MANY_REQUESTS));
   }
 }
