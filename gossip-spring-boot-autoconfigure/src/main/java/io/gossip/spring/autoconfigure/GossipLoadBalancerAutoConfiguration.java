@@ -11,6 +11,7 @@ import io.gossip.spring.calls.LeastBusy;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.external.ClosedAddresses;
+import io.gossip.spring.loadbalancer.CacheWarning;
 import io.gossip.spring.loadbalancer.CallFeedback;
 import io.gossip.spring.loadbalancer.CallTracker;
 import io.gossip.spring.loadbalancer.CancelledCalls;
@@ -72,6 +73,12 @@ public final class GossipLoadBalancerAutoConfiguration {
     String zone = instance.zone();
     return new LoadBalancerZoneConfig(
         zone == null ? environment.getProperty("spring.cloud.loadbalancer.zone") : zone);
+  }
+
+  @Bean
+  @ConditionalOnBooleanProperty(name = "gossip.loadbalancer.bypass-cache", matchIfMissing = true)
+  static CacheWarning gossipCacheWarning() {
+    return new CacheWarning();
   }
 
   @Bean

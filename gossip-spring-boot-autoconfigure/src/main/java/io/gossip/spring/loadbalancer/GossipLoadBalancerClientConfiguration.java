@@ -18,11 +18,13 @@ import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplierBuilder;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -52,16 +54,17 @@ public final class GossipLoadBalancerClientConfiguration {
 
   /**
    * A list that asks for caching finds this manager before that of the application's context, which
-   * stays as it is. Null if the load balancer has no cache.
+   * stays as it is. It is created only for such a list. Null if the load balancer has no cache.
    */
   @Bean(autowireCandidate = false)
+  @Lazy
   @Fallback
   @ConditionalOnBooleanProperty(name = "gossip.loadbalancer.bypass-cache", matchIfMissing = true)
   @Nullable LoadBalancerCacheManager gossipCacheBypass(ConfigurableApplicationContext context) {
+    ApplicationContext application = Objects.requireNonNull(context.getParent());
+    CacheWarning.release(application);
     LoadBalancerCacheManager manager =
-        Objects.requireNonNull(context.getParent())
-            .getBeanProvider(LoadBalancerCacheManager.class)
-            .getIfUnique();
+        application.getBeanProvider(LoadBalancerCacheManager.class).getIfUnique();
     return manager == null ? null : new CacheBypass(manager);
   }
 
