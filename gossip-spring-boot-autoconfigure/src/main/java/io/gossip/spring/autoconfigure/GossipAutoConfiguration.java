@@ -63,6 +63,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 import org.springframework.web.context.WebApplicationContext;
@@ -386,6 +387,7 @@ public final class GossipAutoConfiguration {
   static class CheckpointConfiguration {
 
     @Bean
+    @Lazy(false) // it registers itself
     CheckpointListener gossipCheckpointListener(
         GossipLifecycle lifecycle,
         GossipNode node,

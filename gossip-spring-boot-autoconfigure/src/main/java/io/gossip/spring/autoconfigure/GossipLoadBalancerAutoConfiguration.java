@@ -45,6 +45,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
@@ -102,6 +103,7 @@ public final class GossipLoadBalancerAutoConfiguration {
     }
 
     @Bean
+    @Lazy(false) // it checks properties
     CallFeedback gossipCallFeedback(
         GossipNode node,
         Quarantine quarantine,
@@ -143,6 +145,7 @@ public final class GossipLoadBalancerAutoConfiguration {
     }
 
     @Bean
+    @Lazy(false) // it checks properties
     LeastBusy gossipLeastBusy(CallTable table, GossipNode node, GossipProperties properties) {
       String number = Objects.requireNonNullElse(properties.loadbalancer().loadNumber(), "");
       if (!number.isEmpty() && !NumberNames.isValid(number)) {
