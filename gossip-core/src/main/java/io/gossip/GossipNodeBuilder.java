@@ -6,6 +6,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.netty.AddressPreference;
 import io.gossip.netty.Encryption;
 import io.gossip.netty.MemberFilter;
+import io.gossip.netty.NettyVersion;
 import io.gossip.netty.Signing;
 import io.gossip.netty.Tls;
 import io.gossip.netty.TransportType;
@@ -240,8 +241,17 @@ public final class GossipNodeBuilder {
    * @throws IllegalArgumentException if the initial state or the name of the cluster exceeds a
    *     limit, if an allowed network is not valid, or if the largest packet size leaves too little
    *     room beside encryption and signatures
+   * @throws UnsupportedVersionException if Netty is older than 4.2
    */
   public GossipNode build() {
+    String outdated = NettyVersion.outdated();
+    if (outdated != null) {
+      throw new UnsupportedVersionException(
+          NettyVersion.NEEDED,
+          outdated,
+          "Use one version from 4.2 on for all jars of Netty: look for a property netty.version, a"
+              + " BOM or a dependency that sets the old one");
+    }
     return new GossipNode(this);
   }
 

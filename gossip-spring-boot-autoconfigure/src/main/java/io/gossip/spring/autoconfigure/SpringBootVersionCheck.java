@@ -1,0 +1,31 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.UnsupportedVersionException;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+
+/**
+ * Stops the start on a Spring Boot that is too old, before a missing class does. It uses only what
+ * those versions have. Spring Cloud's own check names a Spring Boot that is too new for it.
+ */
+final class SpringBootVersionCheck
+    implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
+
+  @Override
+  public int getOrder() {
+    return 0; // when the properties are read and the log is set up, and before EarlyClassLoading
+  }
+
+  @Override
+  public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+    String version = String.valueOf(SpringBootVersion.getVersion());
+    if (version.matches("[123]\\..*") && new EarlyProperties(event.getEnvironment()).wantNode()) {
+      throw new UnsupportedVersionException(
+          "Spring Boot 4.0",
+          "Spring Boot " + version,
+          "Upgrade Spring Boot, or set gossip.enabled=false until then");
+    }
+  }
+}
