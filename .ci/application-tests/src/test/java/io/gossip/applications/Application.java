@@ -21,6 +21,10 @@ record Application(String mainClass, Path classes, ClassPath classPath, List<Str
   private static final List<String> SHORT_LIVED =
       List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
+  Application(String mainClass, Path classes, ClassPath classPath) {
+    this(mainClass, classes, classPath, SHORT_LIVED);
+  }
+
   /** Compiles the package of this class in {@code src/applications/java}, and what that uses. */
   static Application compile(String mainClass, Pom pom) {
     return compile(mainClass, SOURCES, pom.classPath());
@@ -36,7 +40,7 @@ record Application(String mainClass, Path classes, ClassPath classPath, List<Str
       arguments.addAll(List.of("-cp", classPath.toString(), "-d", classes.toString()));
       files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
       javac(mainClass, arguments);
-      return new Application(mainClass, classes, classPath, SHORT_LIVED);
+      return new Application(mainClass, classes, classPath);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

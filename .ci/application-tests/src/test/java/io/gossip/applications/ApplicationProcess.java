@@ -63,6 +63,10 @@ final class ApplicationProcess implements AutoCloseable {
     }
   }
 
+  String name() {
+    return name;
+  }
+
   Ports ports() {
     return ports;
   }

@@ -39,6 +39,13 @@ final class Build {
     return Files.createTempDirectory(parent, name.replaceAll("[^\\w.-]", "_") + "-");
   }
 
+  /** Tells whether a jar, or a folder of classes, comes from this build. */
+  static boolean created(Path entry) {
+    return entry.startsWith(ROOT)
+        && entry.getParent() != null
+        && entry.getParent().endsWith("target");
+  }
+
   private static Optional<Path> existing(String property) {
     return Optional.ofNullable(System.getProperty(property)).map(Path::of).filter(Files::exists);
   }

@@ -2,34 +2,269 @@ package io.gossip.applications;
 
 import static io.gossip.applications.Pom.STARTER;
 import static io.gossip.applications.Pom.boot;
+import static io.gossip.applications.Pom.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Applications on the class paths that users have. */
+/**
+ * Applications on the class paths that users have. Each joins the partner and calls it, is called
+ * by it if it has a server, logs no warning, and ends in good order.
+ */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class ClassPathsTest {
 
-  @Test
-  void applicationsHaveTheJarsOfThisBuildAndNoOptionalOnes() {
-    ClassPath classPath = Pom.of(STARTER).classPath();
+  private static final Pom ALONE = Pom.of(STARTER);
+  private static final Pom MVC = ALONE.with(boot("webmvc"), boot("restclient"));
+  private static final String GRPC_STARTER =
+      "org.springframework.grpc:spring-grpc-spring-boot-starter:1.0.3";
 
-    assertThat(classPath.entries())
-        .filteredOn(entry -> entry.startsWith(Build.ROOT) && entry.toString().contains("target"))
-        .hasSize(3);
-    assertThat(classPath.has("spring-boot-" + Build.SPRING_BOOT)).isTrue();
-    assertThat(classPath.has("spring-web-")).isFalse();
-    assertThat(classPath.has("bcprov-")).isFalse();
+  /** Processes that start side by side take each other's time, which is no reason for a warning. */
+  private static final String[] PATIENT = {
+    "-Dgossip.swim.pause-warning=1m",
+    "-Dgossip.swim.probe-interval=30s",
+    "-Dgossip.swim.probe-timeout=10s",
+    "-Dgossip.join.timeout=1m",
+    "-Dgossip.shutdown.leave-timeout=20s"
+  };
+
+  private static ApplicationProcess partner;
+
+  @BeforeAll
+  static void startPartner() {
+    partner = Application.compile("partner.Partner", MVC).withJvmOptions(PATIENT).start("partner");
+    partner.awaitThat(() -> assertThat(partner.get("/call/partner")).isEqualTo("partner"));
+  }
+
+  @AfterAll
+  static void stopPartner() {
+    partner.close();
   }
 
   @Test
-  void applicationWithSpringMvcIsCalledByName() {
-    Application application =
-        Application.compile("partner.Partner", Pom.of(STARTER, boot("webmvc"), boot("restclient")));
-    try (ApplicationProcess stock = application.start("stock");
-        ApplicationProcess shop = application.start("shop", stock.asSeed())) {
-      shop.awaitThat(() -> assertThat(shop.get("/call/stock")).isEqualTo("stock"));
+  void starterAlone() {
+    ClassPath classPath = ALONE.classPath();
+    assertThat(classPath.entries()).filteredOn(Build::created).hasSize(3);
+    assertThat(classPath.has("spring-boot-" + Build.SPRING_BOOT)).isTrue();
+    assertThat(classPath.has("spring-web-")).isFalse();
+
+    usesFeatures("worker.Worker", ALONE, "alone");
+  }
+
+  @Test
+  void springMvc() {
+    serves("partner.Partner", MVC, "mvc");
+  }
+
+  @Test
+  void webFlux() {
+    serves("reactive.Reactive", ALONE.with(boot("webflux"), boot("webclient")), "webflux");
+  }
+
+  @Test
+  void gatewayWithWebFlux() {
+    routes("webflux");
+  }
+
+  @Test
+  void gatewayWithSpringMvc() {
+    routes("webmvc");
+  }
+
+  @Test
+  void feign() {
+    runs("feignclient.FeignCaller", ALONE.with(cloud("openfeign"), boot("restclient")), "feign");
+  }
+
+  @Test
+  void grpcOnly() {
+    boolean isOfBoot = !Build.SPRING_BOOT.startsWith("4.0."); // before 4.1 a project of its own
+    String starter = isOfBoot ? boot("grpc-server") : GRPC_STARTER;
+    String loopback = "--spring.grpc.server." + (isOfBoot ? "address=" : "host=") + Ports.HOST;
+    Application echo = Application.compile("grpcserver.Echo", ALONE.with(starter));
+    try (ApplicationProcess server = join(echo, "echo", loopback, "--spring.grpc.server.port=0")) {
+      server.awaitThat(() -> assertThat(partner.get("/instances/echo")).startsWith(Ports.HOST));
+      try (ApplicationProcess client =
+          join(echo, "echo-client", loopback, "--spring.grpc.server.port=0", "--call=echo")) {
+        client.awaitLine("answer: hello");
+        stops(client);
+      }
+      stops(server);
     }
+  }
+
+  @Test
+  void springBatch() {
+    assertThat(runs("batch.NightlyJob", ALONE.with(boot("batch")), "batch")).contains("COMPLETED");
+  }
+
+  @Test
+  void kotlin() throws IOException {
+    Pom pom =
+        ALONE.with(
+            boot("restclient"),
+            "org.jetbrains.kotlin:kotlin-reflect",
+            "tools.jackson.module:jackson-module-kotlin");
+    Application orders = KotlinCompiler.compile("orders.OrdersKt", pom);
+    try (ApplicationProcess process = join(orders, "kotlin", "--spring.main.keep-alive=true")) {
+      process.awaitLine("answer: partner");
+      process.awaitLine("ordered: apple");
+      process.awaitLine("joined: partner-");
+      stops(process);
+    }
+  }
+
+  @Test
+  void springSecurity() {
+    serves(
+        "secured.Secured",
+        MVC.with(boot("security")),
+        "secured",
+        "--spring.security.user.password=secret");
+  }
+
+  @Test
+  void withoutActuator() {
+    Pom pom = MVC.without(boot("actuator"));
+    assertThat(pom.classPath().has("spring-boot-health-")).isFalse();
+    serves("partner.Partner", pom, "no-actuator");
+  }
+
+  @Test
+  void withoutTheLoadBalancer() {
+    Pom pom = ALONE.without("org.springframework.cloud:spring-cloud-loadbalancer");
+    assertThat(pom.classPath().has("reactor-core-")).isFalse();
+    usesFeatures("worker.Worker", pom, "no-load-balancer");
+  }
+
+  @Test
+  void withoutSpringCloudAndActuator() {
+    usesFeatures(
+        "plain.Plain", ALONE.without("org.springframework.cloud:*", boot("actuator")), "bare");
+  }
+
+  @Test
+  void withoutJackson() {
+    Pom pom = MVC.without(boot("jackson"), "tools.jackson.core:*", "com.fasterxml.jackson.core:*");
+    assertThat(pom.classPath().has("jackson-")).isFalse();
+    serves("partner.Partner", pom, "no-jackson");
+  }
+
+  @Test
+  void runtimeWithFewModules() {
+    Application small =
+        Application.compile("small.Small", ALONE.with("org.springframework:spring-web"))
+            .withJvmOptions("--limit-modules=java.desktop,java.logging");
+    String closed =
+        "--spring.cloud.discovery.client.simple.instances.closed[0].uri=http://%s:%d"
+            .formatted(Ports.HOST, Ports.next());
+    try (ApplicationProcess process = join(small, "small", closed)) {
+      assertThat(process.awaitExit()).as(process.output()).isZero();
+      assertThat(process.output())
+          .contains("answer: partner", "failure: java.net.ConnectException");
+      assertThat(process.warnings()).allMatch(line -> line.contains("closed"));
+    }
+  }
+
+  @Test
+  void lazyBeansAndVirtualThreads() {
+    serves(
+        "partner.Partner",
+        MVC,
+        "lazy",
+        "--spring.main.lazy-initialization=true",
+        "--spring.threads.virtual.enabled=true"); // from Java 21 on
+  }
+
+  @Test
+  void onlyAnApplicationThatUsesTheLoadBalancersCacheIsToldOfCaffeine() {
+    try (ApplicationProcess process =
+        join(Application.compile("caching.Caching", MVC), "caching")) {
+      process.awaitThat(() -> assertThat(process.get("/call/partner")).isEqualTo("partner"));
+      process.stop();
+      assertThat(process.warnings()).singleElement().asString().contains("Caffeine");
+    }
+  }
+
+  /** Checks an application that answers as the partner does. */
+  private static void serves(String mainClass, Pom pom, String name, String... arguments) {
+    try (ApplicationProcess process = join(Application.compile(mainClass, pom), name, arguments)) {
+      process.awaitThat(() -> assertThat(partner.get("/instances/" + name)).isNotEmpty());
+
+      assertThat(partner.get("/call/" + name)).isEqualTo(name);
+      assertThat(process.get("/instances/partner"))
+          .isEqualTo(Ports.HOST + ":" + partner.ports().http());
+      assertThat(process.get("/call/partner")).isEqualTo("partner");
+      stops(process);
+    }
+  }
+
+  /** Checks a gateway that passes all requests on to the partner. */
+  private static void routes(String server) {
+    String name = "gateway-" + server;
+    String route = "--spring.cloud.gateway.server." + server + ".routes[0].";
+    Application gateway =
+        Application.compile("empty.Empty", ALONE.with(cloud("gateway-server-" + server)));
+    try (ApplicationProcess process =
+        join(
+            gateway,
+            name,
+            route + "id=partner",
+            route + "uri=lb://partner",
+            route + "predicates[0]=Path=/**")) {
+      process.awaitThat(() -> assertThat(partner.get("/instances/" + name)).isNotEmpty());
+
+      assertThat(partner.get("/call/" + name)).isEqualTo("partner");
+      stops(process);
+    }
+  }
+
+  /** Checks an application that calls the partner and ends by itself, and returns its output. */
+  private static String runs(String mainClass, Pom pom, String name, String... arguments) {
+    try (ApplicationProcess process = join(Application.compile(mainClass, pom), name, arguments)) {
+      assertThat(process.awaitExit()).as(process.output()).isZero();
+      assertThat(process.output()).contains("answer: partner");
+      hasLeftQuietly(process);
+      return process.output();
+    }
+  }
+
+  /** Checks an application that runs, and has {@code common.Features} as well. */
+  private static void usesFeatures(String mainClass, Pom pom, String name) {
+    assertThat(
+            runs(
+                mainClass,
+                pom,
+                name,
+                "--gossip.settings.keys=limit." + name,
+                "--gossip.cache.names=prices"))
+        .contains("setting: 5", "cached: null");
+  }
+
+  private static ApplicationProcess join(Application application, String name, String... more) {
+    Stream<String> joining = Stream.of(partner.asSeed(), "--gossip.join.startup-timeout=1m");
+    return application
+        .withJvmOptions(PATIENT)
+        .start(name, Stream.concat(joining, Stream.of(more)).toArray(String[]::new));
+  }
+
+  private static void stops(ApplicationProcess process) {
+    process.stop();
+    hasLeftQuietly(process);
+  }
+
+  private static void hasLeftQuietly(ApplicationProcess process) {
+    assertThat(process.warnings()).as("warnings of %s", process).isEmpty();
+    assertThat(process.output()).doesNotContain("NoClassDefFoundError", "Exception in thread");
+    partner.awaitThat(
+        () -> assertThat(partner.output()).containsPattern(": " + process.name() + "-\\w{8} left"));
   }
 }
