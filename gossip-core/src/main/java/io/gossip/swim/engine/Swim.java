@@ -256,11 +256,14 @@ public final class Swim {
     settle(now);
   }
 
-  /** Forgets a departed member: it is no longer shown or contacted; its tombstone stays. */
+  /**
+   * Forgets another member that has departed: it is no longer shown or contacted; its tombstone
+   * stays.
+   */
   public void forget(long now, NodeId id) {
     enter(now);
     Peer peer = components.list.find(id);
-    if (peer != null && !peer.isActive()) {
+    if (peer != null && !peer.isActive() && peer != components.list.self()) {
       components.departedCleanup.forget(now, peer);
     }
     settle(now);

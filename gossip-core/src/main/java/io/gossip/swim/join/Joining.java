@@ -271,6 +271,9 @@ public final class Joining implements Streams.Owner {
       return;
     }
     end(now, stream);
+    if (self.isLeaving()) {
+      return; // a new generation would bring this node back
+    }
     reportProblem(attempt, Phrases.REFUSED + refusal.detail());
     if (refusal.reason() == RefusalReason.FUTURE_GENERATION) {
       self.refusedAsFuture();

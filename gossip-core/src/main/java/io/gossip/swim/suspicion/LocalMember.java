@@ -307,9 +307,11 @@ public final class LocalMember {
     announce();
   }
 
-  /** Handles a live process with the same id: this node takes no part from now on. */
+  /**
+   * Handles a live process with the same id: this node takes no part from now on. A leave goes on.
+   */
   public void conflict(InetSocketAddress other) {
-    if (phase != Phase.CONFLICT) {
+    if (!isLeaving() && !isInConflict()) {
       phase = Phase.CONFLICT;
       otherProcess = other;
       pendingEvents.add(new MembershipEvent.Conflict(list.self().member, other));
