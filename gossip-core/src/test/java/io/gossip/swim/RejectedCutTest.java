@@ -10,10 +10,12 @@ import static io.gossip.swim.ZonedClusters.notIn;
 import static io.gossip.swim.ZonedClusters.zones;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.sim.ActiveFault;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +71,35 @@ class RejectedCutTest {
           runAndHeal(sim);
           assertNoDeaths(sim);
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_200, 2_000, 20_000})
+  void refusalFromTheLastMomentOfACutShowsNoCrashAfterIt(int millis) {
+    Seeds.each(
+        5,
+        seed -> {
+          Simulation sim = zones(seed, each(6, "a", "b"));
+          SimNode outsider = in(sim, "b").get(0);
+          List<SimNode> inside = in(sim, "b").subList(1, 6);
+          List<SimNode> outside = new ArrayList<>(sim.nodes());
+          outside.removeAll(inside);
+          ActiveFault cut = sim.faults().reject(inside, outside);
+          callsFail(inside, List.of(outsider));
+          sim.run(Duration.ofMillis(millis));
+          callsFail(inside, List.of(outsider));
+          sim.run(Duration.ofMillis(55)); // TCP is refused, and the relays have just been asked
+
+          cut.end();
+          callsFail(inside, in(sim, "a")); // so the zone answers while the first probes still run
+          sim.run(Duration.ofSeconds(3));
+
+          assertNoDeaths(sim);
+        });
+  }
+
+  private static void callsFail(List<SimNode> callers, List<SimNode> called) {
+    callers.forEach(caller -> called.forEach(member -> caller.reportFailure(member.id())));
   }
 
   @Test

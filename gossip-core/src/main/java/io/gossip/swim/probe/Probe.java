@@ -47,6 +47,9 @@ final class Probe {
    */
   boolean begunHeld;
 
+  /** Whether a cut between this node and the target was possible when the probe began. */
+  boolean mayMeetCut;
+
   /** Whether the direct answer is late. */
   boolean late;
 

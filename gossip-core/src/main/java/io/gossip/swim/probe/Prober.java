@@ -178,6 +178,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   private Probe begin(long now, Probe.Kind kind, Peer target) {
     Probe probe = new Probe(kind, random.nextLong(), target, now, times.window(now, kind, target));
     probe.begunHeld = hold.holds(target);
+    probe.mayMeetCut = !hold.rulesOutCut(now, target);
     probes.put(probe.nonce, probe);
     pings.add(probe.nonce, this);
     stats.add(Counter.PROBES);
@@ -427,10 +428,25 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
       suspicions.finalProbeFailed(now, target);
       return;
     }
+    if (isRefusalOutdated(now, probe)) {
+      urgent(now, target);
+      return;
+    }
     if (probe.kind == Probe.Kind.ROUND && !probe.evidence().showsCrash()) {
       health.add(probe.relaysAsked == 0 ? 1 : probe.relaysAsked - probe.relaysNacked);
     }
     suspicions.accused(now, target, probe.evidence());
+  }
+
+  /**
+   * Returns whether a refusal would count as a crash only because of answers that came while the
+   * probe ran. A firewall may have refused the connection, and have been opened since.
+   */
+  private boolean isRefusalOutdated(long now, Probe probe) {
+    return probe.evidence() == Evidence.REFUSED
+        && probe.mayMeetCut
+        && !hold.mustHaveEnded(now, probe.target)
+        && hold.rulesOutCut(now, probe.target);
   }
 
   /** The number of running probes. */

@@ -117,14 +117,29 @@ public final class PartitionHold {
    * kernels close no watch links.
    */
   boolean showsCrash(long now, Peer peer) {
-    Suspicion running = peer.suspicion();
-    long suspectedAt = running == null ? now : running.startedAt();
+    long suspectedAt = suspectedAt(now, peer);
     return mustHaveEnded(now, peer)
         || zones.haveMostCrashed(now, peer)
         || (permitsDeath(now, peer, suspectedAt) && !mayBeCutOff(now, peer, suspectedAt));
   }
 
-  /** Returns whether a refused connection shows that without a check of the zone. */
+  /**
+   * Returns whether the answers so far show that no cut lies between this node and the member.
+   * Begins no check.
+   */
+  public boolean rulesOutCut(long now, Peer peer) {
+    long suspectedAt = suspectedAt(now, peer);
+    return hasZoneAnswered(now, peer, suspectedAt)
+        && !fellSilentWithHeldZone(peer, suspectedAt)
+        && otherSilentZones(peer, suspectedAt).isEmpty();
+  }
+
+  private static long suspectedAt(long now, Peer peer) {
+    Suspicion running = peer.suspicion();
+    return running == null ? now : running.startedAt();
+  }
+
+  /** Returns whether a refused connection shows a crash without a check of the zone. */
   public boolean mustHaveEnded(long now, Peer peer) {
     return zones.of(peer) == null || peer.hasClosedLinkSince(now - ANSWERS_COUNT_FOR * interval);
   }
@@ -135,14 +150,18 @@ public final class PartitionHold {
    */
   boolean permitsDeath(long now, Peer peer, long suspectedAt) {
     Zone zone = zones.of(peer);
-    if (zone == null || isGivenUp(zone)) {
-      return true;
-    }
-    if (!covers(peer) && zones.haveEnoughAnswered(now, zone) && zone.answeredAt >= suspectedAt) {
+    if (zone == null || hasZoneAnswered(now, peer, suspectedAt)) {
       return true;
     }
     startCheck(now, zone);
     return false;
+  }
+
+  private boolean hasZoneAnswered(long now, Peer peer, long suspectedAt) {
+    Zone zone = zones.of(peer);
+    return zone == null
+        || isGivenUp(zone)
+        || (!covers(peer) && zones.haveEnoughAnswered(now, zone) && zone.answeredAt >= suspectedAt);
   }
 
   /**
@@ -162,17 +181,26 @@ public final class PartitionHold {
    * in doubt.
    */
   boolean mayBeCutOff(long now, Peer peer, long suspectedAt) {
-    if (hold == 0 || list.zones().suspects() < 2) {
-      return false;
-    }
-    if (heldZones > 0 && zones.fellSilentWithHeldZone(peer, suspectedAt)) {
+    if (fellSilentWithHeldZone(peer, suspectedAt)) {
       return true;
     }
-    List<Zone> unheard = zones.otherSilentZones(peer, suspectedAt);
+    List<Zone> unheard = otherSilentZones(peer, suspectedAt);
     for (int i = 0; i < unheard.size(); i++) {
       startCheck(now, unheard.get(i));
     }
     return !unheard.isEmpty();
+  }
+
+  private boolean fellSilentWithHeldZone(Peer peer, long suspectedAt) {
+    return areSeveralSilent() && heldZones > 0 && zones.fellSilentWithHeldZone(peer, suspectedAt);
+  }
+
+  private List<Zone> otherSilentZones(Peer peer, long suspectedAt) {
+    return areSeveralSilent() ? zones.otherSilentZones(peer, suspectedAt) : List.of();
+  }
+
+  private boolean areSeveralSilent() {
+    return hold != 0 && list.zones().suspects() >= 2;
   }
 
   /**
