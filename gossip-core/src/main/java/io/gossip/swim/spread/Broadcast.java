@@ -16,10 +16,14 @@ import io.gossip.wire.Message.RangeAck;
 import io.gossip.wire.RangeStatus;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +61,9 @@ public final class Broadcast implements PendingPings.Sender {
   private static final long UNCOUNTED_NANOS = 2_000_000_000L;
   private static final long ASK_AGAIN_NANOS = 200_000_000L;
 
+  private static final Comparator<Part> LEAST_TRIED_FIRST =
+      Comparator.comparingInt(part -> part.unanswered);
+
   /** A range whose member has not finished. */
   private static final class Part {
     final Ranges.Range range;
@@ -80,6 +87,7 @@ public final class Broadcast implements PendingPings.Sender {
   private final boolean isCounted;
   private final long deadline;
   private final Map<Long, Part> parts = new LinkedHashMap<>();
+  private final Set<Peer> answering = new LinkedHashSet<>();
   private Consumer<Peer> onAnswer = member -> {};
   private Timers.Action onEnd = now -> {};
   private int reachedByFinished;
@@ -157,6 +165,7 @@ public final class Broadcast implements PendingPings.Sender {
     if (part.reached > 0) {
       onAnswer.accept(part.range.member());
     }
+    answering.add(part.range.member());
     packetsLeft += PACKETS_PER_ANSWER;
     switch (ack.status()) {
       case DONE -> finish(part);
@@ -181,7 +190,8 @@ public final class Broadcast implements PendingPings.Sender {
     }
     lacksBandwidth = false;
     long next = deadline;
-    for (Part part : parts.values()) {
+    // If there is no bandwidth for all, members that have stayed silent longest wait.
+    for (Part part : parts.values().stream().sorted(LEAST_TRIED_FIRST).toList()) {
       if (part.due <= now) {
         send(now, part);
       }
@@ -258,7 +268,8 @@ public final class Broadcast implements PendingPings.Sender {
         && member.status() == MemberStatus.ALIVE
         && packet.get(packet.size() - 1) instanceof Message.Range) {
       // Perhaps only the path from here is broken.
-      for (Peer relay : tools.selector.pick(1, peer -> peer != member && peer.hasBroadcasts())) {
+      Peer relay = relayTo(member);
+      if (relay != null) {
         tools.outbox.sendTogether(now, relay, news.share(), packet);
         packetsLeft--;
       }
@@ -272,6 +283,16 @@ public final class Broadcast implements PendingPings.Sender {
             + (isCounted && part.range.others() == 0
                 ? Math.min(timeout, ASK_AGAIN_NANOS)
                 : timeout);
+  }
+
+  /** Prefers a member that has answered, because the paths to the others may be broken too. */
+  private @Nullable Peer relayTo(Peer member) {
+    Predicate<Peer> canRelay = peer -> peer != member && peer.isActive() && peer.hasBroadcasts();
+    List<Peer> relays = answering.stream().filter(canRelay).toList();
+    if (relays.isEmpty()) {
+      relays = tools.selector.pick(1, canRelay);
+    }
+    return relays.isEmpty() ? null : relays.get(context.random().nextInt(relays.size()));
   }
 
   private Message request(long now, Part part) {

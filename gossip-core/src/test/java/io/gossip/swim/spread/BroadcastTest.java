@@ -144,6 +144,23 @@ class BroadcastTest {
   }
 
   @Test
+  void membersThatTheSenderCannotReachAreToldThroughOneThatHasAnswered() {
+    Seeds.each(
+        10,
+        seed -> {
+          Simulation sim = new Simulation(seed).assembled(8).run(ofSeconds(5));
+          SimNode publisher = sim.node(0);
+          List<SimNode> unreachable = sim.nodes().subList(2, 8);
+          sim.faults().oneWay(List.of(publisher), unreachable);
+          publisher.leave();
+          sim.run(ofMillis(120));
+
+          assertThat(unreachable)
+              .allSatisfy(node -> assertThat(node.status(publisher)).isEqualTo(MemberStatus.LEFT));
+        });
+  }
+
+  @Test
   void crashIsKnownBeforeAnyGossipRoundAlsoWhereMembersSign() {
     Seeds.each(
         SEEDS,
