@@ -8,6 +8,8 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
 import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.RoundTrips;
+import io.gossip.swim.members.Timers;
+import io.gossip.swim.transmit.BandwidthShares;
 import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Limits;
@@ -18,6 +20,7 @@ import io.gossip.wire.RangeStatus;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +56,12 @@ public final class Broadcasts {
 
   private static final int OLD_MEMBERS_COUNTED = 128;
 
+  /** How long news for them waits for bandwidth. After that, gossip is as fast. */
+  private static final long OLD_MEMBERS_WAIT_NANOS = 500_000_000L;
+
   private final MembershipList list;
   private final PendingPings pings;
+  private final Timers timers;
   private final SwimStats stats;
   private final PeerSelector selector;
   private final Outbox outbox;
@@ -71,6 +78,7 @@ public final class Broadcasts {
       EngineContext context, PeerSelector selector, RoundTrips roundTrips, Outbox outbox) {
     this.list = context.list();
     this.pings = context.pings();
+    this.timers = context.timers();
     this.stats = context.stats();
     this.selector = selector;
     this.outbox = outbox;
@@ -116,19 +124,21 @@ public final class Broadcasts {
               ? ranges.divide(now, self, 0, -1, LEAST_FIRST_PARTS)
               : near);
     }
-    if (news.share().isAboutMembers() && (list.withoutBroadcasts() > 0 || !self.hasBroadcasts())) {
-      for (Peer old :
-          selector.pickRare(
-              waitNanos > 0 ? OLD_MEMBERS_COUNTED : OLD_MEMBERS,
-              peer -> !peer.hasBroadcasts() || !self.hasBroadcasts())) {
-        if (waitNanos > 0) {
-          all.add(Ranges.Range.only(old));
-        } else {
-          tell(now, news, old);
-        }
-      }
+    if (waitNanos > 0) {
+      pickOldMembers(news, OLD_MEMBERS_COUNTED).forEach(old -> all.add(Ranges.Range.only(old)));
+      return run(now, news, waitNanos, all);
     }
-    return run(now, news, waitNanos, all);
+    // The ranges get the bandwidth first, because each of them reaches many members.
+    Broadcast broadcast = run(now, news, 0, all);
+    pickOldMembers(news, OLD_MEMBERS).forEach(old -> tell(now, news, old));
+    return broadcast;
+  }
+
+  private List<Peer> pickOldMembers(News news, int most) {
+    boolean isSelfOld = !list.self().hasBroadcasts();
+    return news.share().isAboutMembers() && (list.withoutBroadcasts() > 0 || isSelfOld)
+        ? selector.pickRare(most, peer -> isSelfOld || !peer.hasBroadcasts())
+        : List.of();
   }
 
   /** Tells one member once, if there is bandwidth for it. */
@@ -175,8 +185,10 @@ public final class Broadcasts {
       answer(now, sender, range, RangeStatus.DECLINED, 1);
     } else if (parts.isEmpty()) {
       answer(now, sender, range, RangeStatus.DONE, 1);
+      tellOldMembers(now, news, range, parts);
     } else if (hasRoomFor(now, news) || mayWait(now, news)) {
       passOn(now, sender, range, news, parts);
+      tellOldMembers(now, news, range, parts);
     } else {
       stats.add(Counter.BROADCASTS_CAPPED);
       answer(now, sender, range, RangeStatus.DECLINED, 1);
@@ -230,6 +242,32 @@ public final class Broadcasts {
       broadcast.onEnd(then -> report(then, sender, range, broadcast));
     }
     report(now, sender, range, broadcast);
+  }
+
+  /**
+   * Tells the members of protocol version 1 whose handles are in a range, but in none of its parts.
+   * The first sender has bandwidth for only a few of them, and gossip finds the last one late.
+   */
+  private void tellOldMembers(long now, News news, Message.Range range, List<Ranges.Range> parts) {
+    if (!news.share().isAboutMembers() || list.withoutBroadcasts() == 0) {
+      return;
+    }
+    List<Peer> untold =
+        ranges.oldMembers(range.from(), range.to()).stream()
+            .filter(old -> parts.stream().noneMatch(part -> part.contains(old)))
+            .limit(OLD_MEMBERS)
+            .toList();
+    tellInTurn(now, news, untold.iterator(), now + OLD_MEMBERS_WAIT_NANOS);
+  }
+
+  private void tellInTurn(long now, News news, Iterator<Peer> members, long deadline) {
+    while (members.hasNext() && hasRoomFor(now, news)) {
+      tell(now, news, members.next());
+    }
+    if (members.hasNext() && now < deadline) {
+      timers.whileMember(
+          now + BandwidthShares.RETRY_NANOS, then -> tellInTurn(then, news, members, deadline));
+    }
   }
 
   private Broadcast run(long now, News news, long waitNanos, List<Ranges.Range> parts) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -24,6 +25,11 @@ final class Ranges {
   record Range(Peer member, long from, long to, int others) {
     static Range only(Peer member) {
       return new Range(member, member.handle, member.handle, 0);
+    }
+
+    boolean contains(Peer peer) {
+      return Long.compareUnsigned(from, peer.handle) <= 0
+          && Long.compareUnsigned(peer.handle, to) <= 0;
     }
   }
 
@@ -43,10 +49,19 @@ final class Ranges {
    * neighbour}, ordered by handle.
    */
   List<Peer> members(Peer neighbour, long from, long to) {
+    return select(neighbour, from, to, this::takesPart);
+  }
+
+  /** Returns the members of protocol version 1 in this range and in this node's region. */
+  List<Peer> oldMembers(long from, long to) {
+    return select(list.self(), from, to, peer -> peer.isActive() && !peer.hasBroadcasts());
+  }
+
+  private List<Peer> select(Peer neighbour, long from, long to, Predicate<Peer> eligible) {
     String region = regionOf(neighbour);
     List<Peer> members = new ArrayList<>();
     for (Peer peer : list.kept(from, to)) {
-      if (takesPart(peer) && regionOf(peer).equals(region)) {
+      if (eligible.test(peer) && regionOf(peer).equals(region)) {
         members.add(peer);
       }
     }
