@@ -142,7 +142,7 @@ public final class SingleNodeHarness {
     }
 
     /** Its leave, signed if it signs. */
-    Update.Left left() {
+    public Update.Left left() {
       return new Update.Left(
           handle(), incarnation, sign(SignedBytes.left(HASH, handle(), incarnation)));
     }

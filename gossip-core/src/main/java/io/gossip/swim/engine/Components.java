@@ -316,7 +316,8 @@ public final class Components {
     leaving = new Leaving(context, self, incomingLinks, new Announcement(config, broadcasts));
     stateBroadcast = new Announcement(config, broadcasts);
     reconnecting =
-        new Reconnecting(context, prober, joining, new LeaveQueries(list, outbox, random), outbox);
+        new Reconnecting(
+            context, prober, joining, new LeaveQueries(context, selector, outbox), outbox);
     MemberNews news =
         new MemberNews(
             context, isolation, suspicions, reconciler, signatures, prober, antiEntropy, outbox);

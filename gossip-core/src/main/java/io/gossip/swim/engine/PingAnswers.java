@@ -54,6 +54,9 @@ final class PingAnswers {
       reconnecting.pingedForPrevious(now, from);
       return;
     }
+    if (sender != null) {
+      sender.pinged();
+    }
     Ack ack = new Ack(ping.nonce(), sender == null ? 0 : sender.state.version());
     if (sender != null && sender.isEchoed() && sender.status() != MemberStatus.LEFT) {
       outbox.send(now, sender, sender.status() == MemberStatus.DEAD ? deathOf(sender) : null, ack);

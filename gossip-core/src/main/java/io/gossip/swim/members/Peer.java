@@ -57,6 +57,7 @@ public final class Peer {
     long lastAnswer = NEVER;
     long viewHash;
     boolean echoed;
+    boolean pinged;
     byte health = -1;
     Convergence.Answer answer = Convergence.Answer.NONE;
     long greetedAt = NEVER;
@@ -154,6 +155,18 @@ public final class Peer {
 
   public void setEchoed(boolean echoed) {
     contact().echoed = echoed;
+  }
+
+  /**
+   * Returns whether this node has answered a ping of the member. Then this node is probably
+   * {@linkplain #isEchoed echoed} there, and gets long answers.
+   */
+  public boolean hasPinged() {
+    return contact != null && contact.pinged;
+  }
+
+  public void pinged() {
+    contact().pinged = true;
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.gossip.swim.sync;
 
-import io.gossip.membership.MemberStatus;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.join.Joining;
@@ -338,8 +337,10 @@ public final class AntiEntropy {
       messages.add(new Fetch(slice(comparison.wanted, i, each)));
     }
     boolean hasRoom = outbox.hasRoom(now);
-    if (hasRoom) {
-      messages.addAll(comparison.news);
+    for (Message news : comparison.news) {
+      if (hasRoom || news instanceof Update.Left) { // a leave is small, and does not wait
+        messages.add(news);
+      }
     }
     List<DigestEntry> offered = new ArrayList<>(comparison.unlisted);
     if (hasRoom && comparison.offered() <= Comparison.FEW) {
@@ -405,15 +406,18 @@ public final class AntiEntropy {
   private void answer(long now, Peer from, Fetch fetch) {
     List<Message> answer = new ArrayList<>();
     for (DigestEntry asked : fetch.entries()) {
-      Peer peer = list.find(asked.handle());
-      if (peer == null || answer.size() >= MAX_ANSWER) {
-        continue;
+      if (answer.size() >= MAX_ANSWER) {
+        break;
       }
-      if (peer.status() == MemberStatus.LEFT) {
-        answer.add(peer.left());
-      } else if (peer.isActive() && asked.stateVersion() < 0) {
+      Peer peer = list.find(asked.handle());
+      if (peer == null || !peer.isActive()) {
+        Update.Left left = repliesToDeparted.leaveOf(asked.handle());
+        if (left != null) {
+          answer.add(left);
+        }
+      } else if (asked.stateVersion() < 0) {
         peer.addRecordTo(0, runBytes(from), answer);
-      } else if (peer.isActive()) {
+      } else {
         if (asked.incarnation() != peer.incarnation()) {
           answer.add(peer.alive());
         }

@@ -1,7 +1,6 @@
 package io.gossip.swim.sync;
 
 import io.gossip.membership.Evidence;
-import io.gossip.membership.MemberStatus;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Tombstones;
@@ -182,14 +181,13 @@ final class Comparison {
   private void compareInactive(DigestEntry theirs) {
     Peer departed = list.find(theirs.handle());
     Tombstone end = tombstones.find(theirs.handle());
-    if (departed != null && departed.status() == MemberStatus.LEFT) {
-      news.add(departed.left());
+    Update.Left left = repliesToDeparted.leaveOf(theirs.handle());
+    if (left != null) {
+      news.add(left);
     } else if (departed != null) {
       compareDead(departed, theirs);
     } else if (end != null && repliesToDeparted.isSuperseded(end)) {
       compareSuperseded(end, theirs);
-    } else if (end != null && end.status() == MemberStatus.LEFT) {
-      news.add(end.left());
     } else if (end != null
         && Integer.compareUnsigned(theirs.incarnation(), end.incarnation()) <= 0) {
       addSuspicion(end.handle(), end.incarnation(), List.of());

@@ -1,12 +1,15 @@
 package io.gossip.swim.sync;
 
 import io.gossip.membership.MemberStatus;
+import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.PeerSelector;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message.DigestEntry;
 import io.gossip.wire.Message.Fetch;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -17,35 +20,41 @@ import java.util.random.RandomGenerator;
  */
 public final class LeaveQueries {
 
-  private static final int MAX_AT_ONCE = 4;
-
   private final MembershipList list;
+  private final PeerSelector selector;
   private final Outbox outbox;
   private final RandomGenerator random;
 
-  public LeaveQueries(MembershipList list, Outbox outbox, RandomGenerator random) {
-    this.list = list;
+  public LeaveQueries(EngineContext context, PeerSelector selector, Outbox outbox) {
+    this.list = context.list();
+    this.selector = selector;
     this.outbox = outbox;
-    this.random = random;
+    this.random = context.random();
   }
 
-  /** Asks one member about a few dead members, in turn. If none is dead, nothing is asked. */
+  /**
+   * Asks one member about as many dead members as fit a datagram. If none is dead, nothing is
+   * asked.
+   */
   void ask(long now) {
-    int departed = list.departedCount();
-    if (departed == 0) {
-      return;
-    }
-    Peer other = list.active(random.nextInt(list.activeCount()));
-    int first = random.nextInt(departed);
     List<DigestEntry> dead = new ArrayList<>();
-    for (int i = 0; i < departed && dead.size() < MAX_AT_ONCE; i++) {
-      Peer peer = list.departed((first + i) % departed);
-      if (peer.status() == MemberStatus.DEAD) {
-        dead.add(Digests.entry(peer));
+    for (int i = 0; i < list.departedCount(); i++) {
+      if (list.departed(i).status() == MemberStatus.DEAD) {
+        dead.add(Digests.entry(list.departed(i)));
       }
     }
-    if (!dead.isEmpty() && other != list.self() && outbox.hasRoom(now)) {
-      outbox.send(now, other, null, new Fetch(dead));
+    if (dead.isEmpty() || !outbox.hasRoom(now)) {
+      return;
     }
+    Collections.rotate(dead, random.nextInt(dead.size()));
+    for (Peer asked : selector.pickRare(1, LeaveQueries::wouldAnswer)) {
+      int count = Math.min(dead.size(), Digests.entriesIn(outbox.room(asked)));
+      outbox.send(now, asked, null, new Fetch(List.copyOf(dead.subList(0, count))));
+    }
+  }
+
+  /** In a large cluster most members have never probed this node, and would drop its fetch. */
+  private static boolean wouldAnswer(Peer peer) {
+    return peer.status() == MemberStatus.ALIVE && peer.hasPinged();
   }
 }

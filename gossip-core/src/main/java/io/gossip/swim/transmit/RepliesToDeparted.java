@@ -118,6 +118,21 @@ public final class RepliesToDeparted {
   }
 
   /**
+   * Returns the leave of a process, also of one that is forgotten; {@code null} if none is known.
+   * The tombstone of a replaced process does not show that it has left.
+   */
+  public Update.@Nullable Left leaveOf(long handle) {
+    Peer kept = list.find(handle);
+    if (kept != null) {
+      return kept.status() == MemberStatus.LEFT ? kept.left() : null;
+    }
+    Tombstone end = tombstones.find(handle);
+    return end != null && end.status() == MemberStatus.LEFT && !isSuperseded(end)
+        ? end.left()
+        : null;
+  }
+
+  /**
    * Returns the reply to the sender of a packet; {@code null} if there is nothing to tell. The
    * reply says that the sender is dead and may refute, that it has left, which generation it has to
    * exceed, or which member has its id now.

@@ -11,6 +11,7 @@ import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness;
 import io.gossip.swim.SingleNodeHarness.Actor;
+import io.gossip.swim.SwimConfig;
 import io.gossip.swim.TwoNodes;
 import io.gossip.wire.Message.BucketHashes;
 import io.gossip.wire.Message.Digest;
@@ -22,6 +23,7 @@ import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -215,6 +217,23 @@ class AntiEntropyTest {
     assertThat(pair.a.swim.membership().find(new NodeId("m5")).map(Member::incarnation))
         .contains(1);
     assertThat(pair.a.said(Fetch.class)).isEmpty();
+  }
+
+  @Test
+  void leaveIsPassedOnAlthoughTheCapHasNoRoomForAWholeDatagram() {
+    SingleNodeHarness harness =
+        new SingleNodeHarness(SwimConfig.lan().toBuilder().bandwidth(8_192).build());
+    Actor behind = harness.member("b");
+    Actor leaver = harness.member("c");
+    leaver.says(leaver.left());
+    harness.advanceTime(Duration.ofSeconds(5));
+    harness.swim.update(harness.now(), Map.of("large", "x".repeat(600)));
+    harness.advanceTime(Duration.ofMillis(1));
+    harness.effects();
+
+    behind.says(new Offer(List.of(new DigestEntry(leaver.handle(), 0, 0))));
+
+    assertThat(harness.sent(Update.Left.class, behind)).containsExactly(leaver.left());
   }
 
   @Test
