@@ -11,11 +11,12 @@ import java.util.stream.Stream;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 
 /**
  * A discovery client that returns the instances of all registries, each once. Spring Cloud's own
  * composite returns only those of the first client that has any, so that one of two registries
- * would get all calls.
+ * would get all calls. A registry that hangs or fails is represented by its last answer.
  */
 final class MergingDiscoveryClient extends CompositeDiscoveryClient {
 
@@ -28,47 +29,60 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
 
   @Override
   public List<ServiceInstance> getInstances(String serviceId) {
-    List<ServiceInstance> clusterInstances = new ArrayList<>();
-    List<ServiceInstance> externalInstances = new ArrayList<>();
-    RuntimeException failure = null;
-    for (DiscoveryClient client : getDiscoveryClients()) {
-      try {
-        (client instanceof GossipDiscoveryClient ? clusterInstances : externalInstances)
-            .addAll(client.getInstances(serviceId));
-      } catch (RuntimeException e) {
-        failure = e;
-      }
-    }
-    if (failure != null && clusterInstances.isEmpty() && externalInstances.isEmpty()) {
-      throw failure;
-    }
-    return merge(clusterInstances, externalInstances, others.get());
-  }
-
-  /** Returns the cluster's instances and those that only other registries know. */
-  static List<ServiceInstance> merge(
-      List<ServiceInstance> clusterInstances,
-      List<ServiceInstance> externalInstances,
-      OtherInstances others) {
-    return externalInstances.isEmpty()
-        ? List.copyOf(clusterInstances)
-        : Stream.concat(
-                clusterInstances.stream(), others.unknownToMembers(externalInstances).stream())
-            .toList();
+    List<ServiceInstance> local =
+        localClients().flatMap(client -> client.getInstances(serviceId).stream()).toList();
+    return instances(serviceId, local, registries(), others.get());
   }
 
   @Override
   public List<String> getServices() {
-    return eachOnce(super.getServices());
+    List<String> local = localClients().flatMap(client -> client.getServices().stream()).toList();
+    return services(local, registries(), others.get());
+  }
+
+  private Stream<DiscoveryClient> localClients() {
+    return getDiscoveryClients().stream().filter(MergingDiscoveryClient::isLocal);
+  }
+
+  private List<DiscoveryClient> registries() {
+    return getDiscoveryClients().stream().filter(client -> !isLocal(client)).toList();
+  }
+
+  /** Returns whether the client answers from memory: that of the cluster, or of the properties. */
+  private static boolean isLocal(DiscoveryClient client) {
+    return client instanceof GossipDiscoveryClient || client instanceof SimpleDiscoveryClient;
+  }
+
+  /**
+   * Returns the cluster's instances and those that only the properties or other registries know.
+   *
+   * @param local the instances of the cluster and of the properties
+   */
+  static List<ServiceInstance> instances(
+      String serviceId,
+      List<ServiceInstance> local,
+      List<DiscoveryClient> registries,
+      OtherInstances others) {
+    List<ServiceInstance> members = new ArrayList<>();
+    List<ServiceInstance> listed = new ArrayList<>();
+    local.forEach(each -> (each instanceof GossipServiceInstance ? members : listed).add(each));
+    listed.addAll(others.askInstances(registries, serviceId, !local.isEmpty()));
+    if (!listed.isEmpty()) {
+      members.addAll(others.unknownToMembers(serviceId, listed));
+    }
+    return members;
   }
 
   /**
    * Returns each service name once. Names that differ only in upper and lower case are the same
    * service.
    */
-  static List<String> eachOnce(List<String> names) {
+  static List<String> services(
+      List<String> local, List<DiscoveryClient> registries, OtherInstances others) {
+    List<String> names = new ArrayList<>(local);
+    names.addAll(others.askServices(registries, !local.isEmpty()));
     Map<String, String> services = new TreeMap<>();
     names.forEach(name -> services.putIfAbsent(name.toLowerCase(Locale.ROOT), name));
-    return List.copyOf(services.values());
+    return new ArrayList<>(services.values());
   }
 }

@@ -1,17 +1,18 @@
 package io.gossip.spring.discovery;
 
 import io.gossip.spring.external.OtherInstances;
+import io.gossip.spring.external.ReactiveRegistry;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
 import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Schedulers;
 
 /** The reactive form of {@link MergingDiscoveryClient}. */
 final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
@@ -26,44 +27,38 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
 
   @Override
   public Flux<ServiceInstance> getInstances(String serviceId) {
-    return Flux.defer(
-        () -> {
-          AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-          return Flux.fromIterable(getDiscoveryClients())
-              .concatMap(client -> emptyOnError(client.getInstances(serviceId), failure::set))
-              .collectList()
-              .flatMapMany(all -> merge(all, failure.get()));
-        });
-  }
-
-  private static Flux<ServiceInstance> emptyOnError(
-      Flux<ServiceInstance> instances, Consumer<Throwable> failed) {
-    return instances.onErrorResume(
-        failure -> {
-          failed.accept(failure);
-          return Flux.empty();
-        });
-  }
-
-  /**
-   * Merges the instances of all registries. The failure of a registry is reported only if no other
-   * registry has an instance.
-   */
-  private Flux<ServiceInstance> merge(List<ServiceInstance> all, @Nullable Throwable failure) {
-    if (all.isEmpty() && failure != null) {
-      return Flux.error(failure);
-    }
-    Map<Boolean, List<ServiceInstance>> byRegistry =
-        all.stream().collect(Collectors.partitioningBy(GossipServiceInstance.class::isInstance));
-    return Flux.fromIterable(
-        MergingDiscoveryClient.merge(
-            byRegistry.getOrDefault(true, List.of()),
-            byRegistry.getOrDefault(false, List.of()),
-            others.get()));
+    return merge(
+        client -> client.getInstances(serviceId),
+        (local, registries) ->
+            MergingDiscoveryClient.instances(serviceId, local, registries, others.get()));
   }
 
   @Override
   public Flux<String> getServices() {
-    return super.getServices().collectList().flatMapIterable(MergingDiscoveryClient::eachOnce);
+    return merge(
+        ReactiveDiscoveryClient::getServices,
+        (local, registries) -> MergingDiscoveryClient.services(local, registries, others.get()));
+  }
+
+  /** Leaves the subscriber's thread only if there is a registry to wait for. */
+  private <T> Flux<T> merge(
+      Function<ReactiveDiscoveryClient, Flux<T>> question,
+      BiFunction<List<T>, List<DiscoveryClient>, List<T>> addRegistries) {
+    List<DiscoveryClient> registries =
+        getDiscoveryClients().stream()
+            .filter(client -> !isLocal(client))
+            .<DiscoveryClient>map(ReactiveRegistry::new)
+            .toList();
+    return Flux.fromIterable(getDiscoveryClients())
+        .filter(MergingReactiveDiscoveryClient::isLocal)
+        .concatMap(question)
+        .collectList()
+        .publishOn(registries.isEmpty() ? Schedulers.immediate() : Schedulers.boundedElastic())
+        .flatMapIterable(local -> addRegistries.apply(local, registries));
+  }
+
+  private static boolean isLocal(ReactiveDiscoveryClient client) {
+    return client instanceof GossipReactiveDiscoveryClient
+        || client instanceof SimpleReactiveDiscoveryClient;
   }
 }

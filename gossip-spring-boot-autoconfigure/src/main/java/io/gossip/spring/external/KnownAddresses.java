@@ -24,7 +24,10 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class KnownAddresses {
 
-  private final Set<WebAddress> present = new HashSet<>();
+  /** An address at which a member offers the service with this name, in lower case. */
+  private record Offer(String service, WebAddress address) {}
+
+  private final Set<Offer> offers = new HashSet<>();
   private final Set<String> presentIds = new HashSet<>();
   private final Map<WebAddress, Identity> departed = new HashMap<>();
   private final RevocationList revocations;
@@ -34,15 +37,18 @@ final class KnownAddresses {
 
   KnownAddresses(Membership view, RevocationList revocations) {
     this.revocations = revocations;
-    for (Member member : view.members()) {
-      present.addAll(addresses(member));
-      String service = ServiceRecord.serviceId(member);
-      if (service != null) {
-        presentIds.add(id(service, ServiceRecord.instanceId(member)));
-      }
-    }
     for (Member member : view.departed()) {
       addresses(member).forEach(address -> departed.put(address, member.identity()));
+    }
+    for (Member member : view.members()) {
+      String service = ServiceRecord.serviceId(member);
+      if (service != null) {
+        for (WebAddress address : addresses(member)) {
+          offers.add(new Offer(service.toLowerCase(Locale.ROOT), address));
+          departed.remove(address);
+        }
+        presentIds.add(id(service, ServiceRecord.instanceId(member)));
+      }
     }
     if (!revocations.entries().isEmpty()) {
       view.departed().forEach(this::addOwner);
@@ -70,16 +76,19 @@ final class KnownAddresses {
         : NodeId.isValid(id) && revocations.find(new NodeId(id)).isPresent();
   }
 
-  /** Returns whether a member offers this instance. */
-  boolean belongsToMember(ServiceInstance instance) {
-    return present.contains(WebAddress.of(instance))
+  /**
+   * Returns whether a member offers this instance under the name for which a registry has listed
+   * it. The instance's own name may be another one: Eureka finds it by its virtual host name.
+   */
+  boolean belongsToMember(String service, ServiceInstance instance) {
+    return offers.contains(new Offer(service.toLowerCase(Locale.ROOT), WebAddress.of(instance)))
         || (instance.getInstanceId() != null
-            && presentIds.contains(id(instance.getServiceId(), instance.getInstanceId())));
+            && presentIds.contains(id(service, instance.getInstanceId())));
   }
 
   /**
    * Returns the last member that offered a service at this address and has departed; {@code null}
-   * if there was none.
+   * if there was none, or if another member has the address now.
    */
   @Nullable Identity departed(WebAddress address) {
     return departed.get(address);

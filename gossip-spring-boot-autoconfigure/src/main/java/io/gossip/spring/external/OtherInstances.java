@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /**
  * The instances that other registries know and the cluster does not. If a member offers its service
@@ -73,7 +74,7 @@ public final class OtherInstances {
     Map<String, List<ServiceInstance>> listed = registries.answers();
     listed.replaceAll(
         (name, all) ->
-            all.stream().filter(each -> !members.current().belongsToMember(each)).toList());
+            all.stream().filter(each -> !members.current().belongsToMember(name, each)).toList());
     return listed;
   }
 
@@ -86,7 +87,7 @@ public final class OtherInstances {
     if (former != null && former.isOf(answer, known, closed.current())) {
       return former.found;
     }
-    List<ServiceInstance> all = unknownToMembers(answer);
+    List<ServiceInstance> all = unknownToMembers(serviceId, answer);
     Set<WebAddress> refusing = closed.current(); // the line before may have added addresses
     List<ServiceInstance> open =
         all.stream().filter(each -> !refusing.contains(WebAddress.of(each))).toList();
@@ -114,14 +115,33 @@ public final class OtherInstances {
     return of(serviceId);
   }
 
-  /** Returns the instances about which the cluster knows nothing, one for each address. */
-  public List<ServiceInstance> unknownToMembers(List<ServiceInstance> instances) {
+  /**
+   * Asks these registries for the instances of a service. One that hangs or fails gives its last
+   * answer; its failure is thrown only if the caller would have nothing.
+   *
+   * @param hasOthers whether the caller has instances from elsewhere
+   */
+  public List<ServiceInstance> askInstances(
+      List<DiscoveryClient> clients, String serviceId, boolean hasOthers) {
+    return registries.ask(
+        clients, hasOthers, (registry, hasAny) -> registry.instances(serviceId, hasAny));
+  }
+
+  /** Asks these registries for the names of their services, as {@link #askInstances} does. */
+  public List<String> askServices(List<DiscoveryClient> clients, boolean hasOthers) {
+    return registries.ask(clients, hasOthers, RegistryClient::services);
+  }
+
+  /**
+   * Returns the instances of a service about which the cluster knows nothing, one for each address.
+   */
+  public List<ServiceInstance> unknownToMembers(String serviceId, List<ServiceInstance> instances) {
     KnownAddresses known = members.current();
     Set<WebAddress> seen = new HashSet<>();
     return instances.stream()
         .filter(
             each ->
-                !known.belongsToMember(each)
+                !known.belongsToMember(serviceId, each)
                     && whyNotListed(each) == null
                     && seen.add(WebAddress.of(each)))
         .toList();

@@ -1,17 +1,16 @@
 package io.gossip.spring.external;
 
 import io.gossip.spring.batch.Background;
+import io.gossip.spring.external.RegistryClient.Answer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 /**
  * The instances that other registries list for the services that this application calls. A separate
  * thread asks the registries every few seconds and when they report a change; a call reads what was
- * found last. If a registry fails, its last answer stays in use. Thread-safe.
+ * found last. If a registry fails or hangs, its last answer stays in use. Thread-safe.
  */
 public final class OtherRegistries implements DisposableBean {
 
@@ -35,21 +34,16 @@ public final class OtherRegistries implements DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(OtherRegistries.class);
 
-  /** The last answer of each registry for one service, in the order of the registries. */
+  /** What the registries list for one service, in the order of the registries. */
   private static final class Service {
-    final List<List<ServiceInstance>> answers;
-    final Set<DiscoveryClient> failing = new HashSet<>();
     volatile List<ServiceInstance> found = List.of();
     volatile long called;
-
-    Service(int registries) {
-      answers = new ArrayList<>(Collections.nCopies(registries, List.of()));
-    }
   }
 
   private final Supplier<List<DiscoveryClient>> lookUp;
   private final LongSupplier nanoTime;
   private final Map<String, Service> services = new ConcurrentHashMap<>();
+  private final Map<DiscoveryClient, RegistryClient> clients = new ConcurrentHashMap<>();
   private final Background background = new Background("gossip-other-registries");
   private final AtomicBoolean refreshing = new AtomicBoolean();
   private volatile @Nullable List<DiscoveryClient> registries;
@@ -74,6 +68,10 @@ public final class OtherRegistries implements DisposableBean {
       registries = known;
     }
     return known;
+  }
+
+  private RegistryClient client(DiscoveryClient registry) {
+    return clients.computeIfAbsent(registry, key -> new RegistryClient(key, nanoTime));
   }
 
   /**
@@ -112,7 +110,7 @@ public final class OtherRegistries implements DisposableBean {
 
   /** Adds a service for which the registries are asked regularly from now on. */
   private Service add(String serviceId) {
-    Service added = new Service(registries().size());
+    Service added = new Service();
     added.called = nanoTime.getAsLong();
     Service service = services.putIfAbsent(serviceId, added);
     if (background.start()) {
@@ -125,8 +123,31 @@ public final class OtherRegistries implements DisposableBean {
   void ask(String serviceId) {
     if (!registries().isEmpty()) {
       Service service = services.get(serviceId);
-      ask(serviceId, service == null ? add(serviceId) : service);
+      ask(serviceId, service == null ? add(serviceId) : service, false);
     }
+  }
+
+  /**
+   * Asks each of these registries one question, and returns their answers as one list.
+   *
+   * @param hasOthers whether the caller has found something elsewhere; if not, and the answers are
+   *     empty, the first failure is thrown
+   */
+  <T> List<T> ask(
+      List<DiscoveryClient> asked,
+      boolean hasOthers,
+      BiFunction<RegistryClient, Boolean, Answer<T>> question) {
+    List<T> found = new ArrayList<>();
+    RuntimeException failure = null;
+    for (DiscoveryClient registry : asked) {
+      Answer<T> answer = question.apply(client(registry), hasOthers || !found.isEmpty());
+      found.addAll(answer.values());
+      failure = failure == null ? answer.failure() : failure;
+    }
+    if (failure != null && !hasOthers && found.isEmpty()) {
+      throw failure;
+    }
+    return found;
   }
 
   /** Asks the registries again soon, because one of them has reported a change. */
@@ -142,8 +163,8 @@ public final class OtherRegistries implements DisposableBean {
 
   /** Returns whether a registry lists an instance at this address. */
   boolean isListed(WebAddress address) {
-    return services.values().stream()
-        .flatMap(service -> service.found.stream())
+    return clients.values().stream()
+        .flatMap(client -> client.instancesAskedWithin(FORGOTTEN_AFTER).stream())
         .anyMatch(instance -> WebAddress.of(instance).equals(address));
   }
 
@@ -153,7 +174,7 @@ public final class OtherRegistries implements DisposableBean {
     services.forEach(
         (serviceId, service) -> {
           try {
-            ask(serviceId, service);
+            ask(serviceId, service, true);
           } catch (RuntimeException e) {
             log.warn(
                 "Could not read the instances of {} in other registries; those found before stay in"
@@ -164,34 +185,18 @@ public final class OtherRegistries implements DisposableBean {
         });
   }
 
-  private void ask(String serviceId, Service service) {
+  private void ask(String serviceId, Service service, boolean canDoWithout) {
+    List<RegistryClient> all = registries().stream().map(this::client).toList();
+    boolean hasAny = canDoWithout;
+    for (RegistryClient registry : all) {
+      hasAny |= !registry.instances(serviceId, hasAny).values().isEmpty();
+    }
     synchronized (service) {
-      List<DiscoveryClient> all = registries();
-      for (int i = 0; i < all.size(); i++) {
-        DiscoveryClient registry = all.get(i);
-        try {
-          service.answers.set(i, List.copyOf(registry.getInstances(serviceId)));
-          service.failing.remove(registry);
-        } catch (RuntimeException e) {
-          logFailure(registry, serviceId, service.failing.add(registry), e);
-        }
-      }
-      List<ServiceInstance> found = service.answers.stream().flatMap(List::stream).toList();
+      List<ServiceInstance> found =
+          all.stream().flatMap(registry -> registry.lastInstances(serviceId).stream()).toList();
       if (!visibleData(found).equals(visibleData(service.found))) {
         service.found = found;
       }
-    }
-  }
-
-  private static void logFailure(
-      DiscoveryClient registry, String serviceId, boolean isNew, RuntimeException failure) {
-    String message =
-        "{} did not return the instances of {} ({}); its last answer stays in use."
-            + " Check that this registry can be reached";
-    if (isNew) {
-      log.warn(message, registry.description(), serviceId, failure.toString());
-    } else {
-      log.debug(message, registry.description(), serviceId, failure, failure);
     }
   }
 
@@ -213,5 +218,6 @@ public final class OtherRegistries implements DisposableBean {
   @Override
   public void destroy() {
     background.stop();
+    clients.values().forEach(RegistryClient::close);
   }
 }

@@ -27,9 +27,13 @@ public record WebAddress(String host, int port) {
     host = plain(host);
   }
 
-  /** Returns the address at which an instance is called. */
+  /** Returns the address at which an instance is called; without a port, at that of its scheme. */
   public static WebAddress of(ServiceInstance instance) {
-    return new WebAddress(instance.getHost(), instance.getPort());
+    int port = instance.getPort();
+    if (port <= 0) {
+      port = instance.isSecure() || "https".equalsIgnoreCase(instance.getScheme()) ? 443 : 80;
+    }
+    return new WebAddress(instance.getHost(), port);
   }
 
   /**

@@ -88,6 +88,37 @@ class OtherInstancesTest {
   }
 
   @Test
+  void aMemberIsCalledUnderAnotherNameThatTheOtherRegistryHasForIt() {
+    eureka.addInstances("10.0.0.1:81");
+
+    assertThat(names(others.ask("stock-svc").open())).containsExactly("10.0.0.1:81");
+    assertThat(others.ask("STOCK").open()).isEmpty();
+  }
+
+  @Test
+  void aMemberThatRestartedIsCalledUnderItsOtherNameAtOnce() {
+    eureka.addInstances("10.0.0.1:81");
+    Membership now = Members.view(SELF, Members.serving("b", "stock", 81));
+    view.set(new Membership(now.version(), 0, SELF, now.members(), departed(A).departed()));
+
+    assertThat(names(others.ask("stock-svc").open())).containsExactly("10.0.0.1:81");
+  }
+
+  @Test
+  void anInstanceWithoutAPortIsTriedAgainAtThePortOfItsScheme() {
+    eureka.instances.add(new DefaultServiceInstance("b", "stock", "b", -1, false));
+    eureka.instances.add(new DefaultServiceInstance("c", "stock", "c", 0, true));
+    others.ask("stock");
+    eureka.instances.forEach(each -> closed.failed(WebAddress.of(each)));
+    assertThat(callable()).isEmpty();
+
+    listening.addAll(List.of(new WebAddress("b", 80), new WebAddress("c", 443)));
+    closed.tryAll();
+
+    assertThat(callable()).containsExactly("b:80", "c:443");
+  }
+
+  @Test
   void theAddressOfADepartedMemberIsNotCalledUntilItAcceptsConnectionsAgain() {
     eureka.addInstances("10.0.0.1:81", "10.0.0.1:82");
     view.set(departed(A));
@@ -97,6 +128,19 @@ class OtherInstancesTest {
     listening.add(new WebAddress("10.0.0.1", 81)); // an older version, without gossip
     closed.tryAll();
     assertThat(callable()).containsExactly("10.0.0.1:81", "10.0.0.1:82");
+  }
+
+  @Test
+  void theAddressOfADepartedMemberIsAlsoTriedIfOnlyTheDiscoveryClientAsks() {
+    eureka.addInstances("10.0.0.1:81");
+    view.set(departed(A));
+    List<ServiceInstance> listed = others.askInstances(List.of(eureka), "stock", false);
+    assertThat(others.unknownToMembers("stock", listed)).isEmpty();
+
+    listening.add(new WebAddress("10.0.0.1", 81));
+    closed.tryAll();
+
+    assertThat(others.unknownToMembers("stock", listed)).isEqualTo(listed);
   }
 
   @Test

@@ -1,0 +1,236 @@
+package io.gossip.spring.external;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/**
+ * Another registry's discovery client with a limit on the wait. The registry is asked on threads of
+ * its own, and its last answer is used while it fails or hangs. Thread-safe.
+ */
+final class RegistryClient {
+
+  /** How long a caller waits that has a last answer, or instances from elsewhere. */
+  private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
+
+  /** How long a caller waits that has nothing. After this time a request is also sent again. */
+  private static final Duration LONG_WAIT = Duration.ofSeconds(30);
+
+  /** Callers can ask for any name. Beyond this number, the one asked longest ago is forgotten. */
+  private static final int MAX_SERVICES = 10_000;
+
+  private static final int MAX_THREADS = 32;
+
+  private static final Logger log = LoggerFactory.getLogger(RegistryClient.class);
+
+  /**
+   * What a registry has said last.
+   *
+   * @param failure why it has not answered now; {@code null} if it has, or is only late
+   */
+  record Answer<T>(List<T> values, @Nullable RuntimeException failure) {}
+
+  private final DiscoveryClient registry;
+  private final LongSupplier nanoTime;
+  private final ThreadPoolExecutor threads;
+  private final Question<String> names;
+  private final Map<String, Question<ServiceInstance>> services =
+      new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Whether a caller has waited in vain, and no request has ended since. */
+  private volatile boolean hangs;
+
+  RegistryClient(DiscoveryClient registry, LongSupplier nanoTime) {
+    this.registry = registry;
+    this.nanoTime = nanoTime;
+    this.names = new Question<>("its services", registry::getServices);
+    CustomizableThreadFactory factory = new CustomizableThreadFactory("gossip-other-registry-");
+    factory.setDaemon(true);
+    this.threads =
+        new ThreadPoolExecutor(
+            MAX_THREADS,
+            MAX_THREADS,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(MAX_SERVICES),
+            factory);
+    threads.allowCoreThreadTimeOut(true);
+  }
+
+  /**
+   * Asks for the instances of a service.
+   *
+   * @param hasOthers whether the caller has instances from elsewhere, and so waits only briefly
+   */
+  Answer<ServiceInstance> instances(String serviceId, boolean hasOthers) {
+    return question(serviceId).ask(hasOthers);
+  }
+
+  /** Asks for the names of the services, in the same way. */
+  Answer<String> services(boolean hasOthers) {
+    return names.ask(hasOthers);
+  }
+
+  /** Returns the last answer for a service, without asking. */
+  List<ServiceInstance> lastInstances(String serviceId) {
+    return question(serviceId).answer.values();
+  }
+
+  /** Returns the last answers for all services that were asked for within this time. */
+  synchronized List<ServiceInstance> instancesAskedWithin(Duration time) {
+    long now = nanoTime.getAsLong();
+    return services.values().stream()
+        .filter(each -> now - each.asked <= time.toNanos())
+        .flatMap(each -> each.answer.values().stream())
+        .toList();
+  }
+
+  /** Interrupts the requests under way. Later questions get the last answers. */
+  void close() {
+    threads.shutdownNow();
+  }
+
+  private synchronized Question<ServiceInstance> question(String serviceId) {
+    Question<ServiceInstance> question =
+        services.computeIfAbsent(
+            serviceId,
+            id -> new Question<>("the instances of " + id, () -> registry.getInstances(id)));
+    if (services.size() > MAX_SERVICES) {
+      services.remove(services.keySet().iterator().next());
+    }
+    return question;
+  }
+
+  private record Request(long began, CountDownLatch ended) {}
+
+  /** One question to the registry. Callers that ask it at the same time share a request. */
+  private final class Question<T> {
+
+    private final String subject;
+    private final Supplier<@Nullable List<T>> call;
+
+    private volatile Answer<T> answer = new Answer<>(List.of(), null);
+    private volatile boolean wasAnswered;
+    private volatile long asked;
+    private volatile @Nullable Request underWay;
+    private boolean wasLogged;
+
+    Question(String subject, Supplier<@Nullable List<T>> call) {
+      this.subject = subject;
+      this.call = call;
+    }
+
+    Answer<T> ask(boolean hasOthers) {
+      asked = nanoTime.getAsLong();
+      Request earlier = underWay;
+      if (earlier != null) {
+        await(earlier, hasOthers); // its answer may be older than this question
+      }
+      if (await(request(), hasOthers) || wasAnswered) {
+        return answer;
+      }
+      return new Answer<>(
+          List.of(),
+          new IllegalStateException(
+              registry.description() + " has not returned " + subject + " in time"));
+    }
+
+    /** Returns whether the request has ended in the time that this caller can wait. */
+    private boolean await(Request request, boolean hasOthers) {
+      boolean canDoWithout = hasOthers || wasAnswered;
+      Duration wait = canDoWithout ? SHORT_WAIT : LONG_WAIT;
+      long left = request.began + wait.toNanos() - nanoTime.getAsLong();
+      try {
+        if (canDoWithout && hangs) {
+          return request.ended.getCount() == 0;
+        }
+        if (request.ended.await(left, TimeUnit.NANOSECONDS)) {
+          return true;
+        }
+        late(request, wait);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+      return false;
+    }
+
+    private synchronized Request request() {
+      long now = nanoTime.getAsLong();
+      Request request = underWay;
+      if (request != null && now - request.began < LONG_WAIT.toNanos()) {
+        return request;
+      }
+      Request next = new Request(now, new CountDownLatch(1));
+      underWay = next;
+      try {
+        threads.execute(() -> send(next));
+      } catch (RejectedExecutionException e) {
+        underWay = null;
+        answer = new Answer<>(answer.values(), e);
+        next.ended.countDown();
+      }
+      return next;
+    }
+
+    private void send(Request request) {
+      if (!request.equals(underWay)) {
+        return; // replaced while it waited for a thread
+      }
+      try {
+        List<T> values = call.get();
+        end(request, values == null ? List.of() : List.copyOf(values), null);
+      } catch (Throwable e) { // a caller waits for it
+        end(request, null, e instanceof RuntimeException same ? same : new RuntimeException(e));
+      }
+    }
+
+    private synchronized void end(
+        Request request, @Nullable List<T> values, @Nullable RuntimeException failure) {
+      if (request.equals(underWay)) {
+        underWay = null;
+        hangs = false;
+        answer = new Answer<>(values == null ? answer.values() : values, failure);
+        wasAnswered |= values != null;
+        if (failure != null) {
+          log(failure.toString(), failure);
+        } else if (nanoTime.getAsLong() - request.began < SHORT_WAIT.toNanos()) {
+          wasLogged = false;
+        }
+      }
+      request.ended.countDown();
+    }
+
+    private synchronized void late(Request request, Duration waited) {
+      if (request.equals(underWay)) {
+        hangs = true;
+        if (wasAnswered || waited.equals(LONG_WAIT)) { // a client may need a while to start
+          log("no answer within " + waited.toSeconds() + " s", null);
+        }
+      }
+    }
+
+    private void log(String seen, @Nullable RuntimeException failure) {
+      String message = "{} did not return {} ({}); its last answer stays in use until it does";
+      if (wasLogged || threads.isShutdown()) {
+        log.debug(message, registry.description(), subject, seen, failure);
+      } else {
+        log.warn(message, registry.description(), subject, seen);
+      }
+      wasLogged = true;
+    }
+  }
+}
