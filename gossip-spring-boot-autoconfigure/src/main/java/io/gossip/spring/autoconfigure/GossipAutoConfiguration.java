@@ -37,6 +37,7 @@ import io.gossip.spring.lifecycle.ServiceAnnouncer;
 import io.gossip.spring.lifecycle.ServiceDefinition;
 import io.gossip.spring.lifecycle.WebServerListener;
 import io.gossip.spring.quarantine.Quarantine;
+import io.gossip.spring.registry.RegistrySettings;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.swim.SwimConfig;
@@ -110,6 +111,11 @@ public final class GossipAutoConfiguration {
   }
 
   @Bean
+  RegistrySettings gossipRegistrySettings(ApplicationContext context) {
+    return new RegistrySettings(context, context.getEnvironment());
+  }
+
+  @Bean
   GeneratedIdentity gossipGeneratedIdentity() {
     return new GeneratedIdentity();
   }
@@ -119,6 +125,7 @@ public final class GossipAutoConfiguration {
   GossipNode gossipNode(
       GossipProperties properties,
       GossipInstanceProperties instance,
+      RegistrySettings inherited,
       Environment environment,
       SwimConfig swim,
       GossipConnectionDetails connection,
@@ -129,7 +136,7 @@ public final class GossipAutoConfiguration {
     SslBundles available = bundles.getIfAvailable();
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
-    NodeFactory factory = new NodeFactory(properties, instance, environment);
+    NodeFactory factory = new NodeFactory(properties, inherited.applyTo(instance), environment);
     GossipNode node =
         factory.create(
             swim,
@@ -185,8 +192,10 @@ public final class GossipAutoConfiguration {
       GossipNode node,
       Environment environment,
       GossipProperties properties,
-      GossipInstanceProperties instance,
+      GossipInstanceProperties own,
+      RegistrySettings inherited,
       ObjectProvider<BuildProperties> build) {
+    GossipInstanceProperties instance = inherited.applyTo(own);
     return new LocalService(
         node,
         environment,

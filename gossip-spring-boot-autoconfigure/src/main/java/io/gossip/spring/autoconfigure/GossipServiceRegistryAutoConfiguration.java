@@ -1,13 +1,18 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.GossipProperties;
 import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.registry.EurekaInstance;
+import io.gossip.spring.registry.EurekaStatus;
 import io.gossip.spring.registry.EveryRegistryEndpoints;
 import io.gossip.spring.registry.GossipAutoServiceRegistration;
 import io.gossip.spring.registry.GossipRegistration;
 import io.gossip.spring.registry.GossipServiceRegistry;
+import io.gossip.spring.registry.Inheritance;
 import io.gossip.spring.registry.NoAutoServiceRegistration;
 import io.gossip.spring.registry.OtherRegistrations;
+import io.gossip.spring.registry.RegistrySettings;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -15,16 +20,16 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationAutoConfiguration;
-import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.RegistrationLifecycle;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.ImportRuntimeHints;
 
 /**
  * The application's service in Spring Cloud's service registry. The beans are fallbacks: with
@@ -36,6 +41,7 @@ import org.springframework.context.annotation.Fallback;
     before = ServiceRegistryAutoConfiguration.class)
 @ConditionalOnClass(ServiceRegistry.class)
 @ConditionalOnBean(GossipNode.class)
+@ImportRuntimeHints(EurekaInstance.Hints.class)
 public final class GossipServiceRegistryAutoConfiguration {
 
   private static final String SWITCH = "spring.cloud.service-registry.auto-registration.enabled";
@@ -71,10 +77,15 @@ public final class GossipServiceRegistryAutoConfiguration {
 
   @Bean
   OtherRegistrations gossipOtherRegistrations(
-      ObjectProvider<ServiceRegistry<?>> registries,
-      ObjectProvider<Registration> registrations,
-      ObjectProvider<AutoServiceRegistration> automatic) {
-    return new OtherRegistrations(registries, registrations, automatic);
+      ApplicationContext context,
+      LocalService service,
+      RegistrySettings settings,
+      GossipProperties properties) {
+    return new OtherRegistrations(
+        context,
+        settings,
+        new Inheritance(service, settings, context.getEnvironment()),
+        new EurekaStatus(service, properties.status()));
   }
 
   @Bean

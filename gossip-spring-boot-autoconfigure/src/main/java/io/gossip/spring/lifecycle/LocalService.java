@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +28,7 @@ import org.springframework.core.env.Environment;
  * <p>Other components report what happens: the web server listens, the readiness has changed, an
  * operator has set a status, the application closes. This class tells the node what differs from
  * the last announcement. The status {@code LEAVING} has priority over an operator's status, which
- * has priority over readiness and health.
+ * has priority over readiness, health and the status in another registry.
  */
 public final class LocalService {
 
@@ -65,7 +64,9 @@ public final class LocalService {
   private String healthCause = "";
   private String overrideCause = "";
   private boolean isLate;
-  private Supplier<List<String>> registeredElsewhere = List::of;
+  private InheritedValues inherited = InheritedValues.NONE;
+  private ServiceStatus elsewhere = ServiceStatus.UP;
+  private String elsewhereCause = "";
   private boolean metadataChecked;
   private boolean nameChecked;
 
@@ -127,11 +128,23 @@ public final class LocalService {
   }
 
   /**
-   * Sets the addresses under which other registries know this application. Callers that use several
-   * registries then see one instance and not two.
+   * Takes values from the application's registrations in other registries, in place of those taken
+   * before.
+   *
+   * @return the keys of the metadata for which there is no room; the largest are left out
    */
-  public synchronized void registeredElsewhere(Supplier<List<String>> addresses) {
-    registeredElsewhere = addresses;
+  public synchronized List<String> inherit(InheritedValues values) {
+    Map<String, String> metadata = new TreeMap<>(values.metadata());
+    List<String> leftOut = new ArrayList<>();
+    while (!metadata.isEmpty()
+        && !StateBudget.hasRoom(record(values.withMetadata(metadata)), node.state())) {
+      String largest = StateBudget.largest(metadata);
+      metadata.remove(largest);
+      leftOut.add(largest);
+    }
+    inherited = values.withMetadata(metadata);
+    publish();
+    return leftOut;
   }
 
   /** Withdraws the service. The node stays a member. */
@@ -213,6 +226,15 @@ public final class LocalService {
           health = status;
           healthCause = cause;
         });
+  }
+
+  /** Sets the status that the application has in another registry, and the reason for callers. */
+  public synchronized void statusElsewhere(ServiceStatus status, String cause) {
+    if (status != elsewhere || !cause.equals(elsewhereCause)) {
+      elsewhere = status;
+      elsewhereCause = cause;
+      publish();
+    }
   }
 
   /**
@@ -301,7 +323,7 @@ public final class LocalService {
     if (settings.readiness() && Boolean.FALSE.equals(accepting)) {
       return ServiceStatus.OUT_OF_SERVICE;
     }
-    return health == null ? ServiceStatus.UP : health;
+    return health == null || elsewhere != ServiceStatus.UP ? elsewhere : health;
   }
 
   /** Returns why the status is not UP; {@code null} if it is, and in an ordinary start or stop. */
@@ -324,7 +346,7 @@ public final class LocalService {
     }
     return settings.readiness() && Boolean.FALSE.equals(accepting)
         ? "the application has set its readiness state to REFUSING_TRAFFIC"
-        : StatusCause.plain(healthCause);
+        : StatusCause.plain(elsewhere == ServiceStatus.UP ? healthCause : elsewhereCause);
   }
 
   /** Returns whether the service gets no calls only because it still starts. */
@@ -345,23 +367,33 @@ public final class LocalService {
 
   /** Returns the service as it is announced, or would be. */
   public synchronized ServiceRecord record() {
+    return record(inherited);
+  }
+
+  /** Returns the service as it would be without other registries. */
+  public synchronized ServiceRecord recordWithoutInherited() {
+    return record(InheritedValues.NONE);
+  }
+
+  private ServiceRecord record(InheritedValues values) {
+    ServiceDefinition defined = definition.withGrpcPort(grpcPort).with(values);
     Map<String, String> known = new TreeMap<>();
     if (settings.autoMetadata()) {
-      known.putAll(ManagementMetadata.of(environment, managementPort, definition.scheme()));
+      known.putAll(ManagementMetadata.of(environment, managementPort, defined.scheme()));
     }
+    known.putAll(values.metadata());
     known.putAll(registered);
-    ServiceRecord own = record(known);
-    List<String> others = new ArrayList<>(registeredElsewhere.get());
+    ServiceRecord own = record(defined, known);
+    List<String> others = new ArrayList<>(values.addresses());
     others.remove(AddressText.of(own.host(), own.port()));
     if (others.isEmpty()) {
       return own;
     }
     known.put(ServiceRecord.REGISTERED_AT, String.join(",", others));
-    return record(known);
+    return record(defined, known);
   }
 
-  private ServiceRecord record(Map<String, String> known) {
-    ServiceDefinition defined = definition.withGrpcPort(grpcPort);
+  private ServiceRecord record(ServiceDefinition defined, Map<String, String> known) {
     return webPort == null
         ? MainPort.addTo(defined.record(memberHost(), 0, status(), known), environment)
         : defined.record(memberHost(), webPort, status(), known);
@@ -422,7 +454,7 @@ public final class LocalService {
               : ", without a port, so no client can call it (gossip.instance.port)");
       warnIfUnnamed();
     }
-    int bytes = StateBudget.metadataBytes(wanted);
+    int bytes = StateBudget.metadataBytes(record(InheritedValues.NONE));
     if (bytes > MUCH_METADATA && !metadataChecked) {
       metadataChecked = true;
       log.warn(

@@ -174,6 +174,22 @@ public record ServiceDefinition(
         initialStatus);
   }
 
+  /** Returns the same definition with the address and the version that are inherited. */
+  ServiceDefinition with(InheritedValues inherited) {
+    return new ServiceDefinition(
+        serviceId,
+        instanceId,
+        inherited.host() == null ? host : inherited.host(),
+        inherited.port() == null ? port : inherited.port(),
+        inherited.scheme() == null ? scheme : inherited.scheme(),
+        weight,
+        inherited.version() == null ? version : inherited.version(),
+        region,
+        ports,
+        metadata,
+        initialStatus);
+  }
+
   /** Returns the same instance with the values of {@code newer} that can change while it runs. */
   ServiceDefinition refreshed(ServiceDefinition newer) {
     return new ServiceDefinition(

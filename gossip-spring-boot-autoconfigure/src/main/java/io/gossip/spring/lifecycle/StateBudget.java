@@ -4,8 +4,11 @@ import io.gossip.spring.diagnostics.MetadataTooLargeException;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.wire.Limits;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Checks whether a service fits into a member's state. The error names the property that is too
@@ -18,6 +21,9 @@ final class StateBudget {
   /** Entries that the node adds itself. They count only where they are used. */
   private static final List<String> OF_THE_NODE = List.of("gossip.numbers", "gossip.certificate");
 
+  private static final int SPARE_ENTRIES = 4;
+  private static final int SPARE_BYTES_EACH = 256;
+
   private StateBudget() {}
 
   /**
@@ -27,7 +33,35 @@ final class StateBudget {
    * @throws MetadataTooLargeException with the name of the property, its size and the limit
    */
   static void check(ServiceRecord service, Map<String, String> present) {
-    Map<String, String> state = service.toState();
+    check(service.toState(), present);
+  }
+
+  /** Returns whether the service fits, and leaves room for what is added while it runs. */
+  static boolean hasRoom(ServiceRecord service, Map<String, String> present) {
+    Map<String, String> state = new TreeMap<>(service.toState());
+    for (int i = 0; i < SPARE_ENTRIES; i++) {
+      state.put("spare." + i, " ".repeat(SPARE_BYTES_EACH));
+    }
+    try {
+      check(state, present);
+      return true;
+    } catch (MetadataTooLargeException e) {
+      return false;
+    }
+  }
+
+  /** Returns the key of an entry that can never fit, or else of the largest. */
+  static String largest(Map<String, String> metadata) {
+    return Collections.max(
+        metadata.keySet(),
+        Comparator.comparingInt(
+            key ->
+                bytes(ServiceRecord.METADATA_PREFIX + key) > Limits.KEY_BYTES
+                    ? Integer.MAX_VALUE
+                    : bytes(key + metadata.get(key))));
+  }
+
+  private static void check(Map<String, String> state, Map<String, String> present) {
     int total = 0;
     for (Map.Entry<String, String> entry : state.entrySet()) {
       int key = bytes(entry.getKey());

@@ -49,7 +49,7 @@ public final class GossipAutoServiceRegistration
 
   @Override
   public void announce() {
-    service.registeredElsewhere(others::addresses);
+    others.announce();
     if (service.isOffered()) {
       publisher.publishEvent(new InstancePreRegisteredEvent(this, registration));
       lifecycles.forEach(lifecycle -> lifecycle.postProcessBeforeStartRegister(registration));

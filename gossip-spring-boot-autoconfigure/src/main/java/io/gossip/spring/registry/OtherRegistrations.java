@@ -1,69 +1,130 @@
 package io.gossip.spring.registry;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
+import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.AbstractAutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.ResolvableType;
 
 /**
- * The registrations of this application in other registries, such as Eureka or Consul. They are
- * removed while the application refuses calls, and before its web server stops.
+ * The registrations of this application in other registries, such as Eureka or Consul, as their
+ * events tell them. The service in the cluster inherits their values. They are removed while the
+ * application refuses calls, and before its web server stops.
  */
-public final class OtherRegistrations {
+public final class OtherRegistrations implements SmartApplicationListener, DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(OtherRegistrations.class);
 
-  /** A registry and this application's registration in it. */
-  private record Entry(ServiceRegistry<Registration> registry, Registration registration) {}
+  /** A registration, and the object of its client that has registered it. */
+  private record Registered(Registration registration, Object registrar) {}
 
-  private final ObjectProvider<ServiceRegistry<?>> registries;
-  private final ObjectProvider<Registration> registrations;
-  private final ObjectProvider<AutoServiceRegistration> automatic;
-  private final List<Entry> withdrawn = new ArrayList<>();
+  private final ListableBeanFactory beans;
+  private final RegistrySettings settings;
+  private final Inheritance inheritance;
+  private final EurekaStatus eurekaStatus;
+  private final List<Registered> registered = new CopyOnWriteArrayList<>();
 
-  /**
-   * Creates the registrations. The other registries are looked up when there is something to
-   * change.
-   */
+  /** The entries to restore, by their registrar. */
+  private final Map<Object, List<RegistryEntry>> withdrawn = new LinkedHashMap<>();
+
+  private volatile boolean isAnnounced;
+  private volatile boolean isRefusing;
+
+  /** Creates the registrations. The registries are looked up when there is something to change. */
   public OtherRegistrations(
-      ObjectProvider<ServiceRegistry<?>> registries,
-      ObjectProvider<Registration> registrations,
-      ObjectProvider<AutoServiceRegistration> automatic) {
-    this.registries = registries;
-    this.registrations = registrations;
-    this.automatic = automatic;
+      ListableBeanFactory beans,
+      RegistrySettings settings,
+      Inheritance inheritance,
+      EurekaStatus eurekaStatus) {
+    this.beans = beans;
+    this.settings = settings;
+    this.inheritance = inheritance;
+    this.eurekaStatus = eurekaStatus;
   }
 
-  private Stream<Registration> others() {
-    return registrations.orderedStream().filter(each -> !(each instanceof GossipRegistration));
+  @Override
+  public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+    return InstancePreRegisteredEvent.class.isAssignableFrom(type)
+        || InstanceRegisteredEvent.class.isAssignableFrom(type);
   }
 
-  /**
-   * Returns the addresses under which other registries list this application, as {@code host:port}.
-   */
-  List<String> addresses() {
-    return others()
-        .filter(each -> each.getPort() > 0)
-        .map(each -> each.getHost() + ":" + each.getPort())
-        .toList();
+  @Override
+  public void onApplicationEvent(ApplicationEvent event) {
+    Object registrar = event.getSource();
+    if (event instanceof InstancePreRegisteredEvent before) {
+      if (!(before.getRegistration() instanceof GossipRegistration)) {
+        registered.removeIf(each -> each.registrar.equals(registrar));
+        registered.add(new Registered(before.getRegistration(), registrar));
+      }
+    } else if (isAnnounced) {
+      registered.stream().filter(each -> each.registrar.equals(registrar)).forEach(this::renewed);
+    }
   }
 
-  /** Registers the application when it accepts calls, and deregisters it while it refuses them. */
+  /** Follows a client that has registered again, as Eureka's does after each refresh. */
+  private synchronized void renewed(Registered again) {
+    inherit();
+    if (isRefusing) {
+      withdraw(again, entries(again));
+    }
+  }
+
+  /** Lets the service inherit the values of the registrations, because it is announced now. */
+  void announce() {
+    isAnnounced = true;
+    inherit();
+  }
+
+  private void inherit() {
+    try {
+      List<Registration> all = registered.stream().map(Registered::registration).toList();
+      for (Registration each : all) {
+        EurekaInstance eureka = EurekaInstance.of(each);
+        if (eureka != null) {
+          eurekaStatus.follow(eureka);
+        }
+      }
+      inheritance.take(all, eurekaStatus.followsHealth());
+    } catch (RuntimeException e) {
+      log.warn(
+          "Could not read this application's registration in another registry, so the cluster does"
+              + " not get its address and metadata. Set them below gossip.instance",
+          e);
+    }
+  }
+
+  /** Deregisters the application while it refuses calls, and then restores what was registered. */
   synchronized void readiness(boolean accepting) {
     if (accepting) {
-      withdrawn.forEach(each -> tryUpdate(each, () -> each.registry.register(each.registration)));
+      withdrawn.values().forEach(all -> all.forEach(each -> tryUpdate(each, each::restore)));
       withdrawn.clear();
-    } else if (withdrawn.isEmpty()) {
-      withdrawn.addAll(entries());
-      withdrawn.forEach(each -> tryUpdate(each, () -> each.registry.deregister(each.registration)));
+      eurekaStatus.readiness(true);
+    } else if (!isRefusing) {
+      eurekaStatus.readiness(false);
+      for (Registered each : registered) {
+        withdraw(each, entries(each).stream().filter(RegistryEntry::isWanted).toList());
+      }
     }
+    isRefusing = !accepting;
+  }
+
+  private void withdraw(Registered registration, List<RegistryEntry> entries) {
+    withdrawn.put(registration.registrar, entries);
+    entries.forEach(each -> tryUpdate(each, each::withdraw));
   }
 
   /**
@@ -72,30 +133,36 @@ public final class OtherRegistrations {
    * listen for the end themselves.
    */
   void close() {
-    automatic
+    isAnnounced = false;
+    eurekaStatus.stop();
+    beans
+        .getBeanProvider(AutoServiceRegistration.class)
         .orderedStream()
         .filter(each -> each instanceof AbstractAutoServiceRegistration)
         .forEach(each -> tryUpdate(each, ((AbstractAutoServiceRegistration<?>) each)::stop));
   }
 
-  private List<Entry> entries() {
-    List<Registration> others = others().toList();
-    List<Entry> entries = new ArrayList<>();
-    registries
-        .orderedStream()
-        .filter(each -> !(each instanceof GossipServiceRegistry))
+  @Override
+  public void destroy() {
+    eurekaStatus.stop();
+  }
+
+  /** Clients publish their events even if a property keeps them from registering. */
+  private List<RegistryEntry> entries(Registered of) {
+    List<RegistryEntry> entries = new ArrayList<>();
+    BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, ServiceRegistry.class)
         .forEach(
-            registry -> {
-              Class<?> known =
+            (name, registry) -> {
+              Class<?> accepted =
                   ResolvableType.forInstance(registry)
                       .as(ServiceRegistry.class)
                       .getGeneric()
                       .resolve(Registration.class);
-              @SuppressWarnings("unchecked") // it gets only registrations of its own type
-              ServiceRegistry<Registration> any = (ServiceRegistry<Registration>) registry;
-              others.stream()
-                  .filter(known::isInstance)
-                  .forEach(registration -> entries.add(new Entry(any, registration)));
+              if (accepted.isInstance(of.registration) && settings.registers(name)) {
+                @SuppressWarnings("unchecked") // it gets only registrations of its own type
+                ServiceRegistry<Registration> any = registry;
+                entries.add(new RegistryEntry(any, of.registration, of.registrar));
+              }
             });
     return entries;
   }

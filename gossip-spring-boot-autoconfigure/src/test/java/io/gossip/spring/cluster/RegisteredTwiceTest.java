@@ -43,6 +43,7 @@ class RegisteredTwiceTest {
         cluster.web(
             TwoRegistries.class,
             "stock",
+            "gossip.instance.host=127.0.0.1",
             "management.endpoints.web.exposure.include=serviceregistry");
     Cluster.awaitInstances(shop, "stock", 1);
     other = stock.getBean(OtherRegistry.class);

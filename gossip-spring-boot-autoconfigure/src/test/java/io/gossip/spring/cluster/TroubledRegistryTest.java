@@ -1,11 +1,11 @@
 package io.gossip.spring.cluster;
 
-import io.gossip.spring.service.GossipServices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
+import io.gossip.spring.service.GossipServices;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,0 +1,120 @@
+package io.gossip.spring.registry;
+
+import java.lang.reflect.Method;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The status that Eureka's client holds for this application. No method sends a request. Spring
+ * Cloud has no interface for this, and the starter does not depend on Eureka, so it uses
+ * reflection.
+ */
+public final class EurekaInstance {
+
+  private static final String REGISTRATION =
+      "org.springframework.cloud.netflix.eureka.serviceregistry.EurekaRegistration";
+  private static final String HANDLER = "com.netflix.appinfo.HealthCheckHandler";
+
+  private final Registration registration;
+
+  private EurekaInstance(Registration registration) {
+    this.registration = registration;
+  }
+
+  /** Returns {@code null} if the registration is not Eureka's. */
+  static @Nullable EurekaInstance of(Registration registration) {
+    for (Class<?> type = registration.getClass(); type != null; type = type.getSuperclass()) {
+      if (type.getName().equals(REGISTRATION)) {
+        return new EurekaInstance(registration);
+      }
+    }
+    return null;
+  }
+
+  /** Returns the status that the client reports to the server. */
+  Enum<?> status() {
+    return (Enum<?>) get(get(manager(), "getInfo"), "getStatus");
+  }
+
+  void setStatus(Enum<?> status) {
+    call(manager(), manager().getClass(), "setInstanceStatus", status);
+  }
+
+  /** Returns the status with which the client registers. */
+  Enum<?> initialStatus() {
+    return (Enum<?>) get(get(registration, "getInstanceConfig"), "getInitialStatus");
+  }
+
+  /** Returns the status that the server had for this application when it was asked last. */
+  Enum<?> statusAtServer() {
+    return (Enum<?>) get(get(registration, "getEurekaClient"), "getInstanceRemoteStatus");
+  }
+
+  boolean hasHealthCheck() {
+    return healthCheck() != null;
+  }
+
+  /** Runs the health check, and returns the status that the client would report after it. */
+  Enum<?> checkHealth() {
+    Enum<?> status = status();
+    Object handler = healthCheck();
+    if (handler == null) {
+      return status;
+    }
+    Class<?> type = ClassUtils.resolveClassName(HANDLER, registration.getClass().getClassLoader());
+    return call(handler, type, "getStatus", status) instanceof Enum<?> result ? result : status;
+  }
+
+  private @Nullable Object healthCheck() {
+    Object handlers = call(registration, registration.getClass(), "getHealthCheckHandler", null);
+    return handlers instanceof ObjectProvider<?> provider ? provider.getIfAvailable() : null;
+  }
+
+  private Object manager() {
+    return get(registration, "getApplicationInfoManager");
+  }
+
+  private static Object get(Object target, String getter) {
+    return Objects.requireNonNull(call(target, target.getClass(), getter, null), getter);
+  }
+
+  private static @Nullable Object call(
+      Object target, Class<?> type, String name, @Nullable Enum<?> status) {
+    Method method =
+        status == null
+            ? ClassUtils.getMethod(type, name, new Class<?>[0])
+            : ClassUtils.getMethod(type, name, status.getDeclaringClass());
+    return ReflectionUtils.invokeMethod(
+        ClassUtils.getPubliclyAccessibleMethodIfPossible(method, type),
+        target,
+        status == null ? new Object[0] : new Object[] {status});
+  }
+
+  /** Keeps these methods in a native image. */
+  public static final class Hints implements RuntimeHintsRegistrar {
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+      String[] types = {
+        REGISTRATION,
+        HANDLER,
+        "com.netflix.appinfo.ApplicationInfoManager",
+        "com.netflix.appinfo.InstanceInfo",
+        "org.springframework.cloud.netflix.eureka.CloudEurekaClient",
+        "org.springframework.cloud.netflix.eureka.EurekaInstanceConfigBean"
+      };
+      for (String type : types) {
+        hints
+            .reflection()
+            .registerTypeIfPresent(loader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
+      }
+    }
+  }
+}

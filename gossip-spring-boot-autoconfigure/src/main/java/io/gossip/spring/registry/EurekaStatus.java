@@ -1,0 +1,137 @@
+package io.gossip.spring.registry;
+
+import io.gossip.spring.GossipProperties;
+import io.gossip.spring.batch.Background;
+import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.service.ServiceStatus;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps calls away from the application while Eureka does: its health check fails, its own code has
+ * set a status, or an operator has set it out of service at the server. Thread-safe.
+ */
+public final class EurekaStatus {
+
+  private static final Logger log = LoggerFactory.getLogger(EurekaStatus.class);
+
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final LocalService service;
+  private final GossipProperties.Status properties;
+  private final Background background = new Background("gossip-eureka-status");
+
+  private volatile @Nullable EurekaInstance instance;
+
+  /**
+   * Until the application is ready, and while it is withdrawn, Eureka's status tells nothing new.
+   */
+  private volatile boolean accepting;
+
+  // Only for the background thread.
+  private String health = "UP";
+  private long checked;
+  private boolean hasWarned;
+
+  /** Creates it without reading anything. */
+  public EurekaStatus(LocalService service, GossipProperties.Status properties) {
+    this.service = service;
+    this.properties = properties;
+    this.accepting = !properties.readiness();
+  }
+
+  /** Follows this instance from now on. */
+  void follow(EurekaInstance followed) {
+    instance = followed;
+    if (service.isOffered() && background.start()) {
+      if (!accepting) {
+        service.statusElsewhere(ServiceStatus.STARTING, "its status in Eureka is not known yet");
+      }
+      checked = System.nanoTime() - properties.healthInterval().toNanos();
+      background.repeat(() -> read(false), accepting ? Duration.ZERO : PAUSE, PAUSE);
+    }
+  }
+
+  /** Returns whether Eureka's health check decides. A health group that is set has priority. */
+  boolean followsHealth() {
+    EurekaInstance followed = instance;
+    return followed != null && properties.healthGroup() == null && followed.hasHealthCheck();
+  }
+
+  void readiness(boolean accepts) {
+    accepting = accepts || !properties.readiness();
+    background.soon(() -> read(true));
+  }
+
+  void stop() {
+    background.stop();
+  }
+
+  /**
+   * Reads the status.
+   *
+   * @param isEarly whether the readiness has changed just now, so that the health may not show it
+   */
+  private void read(boolean isEarly) {
+    EurekaInstance followed = instance;
+    if (followed == null || !accepting) {
+      return;
+    }
+    try {
+      if (followed.statusAtServer().name().equals("OUT_OF_SERVICE")) {
+        service.statusElsewhere(ServiceStatus.OUT_OF_SERVICE, "it is out of service in Eureka");
+      } else if (!followed.hasHealthCheck()) {
+        set(ownStatus(followed), "Eureka's client has the status ");
+      } else if (properties.healthGroup() != null) {
+        set("UP", "");
+      } else if (checkHealth(followed, isEarly)) {
+        set(health, "the health check of Eureka's client says ");
+      }
+    } catch (RuntimeException e) {
+      if (background.isRunning()) {
+        set("UP", "");
+        if (!hasWarned) {
+          hasWarned = true;
+          log.warn(
+              "Could not read this application's status from Eureka's client; it counts as UP", e);
+        }
+      }
+    }
+  }
+
+  /**
+   * A client that a refresh has replaced is STARTING for a while, though the application is not.
+   */
+  private static String ownStatus(EurekaInstance followed) {
+    String status = followed.status().name();
+    return status.equals("STARTING") ? followed.initialStatus().name() : status;
+  }
+
+  /** Runs the health check if it is due. Returns whether its last result counts. */
+  private boolean checkHealth(EurekaInstance followed, boolean isEarly) {
+    long now = System.nanoTime();
+    long interval = properties.healthInterval().toNanos();
+    if (isEarly || now - checked >= interval) {
+      try {
+        health = followed.checkHealth().name();
+      } catch (RuntimeException e) {
+        health = "DOWN"; // as for Eureka's client, which logs the exception
+      }
+      checked = isEarly ? now - interval : now;
+    }
+    return !isEarly || health.equals("UP");
+  }
+
+  private void set(String status, String cause) {
+    service.statusElsewhere(
+        switch (status) {
+          case "UP" -> ServiceStatus.UP;
+          case "STARTING" -> ServiceStatus.STARTING;
+          case "OUT_OF_SERVICE" -> ServiceStatus.OUT_OF_SERVICE;
+          default -> ServiceStatus.DOWN;
+        },
+        cause + status);
+  }
+}

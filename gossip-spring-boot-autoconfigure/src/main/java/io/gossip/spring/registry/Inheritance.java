@@ -1,0 +1,196 @@
+package io.gossip.spring.registry;
+
+import io.gossip.membership.AddressText;
+import io.gossip.spring.lifecycle.InheritedValues;
+import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.StatusCause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.core.env.Environment;
+
+/**
+ * Gives the application's service the address and the metadata that it has in another registry, so
+ * that callers see the same with and without the starter. Properties below {@code gossip} have
+ * priority. Warns once about all that would be lost without the other registry's client.
+ */
+public final class Inheritance {
+
+  private static final Logger log = LoggerFactory.getLogger(Inheritance.class);
+
+  private static final String GROUP = "gossip.instance.";
+
+  /** Metadata that clients add by themselves, and that nobody misses without them. */
+  private static final Set<String> AUTOMATIC = Set.of("management.port", "jmx.port", "secure");
+
+  private final LocalService service;
+  private final RegistrySettings settings;
+  private final Environment environment;
+  private boolean hasWarned;
+  private List<String> tooLarge = List.of();
+
+  /** Creates it without changing the service. */
+  public Inheritance(LocalService service, RegistrySettings settings, Environment environment) {
+    this.service = service;
+    this.settings = settings;
+    this.environment = environment;
+  }
+
+  /**
+   * Takes the values of the first of these registrations, and the addresses of all.
+   *
+   * @param followsHealth whether a health check of the other client decides the status
+   */
+  synchronized void take(List<Registration> registrations, boolean followsHealth) {
+    List<String> replacements = new ArrayList<>(settings.replacements());
+    if (service.isOffered() && !registrations.isEmpty()) {
+      ServiceRecord own = service.recordWithoutInherited();
+      InheritedValues values = values(registrations, own);
+      warnIfTooLarge(service.inherit(values));
+      replacements.addAll(replacements(values));
+      if (followsHealth) {
+        replacements.add("gossip.status.health-group");
+      }
+    }
+    if (!hasWarned && !replacements.isEmpty()) {
+      hasWarned = true;
+      log.warn(
+          "The cluster uses settings of another registry's client, which are lost when that client"
+              + " is switched off. Before that, set {}",
+          replacements.stream().map(StatusCause::plain).collect(Collectors.joining(", ")));
+    }
+  }
+
+  private InheritedValues values(List<Registration> registrations, ServiceRecord own) {
+    Registration first = registrations.get(0);
+    Integer port = port(first, own);
+    String scheme = scheme(first, own, port != null);
+    Map<String, String> metadata = metadata(first, own);
+    String version = // the version of the build would hide the entry
+        own.version() == null ? null : metadata.remove("version");
+    List<String> addresses = new ArrayList<>();
+    for (Registration each : registrations) {
+      String host = host(each);
+      if (host != null && each.getPort() > 0) {
+        addresses.add(AddressText.of(host, settings.port(each.getPort())));
+      }
+    }
+    return new InheritedValues(
+        host(first, own, "https".equals(scheme == null ? own.scheme() : scheme)),
+        port,
+        scheme,
+        version == null || version.equals(own.version()) ? null : version,
+        metadata,
+        addresses);
+  }
+
+  /**
+   * Returns the host to inherit. One that the client has only detected is this machine anyway, and
+   * the member's address follows the machine and needs no name server. But a certificate names it.
+   */
+  private @Nullable String host(Registration other, ServiceRecord own, boolean isSecure) {
+    String host = host(other);
+    if (host == null || !ServiceRecord.isHost(host) || settings.isSet(GROUP + "host")) {
+      return null;
+    }
+    boolean isDetected =
+        (host.equals(environment.getProperty("spring.cloud.client.hostname"))
+                || host.equals(environment.getProperty("spring.cloud.client.ip-address")))
+            && !settings.isConfiguredHost(host);
+    return host.equals(own.host()) || (isDetected && !isSecure) ? null : host;
+  }
+
+  /** Returns {@code null} if the registry fills the host in, as Consul's agent can. */
+  private static @Nullable String host(Registration other) {
+    String host = other.getHost();
+    return host == null || host.isBlank() ? null : host.replaceAll("^\\[|]$", "");
+  }
+
+  /** Returns the port to inherit. Eureka names {@code server.port} even without a web server. */
+  private @Nullable Integer port(Registration other, ServiceRecord own) {
+    int port = settings.port(other.getPort());
+    boolean isChosen =
+        port > 0
+            && port <= 65_535
+            && port != own.port()
+            && port != environment.getProperty("server.port", Integer.class, 8080);
+    return isChosen && !settings.isSet(GROUP + "port") ? port : null;
+  }
+
+  /** Returns the scheme to inherit. Clients say HTTP unless told, also for a server with TLS. */
+  private @Nullable String scheme(Registration other, ServiceRecord own, boolean isOtherPort) {
+    String scheme = other.isSecure() ? "https" : "http";
+    boolean isSet = settings.isSet(GROUP + "scheme") || settings.isSet(GROUP + "secure");
+    return (other.isSecure() || isOtherPort) && !isSet && !scheme.equals(own.scheme())
+        ? scheme
+        : null;
+  }
+
+  private Map<String, String> metadata(Registration other, ServiceRecord own) {
+    Map<String, String> metadata = new TreeMap<>();
+    Map<String, String> all = other.getMetadata();
+    if (all != null) {
+      all.forEach(
+          (key, value) -> {
+            if (value != null && !value.isEmpty() && !value.equals(own.metadata().get(key))) {
+              metadata.put(key, value);
+            }
+          });
+    }
+    Binder.get(environment)
+        .bind(GROUP + "metadata", Bindable.mapOf(String.class, String.class))
+        .ifBound(set -> metadata.keySet().removeAll(set.keySet()));
+    for (String key : List.of("region", "version", "weight")) {
+      if (settings.isSet(GROUP + key)) {
+        metadata.remove(key);
+      }
+    }
+    if (settings.hasZone()) {
+      metadata.remove("zone");
+    }
+    metadata.remove("instance_status"); // ZooKeeper's; the member has a status of its own
+    metadata.remove(ServiceRecord.REGISTERED_AT);
+    return metadata;
+  }
+
+  /** Leaves out the values of metadata, because they may be passwords. */
+  private static List<String> replacements(InheritedValues values) {
+    Map<String, @Nullable Object> fields = new TreeMap<>();
+    fields.put("host", values.host());
+    fields.put("port", values.port());
+    fields.put("scheme", values.scheme());
+    fields.put("version", values.version());
+    List<String> properties = new ArrayList<>();
+    fields.forEach(
+        (name, value) -> {
+          if (value != null) {
+            properties.add(GROUP + name + "=" + value);
+          }
+        });
+    values.metadata().keySet().stream()
+        .filter(key -> !AUTOMATIC.contains(key))
+        .sorted()
+        .forEach(key -> properties.add(GROUP + "metadata." + key));
+    return properties;
+  }
+
+  private void warnIfTooLarge(List<String> keys) {
+    if (!keys.isEmpty() && !keys.equals(tooLarge)) {
+      log.warn(
+          "A member has no room for the metadata {} that this application has in another registry,"
+              + " so callers with the starter do not see them. Shorten or remove metadata there",
+          keys.stream().map(StatusCause::plain).toList());
+    }
+    tooLarge = keys;
+  }
+}

@@ -1,0 +1,176 @@
+package io.gossip.spring.registry;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+
+/**
+ * The clients of other registries whose properties are read. Spring Cloud's {@code Registration}
+ * tells address and metadata of any client, but not whether it registers, and only after the node
+ * has been created.
+ */
+enum KnownClient {
+  EUREKA("eurekaServiceRegistry", "eureka.instance.") {
+    @Override
+    String registerProperty() {
+      return "eureka.client.register-with-eureka";
+    }
+
+    /** Callers look up the virtual host names, not {@code appname}. */
+    @Override
+    String serviceName(Binder properties, String application) {
+      List<String> names =
+          properties
+              .bind(prefix + "virtual-host-name", Bindable.listOf(String.class))
+              .orElse(List.of());
+      return names.isEmpty() || names.stream().anyMatch(application::equalsIgnoreCase)
+          ? application
+          : names.get(0);
+    }
+
+    @Override
+    @Nullable String zone(Binder properties) {
+      return map(properties, "metadata-map").get("zone");
+    }
+  },
+
+  CONSUL("consulServiceRegistry", "spring.cloud.consul.discovery.") {
+    @Override
+    String serviceName(Binder properties, String application) {
+      String name = text(properties, "service-name");
+      return (name == null ? application : name).replaceAll("[^\\p{L}\\p{Nd}]+", "-");
+    }
+
+    @Override
+    @Nullable String zone(Binder properties) {
+      String zone = text(properties, "instance-zone");
+      return zone == null ? super.zone(properties) : zone;
+    }
+
+    /** Consul also lists instances whose check fails, unless callers ask for the passing ones. */
+    @Override
+    @Nullable String healthGroup(Binder properties) {
+      if (!flag(properties, "query-passing", false)
+          || !flag(properties, "register-health-check", true)) {
+        return null;
+      }
+      if (flag(properties, "heartbeat.enabled", false)) {
+        String group = text(properties, "heartbeat.actuator-health-group");
+        return flag(properties, "heartbeat.use-actuator-health", true)
+            ? (group == null ? "" : group)
+            : null;
+      }
+      String path = text(properties, "health-check-url");
+      path = path == null ? text(properties, "health-check-path") : path;
+      if (path == null || path.endsWith("/health")) {
+        return "";
+      }
+      return path.matches(".*/health/[\\w-]+") ? path.substring(path.lastIndexOf('/') + 1) : null;
+    }
+
+    @Override
+    @Nullable String filterProperty(Binder properties) {
+      if (text(properties, "default-query-tag") != null) {
+        return prefix + "default-query-tag";
+      }
+      for (String name : List.of("server-list-query-tags", "datacenters")) {
+        if (!map(properties, name).isEmpty()) {
+          return prefix + name;
+        }
+      }
+      return null;
+    }
+  },
+
+  ZOOKEEPER("zookeeperServiceRegistry", "spring.cloud.zookeeper.discovery.") {
+    @Override
+    int port(Binder properties, int registered) {
+      return properties.bind(prefix + "instance-ssl-port", Integer.class).orElse(registered);
+    }
+  },
+
+  NACOS("nacosServiceRegistry", "spring.cloud.nacos.discovery.") {
+    @Override
+    String registerProperty() {
+      return prefix + "register-enabled";
+    }
+
+    @Override
+    String serviceName(Binder properties, String application) {
+      String name = text(properties, "service");
+      return name == null ? application : name;
+    }
+  };
+
+  /** The properties with which one of the clients is given a host. */
+  private static final List<String> HOSTS =
+      List.of("hostname", "ip-address", "instance-host", "instance-ip-address", "ip");
+
+  /** Name of the client's {@code ServiceRegistry}, which exists only if the client is enabled. */
+  final String bean;
+
+  final String prefix;
+
+  KnownClient(String bean, String prefix) {
+    this.bean = bean;
+    this.prefix = prefix;
+  }
+
+  /** Returns the property that is {@code false} if the client only looks others up. */
+  String registerProperty() {
+    return prefix + "register";
+  }
+
+  boolean registers(Binder properties) {
+    return properties.bind(registerProperty(), Boolean.class).orElse(true);
+  }
+
+  /** Returns the name by which the registry's callers call the application. */
+  String serviceName(Binder properties, String application) {
+    return application;
+  }
+
+  /** Returns the port that the registry's callers use for a registration with this port. */
+  int port(Binder properties, int registered) {
+    return registered;
+  }
+
+  @Nullable String zone(Binder properties) {
+    return map(properties, "metadata").get("zone");
+  }
+
+  /**
+   * Returns the health group that the registry checks before it lists the application: an empty
+   * text for the whole health, and {@code null} for none.
+   */
+  @Nullable String healthGroup(Binder properties) {
+    return null;
+  }
+
+  /** Returns a property that is set and hides instances of a service from this caller. */
+  @Nullable String filterProperty(Binder properties) {
+    return null;
+  }
+
+  /** Returns whether a property gives the client this host. */
+  boolean names(Binder properties, String host) {
+    return HOSTS.stream().anyMatch(name -> host.equals(text(properties, name)));
+  }
+
+  final @Nullable String text(Binder properties, String name) {
+    String value = properties.bind(prefix + name, String.class).orElse("");
+    return value.isBlank() ? null : value.strip();
+  }
+
+  final boolean flag(Binder properties, String name, boolean unlessSet) {
+    return properties.bind(prefix + name, Boolean.class).orElse(unlessSet);
+  }
+
+  final Map<String, String> map(Binder properties, String name) {
+    return properties
+        .bind(prefix + name, Bindable.mapOf(String.class, String.class))
+        .orElse(Map.of());
+  }
+}

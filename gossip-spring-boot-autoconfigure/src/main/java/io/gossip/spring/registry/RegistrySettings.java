@@ -1,0 +1,179 @@
+package io.gossip.spring.registry;
+
+import io.gossip.membership.Member;
+import io.gossip.spring.GossipInstanceProperties;
+import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.StatusCause;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+/**
+ * The defaults that come from the properties of other registries' clients: whether the application
+ * is registered, under which name, in which zone, and which health decides whether it is called.
+ * Properties below {@code gossip} have priority. Needs no class of Spring Cloud.
+ */
+public final class RegistrySettings implements InitializingBean {
+
+  private static final Logger log = LoggerFactory.getLogger(RegistrySettings.class);
+
+  private final List<KnownClient> clients;
+  private final Environment environment;
+
+  /** Reads the properties of the clients that are enabled among these beans. */
+  public RegistrySettings(BeanFactory beans, Environment environment) {
+    this.clients =
+        Arrays.stream(KnownClient.values()).filter(each -> beans.containsBean(each.bean)).toList();
+    this.environment = environment;
+  }
+
+  @Override
+  public void afterPropertiesSet() {
+    String cause = whyNotRegistered();
+    if (cause != null) {
+      log.info(
+          "This application offers no service in the cluster, because {}. To offer one, set"
+              + " gossip.instance.register=true",
+          cause);
+    }
+    String filter = first(client -> client.filterProperty(properties()));
+    if (filter != null) {
+      log.warn(
+          "{} does not select among members of the cluster: this application calls all that have"
+              + " the name of a service. Give those that it must not call another"
+              + " gossip.instance.service-id or gossip.cluster-name",
+          filter);
+    }
+  }
+
+  /** Returns these properties with the inherited values in place of those that are not set. */
+  public GossipInstanceProperties applyTo(GossipInstanceProperties own) {
+    String name = serviceId();
+    String zone = zone();
+    return new GossipInstanceProperties(
+        own.register() && whyNotRegistered() == null,
+        name != null && ServiceRecord.isServiceId(name) ? name : own.serviceId(),
+        own.instanceId(),
+        own.host(),
+        own.port(),
+        own.scheme(),
+        own.secure(),
+        own.ports(),
+        zone == null ? own.zone() : zone,
+        own.region(),
+        own.weight(),
+        own.version(),
+        own.metadata(),
+        own.autoMetadata(),
+        own.initialStatus());
+  }
+
+  /** Returns the inherited health group: an empty text for the whole health, or {@code null}. */
+  public @Nullable String healthGroup() {
+    return isSet("gossip.status.health-group")
+        ? null
+        : first(client -> client.healthGroup(properties()));
+  }
+
+  /** Returns the properties to set so that nothing of this depends on the other clients. */
+  List<String> replacements() {
+    List<String> properties = new ArrayList<>();
+    String name = serviceId();
+    String zone = zone();
+    if (whyNotRegistered() != null) {
+      return List.of("gossip.instance.register=false");
+    }
+    if (name != null && ServiceRecord.isServiceId(name)) {
+      properties.add("gossip.instance.service-id=" + name);
+    }
+    if (zone != null) {
+      properties.add("gossip.instance.zone=" + zone);
+    }
+    if (healthGroup() != null) {
+      properties.add("gossip.status.health-group");
+    }
+    return properties;
+  }
+
+  /**
+   * Returns whether the client with this {@code ServiceRegistry} bean registers, as far as known.
+   */
+  boolean registers(String bean) {
+    return clients.stream()
+        .noneMatch(each -> each.bean.equals(bean) && !each.registers(properties()));
+  }
+
+  /** Returns whether a property of a client names this host. */
+  boolean isConfiguredHost(String host) {
+    return clients.stream().anyMatch(client -> client.names(properties(), host));
+  }
+
+  /** Returns the port that callers use for a registration with this port. */
+  int port(int registered) {
+    return clients.isEmpty() ? registered : clients.get(0).port(properties(), registered);
+  }
+
+  /** Returns whether the member is in a zone that was set for it, or inherited. */
+  boolean hasZone() {
+    return isSet("gossip.instance.zone") || zone() != null;
+  }
+
+  boolean isSet(String property) {
+    return properties().bind(property, String.class).isBound();
+  }
+
+  private @Nullable String whyNotRegistered() {
+    if (clients.isEmpty() || isSet("gossip.instance.register")) {
+      return null;
+    }
+    if (clients.stream().noneMatch(client -> client.registers(properties()))) {
+      return clients.get(0).registerProperty() + " is false";
+    }
+    String name = serviceId();
+    // Under its own name it would get calls that the other registry keeps away from it.
+    return name == null || ServiceRecord.isServiceId(name)
+        ? null
+        : "its name in the other registry, '" + StatusCause.plain(name) + "', is not a host name";
+  }
+
+  /** Returns the inherited name; {@code null} if it is that of the application, or one is set. */
+  private @Nullable String serviceId() {
+    if (clients.isEmpty() || isSet("gossip.instance.service-id")) {
+      return null;
+    }
+    String application = environment.getProperty("spring.application.name", "application");
+    String name = first(client -> client.serviceName(properties(), application));
+    return application.equalsIgnoreCase(name) ? null : name;
+  }
+
+  /** Returns the inherited zone. One that a member cannot have stays among the metadata. */
+  private @Nullable String zone() {
+    String zone = first(client -> client.zone(properties()));
+    return zone == null
+            || zone.isBlank()
+            || zone.chars().anyMatch(Character::isISOControl)
+            || zone.getBytes(StandardCharsets.UTF_8).length > Member.MAX_ZONE_BYTES
+            || isSet("gossip.instance.zone")
+            || isSet("gossip.instance.metadata.zone")
+        ? null
+        : zone;
+  }
+
+  private @Nullable String first(Function<KnownClient, @Nullable String> value) {
+    return clients.stream().map(value).filter(Objects::nonNull).findFirst().orElse(null);
+  }
+
+  private Binder properties() {
+    return Binder.get(environment);
+  }
+}
