@@ -1,23 +1,44 @@
 package io.gossip.spring.autoconfigure;
 
-import org.springframework.boot.bootstrap.BootstrapRegistry;
+import org.springframework.boot.EnvironmentPostProcessor;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
-import org.springframework.boot.bootstrap.BootstrapRegistryInitializer;
+import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
+import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Lets Spring Cloud Config find its server in the cluster, unless another registry already does so.
+ * Adds the cluster to the search for the server of {@code spring.config.import=configserver:}.
+ *
+ * <p>Spring Cloud Config takes one function, and the first registry on the class path provides it.
+ * So this is no {@code BootstrapRegistryInitializer}: it runs after all of them, and before the
+ * import, and puts its own function around the one that it finds.
  */
-final class ConfigServerBootstrapper implements BootstrapRegistryInitializer {
+final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordered {
 
-  private static final String CONFIG_CLIENT =
+  static final String CONFIG_CLIENT =
       "org.springframework.cloud.config.client.ConfigServerInstanceProvider";
 
+  private final ConfigurableBootstrapContext context;
+
+  ConfigServerBootstrapper(ConfigurableBootstrapContext context) {
+    this.context = context;
+  }
+
   @Override
-  public void initialize(BootstrapRegistry registry) {
+  public int getOrder() {
+    return ConfigDataEnvironmentPostProcessor.ORDER - 1;
+  }
+
+  @Override
+  public void postProcessEnvironment(
+      ConfigurableEnvironment environment, SpringApplication application) {
     if (ClassUtils.isPresent(CONFIG_CLIENT, getClass().getClassLoader())) {
-      ConfigClient.register(registry);
+      ConfigClient.register(context, environment);
     }
   }
 
@@ -26,9 +47,21 @@ final class ConfigServerBootstrapper implements BootstrapRegistryInitializer {
    */
   private static final class ConfigClient {
 
-    static void register(BootstrapRegistry registry) {
-      registry.registerIfAbsent(
-          ConfigServerInstanceProvider.Function.class, InstanceSupplier.of(new ConfigServers()));
+    static void register(
+        ConfigurableBootstrapContext context, ConfigurableEnvironment environment) {
+      if (context.isRegistered(ConfigClient.class)) {
+        return; // a refresh runs the post-processors again
+      }
+      context.register(ConfigClient.class, InstanceSupplier.from(ConfigClient::new));
+      InstanceSupplier<ConfigServerInstanceProvider.Function> other =
+          context.getRegisteredInstanceSupplier(ConfigServerInstanceProvider.Function.class);
+      context.register(
+          ConfigServerInstanceProvider.Function.class,
+          bootstrap ->
+              new ConfigServers(
+                  environment,
+                  () -> bootstrap.get(Binder.class),
+                  other == null ? null : other.get(bootstrap)));
     }
   }
 }

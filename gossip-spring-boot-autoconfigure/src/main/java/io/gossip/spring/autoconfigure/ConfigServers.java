@@ -1,109 +1,149 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.GossipNode;
-import io.gossip.membership.Member;
-import io.gossip.spring.GossipProperties;
-import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
-import io.gossip.spring.discovery.GossipServiceInstance;
-import io.gossip.spring.service.GossipInstance;
-import java.time.Duration;
+import io.gossip.spring.isolation.StartOfTest;
+import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 
 /**
- * Finds the instances of the config server before the application has its node, because the
- * settings of that node may come from there. For this, a temporary node joins, reads the view and
- * leaves.
+ * Finds the instances of the Config Server in the cluster and in another registry.
+ *
+ * <p>At the start the application has no node, because its settings may come from that server, so a
+ * {@link TemporaryMember} reads the view. Spring Cloud asks again at each heartbeat, and then the
+ * {@link RunningApplication} answers.
  */
 final class ConfigServers implements ConfigServerInstanceProvider.Function {
 
-  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
+  private final ConfigurableEnvironment environment;
+  private final Supplier<Binder> properties;
+  private final ConfigServerInstanceProvider.@Nullable Function other;
+  private volatile List<ServiceInstance> last = List.of();
+
+  /**
+   * Creates the search.
+   *
+   * @param properties the properties, if Spring Cloud passes none
+   * @param other the search in another registry
+   */
+  ConfigServers(
+      ConfigurableEnvironment environment,
+      Supplier<Binder> properties,
+      ConfigServerInstanceProvider.@Nullable Function other) {
+    this.environment = environment;
+    this.properties = properties;
+    this.other = other;
+  }
 
   @Override
   public List<ServiceInstance> apply(String serviceId) {
-    return List.of(); // the seeds are only known with the properties
+    return find(
+        serviceId,
+        properties.get(),
+        null,
+        LogFactory.getLog(ConfigServers.class),
+        () -> other == null ? List.of() : other.apply(serviceId));
   }
 
   @Override
   public List<ServiceInstance> apply(
       String serviceId, Binder binder, BindHandler handler, Log log) {
-    if (!binder.bind("gossip.enabled", Boolean.class).orElse(true)) {
-      return List.of();
+    return find(
+        serviceId,
+        binder,
+        handler,
+        log,
+        () -> other == null ? List.of() : other.apply(serviceId, binder, handler, log));
+  }
+
+  private List<ServiceInstance> find(
+      String serviceId,
+      Binder binder,
+      @Nullable BindHandler handler,
+      Log log,
+      Supplier<List<ServiceInstance>> elsewhere) {
+    Environment known = new BoundEnvironment(binder, handler);
+    if (!known.getProperty("gossip.enabled", Boolean.class, true)) {
+      return elsewhere.get();
     }
-    GossipProperties properties = binder.bindOrCreate("gossip", GossipProperties.class);
-    refuseCertificates(properties);
-    GossipNode node =
-        GossipNode.builder()
-            .id("config-client-" + UUID.randomUUID())
-            .cluster(properties.clusterName())
-            .bindHost(properties.bind().host())
-            .bindPort(0)
-            .seeds(NodeFactory.parse(properties.seeds()))
-            .encryption(EncryptionFactory.of(properties))
-            .build();
-    try (node) {
-      node.start();
-      node.joined().toCompletableFuture().get(JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      return awaitInstances(node, serviceId);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return List.of();
-    } catch (ExecutionException | TimeoutException e) {
-      log.warn(
-          "Found no config server, because no seed has answered within 5 s: check gossip.seeds, or"
-              + " name the server in spring.cloud.config.uri");
-      log.debug("Could not join the cluster to find the config server", e);
-      return List.of();
+    RunningApplication running = RunningApplication.find(environment);
+    List<ServiceInstance> found;
+    if (running != null) {
+      found = running.instances(serviceId);
+      found = found.isEmpty() ? elsewhere.get() : found;
+    } else if (!last.isEmpty() || StartOfTest.isIsolated(environment, binder)) {
+      found = elsewhere.get();
+    } else if (hasSeeds(binder)) {
+      found = searchBoth(serviceId, known, log, elsewhere);
+    } else {
+      found = elsewhere.get();
+      if (found.isEmpty()) {
+        log.warn(
+            "The cluster was not searched for the Config Server, because gossip.seeds is not set"
+                + " before that server is asked. Set it in the file that has"
+                + " spring.cloud.config.discovery.enabled, or set spring.cloud.config.uri");
+      }
     }
+    if (!found.isEmpty()) {
+      last = found; // for none, Spring Cloud would keep these too, but log a stack trace
+    }
+    return last;
+  }
+
+  /** A seed that refers to a property of the Config Server is not known yet. */
+  private static boolean hasSeeds(Binder binder) {
+    return binder.bind("gossip.seeds", Bindable.listOf(String.class)).orElse(List.of()).stream()
+        .anyMatch(seed -> !seed.isBlank() && !seed.contains("${"));
   }
 
   /**
-   * Waits for the first instance, because the view of a large cluster arrives in several messages.
+   * Asks the other registry while a member joins. During a migration either may lack the server,
+   * and the other registry may still list one that has gone, so members come first. A failure is
+   * thrown only if no server is found.
    */
-  private static List<ServiceInstance> awaitInstances(GossipNode node, String serviceId)
-      throws InterruptedException {
-    long end = System.nanoTime() + VIEW_TIMEOUT.toNanos();
-    List<ServiceInstance> found = instances(node, serviceId);
-    while (found.isEmpty() && System.nanoTime() - end < 0) {
-      TimeUnit.MILLISECONDS.sleep(10);
-      found = instances(node, serviceId);
+  private static List<ServiceInstance> searchBoth(
+      String serviceId, Environment known, Log log, Supplier<List<ServiceInstance>> elsewhere) {
+    List<RuntimeException> failures = new ArrayList<>();
+    List<ServiceInstance> listed;
+    List<ServiceInstance> members;
+    try (TemporaryMember member = new TemporaryMember(known)) {
+      listed = emptyOnFailure(elsewhere, failures);
+      boolean isListed = !listed.isEmpty();
+      members = emptyOnFailure(() -> member.instances(serviceId, isListed), failures);
     }
-    return found;
+    Map<URI, ServiceInstance> found = new LinkedHashMap<>();
+    members.forEach(each -> found.putIfAbsent(each.getUri(), each));
+    listed.forEach(each -> found.putIfAbsent(each.getUri(), each));
+    if (found.isEmpty() && !failures.isEmpty()) {
+      RuntimeException failure = failures.remove(failures.size() - 1);
+      failures.forEach(failure::addSuppressed);
+      throw failure;
+    }
+    failures.forEach(
+        each ->
+            log.info("Found the Config Server, but not in all registries: " + each.getMessage()));
+    return List.copyOf(found.values());
   }
 
-  private static List<ServiceInstance> instances(GossipNode node, String serviceId) {
-    List<ServiceInstance> found = new ArrayList<>();
-    for (Member member : node.members().members()) {
-      GossipInstance instance = GossipInstance.of(member);
-      if (instance != null
-          && instance.isRoutable()
-          && instance.service().serviceId().equalsIgnoreCase(serviceId)) {
-        found.add(new GossipServiceInstance(instance));
-      }
-    }
-    return found;
-  }
-
-  /** Fails if the node needs certificates, because SSL bundles are not available yet. */
-  private static void refuseCertificates(GossipProperties properties) {
-    String bundle = properties.ssl().bundle();
-    if ((bundle != null && !bundle.isBlank()) || properties.identity().sign()) {
-      throw new InvalidGossipPropertyException(
-          "spring.cloud.config.discovery.enabled",
-          true,
-          "cannot be used with gossip.ssl.bundle or gossip.identity.sign, because there are no"
-              + " certificates before the settings have been read (name the server in"
-              + " spring.cloud.config.uri instead)");
+  private static List<ServiceInstance> emptyOnFailure(
+      Supplier<List<ServiceInstance>> search, List<RuntimeException> failures) {
+    try {
+      return search.get();
+    } catch (RuntimeException e) {
+      failures.add(e);
+      return List.of();
     }
   }
 }

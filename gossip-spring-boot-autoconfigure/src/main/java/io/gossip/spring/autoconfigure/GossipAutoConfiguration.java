@@ -59,12 +59,14 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 import org.springframework.web.context.WebApplicationContext;
@@ -423,6 +425,22 @@ public final class GossipAutoConfiguration {
               service.instanceId(id.value());
             }
           });
+    }
+  }
+
+  /** For applications that may look for their Config Server by discovery. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(value = DiscoveryClient.class, name = ConfigServerBootstrapper.CONFIG_CLIENT)
+  static class ConfigClientConfiguration {
+
+    @Bean
+    @Lazy(false)
+    RunningApplication gossipRunningApplication(
+        GossipNode node,
+        GossipServices services,
+        ConfigurableEnvironment environment,
+        ObjectProvider<DiscoveryClient> discovery) {
+      return new RunningApplication(environment, node, services, discovery);
     }
   }
 

@@ -55,7 +55,7 @@ final class TestSettings {
     return false;
   }
 
-  private static boolean isOfTest(@Nullable Object source, @Nullable Origin origin) {
+  static boolean isOfTest(@Nullable Object source, @Nullable Origin origin) {
     return source instanceof ResourcePropertySource // @TestPropertySource
         || (source instanceof PropertySource<?> named && OF_TESTS.contains(named.getName()))
         || (origin instanceof TextResourceOrigin text && isOfTest(text.getResource()));

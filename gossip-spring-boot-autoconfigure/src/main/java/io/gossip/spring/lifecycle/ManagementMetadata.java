@@ -9,7 +9,7 @@ import org.springframework.core.env.Environment;
 /**
  * Metadata that say where an instance's management endpoints are, under the keys that Spring Boot
  * Admin reads. There are none for the default place: the application's port, below {@code
- * /actuator}.
+ * /actuator}. A Config Server with a prefix also says that, under the key that its clients read.
  */
 final class ManagementMetadata {
 
@@ -47,6 +47,7 @@ final class ManagementMetadata {
       metadata.put("management.context-path", path.isEmpty() ? "/" : path);
     }
     copy(environment, "management.endpoints.web.path-mapping.health", metadata, "health.path");
+    copy(environment, "spring.cloud.config.server.prefix", metadata, "configPath");
     return metadata;
   }
 

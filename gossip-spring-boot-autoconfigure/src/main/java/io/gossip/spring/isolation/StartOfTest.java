@@ -1,0 +1,59 @@
+package io.gossip.spring.isolation;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * The decision of {@code IsolatedTests}, for code that runs while the configuration is read and so
+ * before a test's context is isolated. Needs no class of Spring's test framework.
+ */
+public final class StartOfTest {
+
+  /** Spring Boot gives this property source to each test before it reads any file. */
+  private static final String OF_EACH_TEST = "Inlined Test Properties";
+
+  private static final String SEEDS = "gossip.seeds";
+
+  private StartOfTest() {}
+
+  /**
+   * Returns whether the application belongs to a test that will be isolated.
+   *
+   * @param files the properties including the files that the environment does not have yet
+   */
+  public static boolean isIsolated(ConfigurableEnvironment environment, Binder files) {
+    return environment.getPropertySources().contains(OF_EACH_TEST)
+        && files.bind("gossip.test.isolated", Boolean.class).orElse(true)
+        && !new TestSettings(environment).isSetByTest(SEEDS)
+        && !hasSeedsFromFileOfTest(files);
+  }
+
+  private static boolean hasSeedsFromFileOfTest(Binder files) {
+    List<ConfigurationProperty> seeds = new ArrayList<>();
+    files.bind(
+        SEEDS,
+        Bindable.listOf(String.class),
+        new BindHandler() {
+          @Override
+          public Object onSuccess(
+              ConfigurationPropertyName name,
+              Bindable<?> target,
+              BindContext context,
+              Object result) {
+            ConfigurationProperty property = context.getConfigurationProperty();
+            if (property != null) {
+              seeds.add(property);
+            }
+            return result;
+          }
+        });
+    return seeds.stream().anyMatch(each -> TestSettings.isOfTest(null, each.getOrigin()));
+  }
+}
