@@ -1,0 +1,104 @@
+package mover;
+
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
+
+/** An application that was written for another registry. Tests change its health and readiness. */
+@SpringBootApplication
+public class Mover {
+
+  private static volatile String health = "UP";
+
+  public static void main(String[] args) {
+    SpringApplication.run(Mover.class, args);
+  }
+
+  @Bean
+  @Primary
+  RestClient.Builder plain() {
+    return RestClient.builder();
+  }
+
+  @Bean
+  @LoadBalanced
+  RestClient.Builder byName() {
+    return RestClient.builder();
+  }
+
+  @Bean
+  HealthIndicator database() {
+    return () -> Health.status(health).build();
+  }
+
+  @RestController
+  static class Answers {
+
+    private final ApplicationContext context;
+    private final DiscoveryClient discovery;
+    private final RestClient client;
+
+    Answers(
+        ApplicationContext context,
+        DiscoveryClient discovery,
+        @LoadBalanced RestClient.Builder builder) {
+      this.context = context;
+      this.discovery = discovery;
+      this.client = builder.build();
+      String early = property("look-up-early");
+      if (early != null) {
+        System.out.println("Found early: " + instances(early));
+      }
+    }
+
+    @GetMapping("/property/{name}")
+    String property(@PathVariable String name) {
+      return context.getEnvironment().getProperty(name);
+    }
+
+    /** Returns a line for each instance, with its address and metadata. */
+    @GetMapping("/instances/{service}")
+    String instances(@PathVariable String service) {
+      return discovery.getInstances(service).stream()
+          .map(instance -> instance.getUri() + " " + new TreeMap<>(instance.getMetadata()))
+          .collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the port of the instance that answers. */
+    @GetMapping("/call/{service}")
+    String call(@PathVariable String service) {
+      String url = "http://" + service + "/property/server.port";
+      return client.get().uri(url).retrieve().body(String.class);
+    }
+
+    @GetMapping("/health/{status}")
+    void health(@PathVariable String status) {
+      health = status;
+    }
+
+    @GetMapping("/readiness/{state}")
+    void readiness(@PathVariable ReadinessState state) {
+      AvailabilityChangeEvent.publish(context, state);
+    }
+
+    @GetMapping("/refresh")
+    void refresh() {
+      context.getBean(ContextRefresher.class).refresh();
+    }
+  }
+}

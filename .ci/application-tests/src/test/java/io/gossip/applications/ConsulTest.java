@@ -1,0 +1,129 @@
+package io.gossip.applications;
+
+import static io.gossip.applications.Movers.awaitCalls;
+import static io.gossip.applications.Movers.awaitNoInstance;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+/** Applications that have the starter beside the client of a real Consul agent. */
+@Tag("slow")
+@EnabledIf(value = "isInstalled", disabledReason = "needs the program consul on the PATH")
+class ConsulTest {
+
+  private static final String DISCOVERY = "--spring.cloud.consul.discovery.";
+
+  private static final Optional<Path> PROGRAM =
+      Stream.of(System.getenv("PATH").split(File.pathSeparator))
+          .map(folder -> Path.of(folder, "consul"))
+          .filter(Files::isExecutable)
+          .findFirst();
+
+  private static final Ports AGENT = Ports.free();
+  private static final Movers movers =
+      new Movers(
+          "--spring.cloud.consul.host=" + Ports.HOST,
+          "--spring.cloud.consul.port=" + AGENT.http(),
+          DISCOVERY + "hostname=" + Ports.HOST,
+          DISCOVERY + "health-check-interval=1s",
+          DISCOVERY + "query-passing=true");
+
+  private static Application mover;
+  private static ApplicationProcess agent;
+  private static ApplicationProcess desk;
+
+  static boolean isInstalled() {
+    return PROGRAM.isPresent();
+  }
+
+  @BeforeAll
+  static void start() {
+    String program = PROGRAM.orElseThrow().toString();
+    String settings =
+        """
+        bind_addr = "%1$s"
+        client_addr = "%1$s"
+        disable_update_check = true
+        log_level = "info"
+        ports { http = %2$d, serf_lan = %3$d, server = %4$d, serf_wan = -1, dns = -1, grpc = -1 }
+        """
+            .formatted(Ports.HOST, AGENT.http(), AGENT.gossip(), Ports.next());
+    List<String> command = List.of(program, "agent", "-dev", "-hcl", settings);
+    agent = movers.add(ApplicationProcess.start("consul", AGENT, command));
+    mover = Application.compile("mover.Mover", Movers.pom(Pom.cloud("consul-discovery")));
+    agent.awaitThat(() -> assertThat(agent.get("/v1/catalog/services")).contains("consul"));
+    desk = movers.start(mover, "desk", movers.seed);
+  }
+
+  @AfterAll
+  static void stop() {
+    movers.close();
+  }
+
+  @Test
+  void aCopyThatIsNotToBeRegisteredStaysOutWhenItsReadinessReturns() {
+    try (ApplicationProcess laptop = movers.start(mover, "laptop", DISCOVERY + "register=false")) {
+      awaitCalls(laptop.awaitStarted(), "desk", desk.awaitStarted());
+
+      laptop.get("/readiness/REFUSING_TRAFFIC");
+      laptop.get("/readiness/ACCEPTING_TRAFFIC");
+
+      assertThat(agent.get("/v1/agent/services")).doesNotContain("laptop");
+      assertThat(desk.get("/instances/laptop")).isEmpty();
+    }
+  }
+
+  @Test
+  void nameMetadataHealthAndMaintenanceAreAsInConsul() {
+    try (ApplicationProcess books =
+        movers.start(
+            mover,
+            "books",
+            DISCOVERY + "service-name=books-svc",
+            DISCOVERY + "instance-id=books-1",
+            DISCOVERY + "instance-zone=north",
+            DISCOVERY + "metadata.track=canary")) {
+      books.awaitStarted().awaitLine("Service books-svc is announced as UP");
+      awaitCalls(desk.awaitStarted(), "books-svc", books);
+      assertThat(desk.get("/instances/books-svc"))
+          .contains("track=canary", "zone=north")
+          .hasLineCount(1);
+
+      assertThat(books.output()).doesNotContain("announced as DOWN");
+      books.get("/health/DOWN");
+      awaitNoInstance(desk, "books-svc");
+      books.get("/health/UP");
+      awaitCalls(desk, "books-svc", books);
+
+      URI maintenance = URI.create(agent.url("/v1/agent/service/maintenance/books-1?enable=true"));
+      agent.send(HttpRequest.newBuilder(maintenance).PUT(HttpRequest.BodyPublishers.noBody()));
+      agent.awaitThat(
+          () -> assertThat(agent.get("/v1/health/checks/books-svc")).contains("Maintenance"));
+      books.get("/readiness/REFUSING_TRAFFIC");
+      assertThat(agent.get("/v1/agent/services")).doesNotContain("books-1");
+      books.get("/readiness/ACCEPTING_TRAFFIC");
+      assertThat(agent.get("/v1/agent/checks")).contains("_service_maintenance:books-1");
+    }
+  }
+
+  @Test
+  void anApplicationWithoutAWebServerStarts() {
+    try (ApplicationProcess worker =
+        movers.start(mover, "worker", "--spring.main.web-application-type=none")) {
+      worker.awaitLine("Service worker is announced as UP");
+      assertThat(worker.output()).doesNotContain("Exception");
+    }
+  }
+}

@@ -1,0 +1,261 @@
+package io.gossip.applications;
+
+import static io.gossip.applications.Movers.awaitCalls;
+import static io.gossip.applications.Movers.awaitNoInstance;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The steps of EUREKA.md with Eureka's own server, and with Spring Cloud's Config Server. */
+@Tag("slow")
+class EurekaTest {
+
+  private static final String CLIENT = Pom.cloud("netflix-eureka-client");
+  private static final String WITHOUT_EUREKA = "--eureka.client.enabled=false";
+  private static final String PASSWORD = "for-this-test";
+
+  private static final Ports SERVER = Ports.free();
+  private static final Movers movers =
+      new Movers(
+          "--eureka.client.service-url.defaultZone=http://%s:%d/eureka/"
+              .formatted(Ports.HOST, SERVER.http()),
+          "--eureka.instance.hostname=" + Ports.HOST,
+          "--eureka.instance.lease-renewal-interval-in-seconds=1",
+          "--eureka.client.registry-fetch-interval-seconds=1");
+
+  private static Application mover;
+  private static ApplicationProcess eureka;
+  private static Path keys;
+
+  /** Has taken step 1. */
+  private static ApplicationProcess desk;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    eureka =
+        movers.start(
+            Application.compile(
+                "eurekaserver.EurekaServer", Pom.of(Pom.cloud("netflix-eureka-server"))),
+            "eureka",
+            SERVER,
+            "--eureka.client.register-with-eureka=false",
+            "--eureka.client.fetch-registry=false",
+            "--eureka.server.use-read-only-response-cache=false");
+    keys = keysForLocalhost(folder);
+    mover = Application.compile("mover.Mover", Movers.pom(CLIENT));
+    Application trusting =
+        mover.withJvmOptions(
+            "-Djavax.net.ssl.trustStore=" + keys, "-Djavax.net.ssl.trustStorePassword=" + PASSWORD);
+    Application configServer =
+        Application.compile(
+            "configserver.ConfigServer",
+            Movers.pom(CLIENT, "org.springframework.cloud:spring-cloud-config-server"));
+    eureka.awaitStarted();
+    desk = movers.start(trusting, "desk", movers.seed);
+    startConfigServer(configServer, "config-in-eureka", "--gossip.enabled=false");
+    startConfigServer(configServer, "config-in-cluster", WITHOUT_EUREKA);
+    desk.awaitStarted();
+    for (String server : List.of("config-in-eureka", "config-in-cluster")) {
+      desk.awaitThat(() -> assertThat(desk.get("/instances/" + server)).isNotEmpty());
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    movers.close();
+  }
+
+  @Test
+  void hostNameAndMetadataAreKeptInStepOneAndTheWarningLeadsThroughStepTwo() {
+    List<String> settings =
+        List.of(
+            "--server.ssl.key-store=" + keys,
+            "--server.ssl.key-store-password=" + PASSWORD,
+            "--eureka.instance.hostname=localhost",
+            "--eureka.instance.secure-port-enabled=true",
+            "--eureka.instance.metadata-map.zone=north",
+            "--eureka.instance.metadata-map.track=canary");
+    String warning;
+    try (ApplicationProcess vault = movers.start(mover, "vault", settings.toArray(String[]::new))) {
+      warning = vault.awaitLine(Movers.WARNING);
+      assertCalledAsWithEureka(vault);
+      vault.stop();
+    }
+
+    List<String> stepTwo = new ArrayList<>(settings);
+    stepTwo.add(WITHOUT_EUREKA);
+    Pattern.compile("gossip\\.[^, ]+")
+        .matcher(warning.substring(warning.indexOf(Movers.WARNING)))
+        .results()
+        .forEach(each -> stepTwo.add("--" + each.group().replace("track", "track=canary")));
+    try (ApplicationProcess vault = movers.start(mover, "vault", stepTwo.toArray(String[]::new))) {
+      assertCalledAsWithEureka(vault.awaitStarted());
+    }
+  }
+
+  private static void assertCalledAsWithEureka(ApplicationProcess vault) {
+    desk.awaitThat(() -> assertThat(desk.get("/instances/vault")).contains("weight=1")); // a member
+    assertThat(desk.get("/instances/vault"))
+        .startsWith("https://localhost:" + vault.ports().http())
+        .contains("track=canary", "zone=north")
+        .hasLineCount(1);
+    awaitCalls(desk, "vault", vault);
+  }
+
+  @Test
+  void whatEurekaKeepsCallsAwayFromGetsNone() {
+    try (ApplicationProcess books =
+            movers.start(
+                mover,
+                "books",
+                "--eureka.client.healthcheck.enabled=true",
+                "--eureka.instance.instance-id=books-1");
+        ApplicationProcess laptop =
+            movers.start(mover, "books", "--eureka.client.register-with-eureka=false")) {
+      laptop.awaitStarted().awaitLine("because eureka.client.register-with-eureka is false");
+      assertThat(books.awaitStarted().awaitLine(Movers.WARNING))
+          .endsWith("gossip.status.health-group");
+      awaitCalls(laptop, "books", books);
+      awaitCalls(desk, "books", books);
+
+      books.get("/health/DOWN");
+      awaitNoInstance(desk, "books");
+      books.get("/health/UP");
+      awaitCalls(desk, "books", books);
+
+      setAtServer("BOOKS/books-1", "OUT_OF_SERVICE");
+      awaitNoInstance(desk, "books");
+      setAtServer("BOOKS/books-1", "UP");
+      awaitCalls(desk, "books", books);
+
+      books.get("/refresh");
+      books.get("/readiness/REFUSING_TRAFFIC");
+      awaitNoInstance(desk, "books");
+      books.get("/readiness/ACCEPTING_TRAFFIC");
+      awaitCalls(desk, "books", books);
+      assertThat(books.warnings()).noneMatch(line -> line.contains("Could not"));
+    }
+  }
+
+  @Test
+  void aNameThatIsNoHostNameStaysInEurekaAndItsBeansFindServicesWhileTheyStart() {
+    try (ApplicationProcess prices =
+        movers.start(mover, "price_list", "--look-up-early=config-in-eureka")) {
+      assertThat(prices.awaitLine("Found early")).contains("http://");
+      awaitCalls(prices.awaitStarted(), "desk", desk);
+      desk.awaitThat(
+          () -> assertThat(desk.get("/instances/price_list")).startsWith(prices.url("")));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"import", "bootstrap"})
+  void theConfigServerIsFoundInEachStepAndLaterWithoutFurtherMembers(String mode) {
+    boolean imports = mode.equals("import");
+    Pom pom = Movers.pom(CLIENT, Pom.cloud("config"));
+    Application client =
+        Application.compile("mover.Mover", imports ? pom : pom.with(Pom.cloud("bootstrap")));
+    String source = imports ? "--spring.config.import=configserver:" : "--bootstrap=true";
+    long temporaryBefore = temporaryMembers();
+
+    try (ApplicationProcess ahead = startConfigClient(client, source, "config-in-eureka");
+        ApplicationProcess behind = startConfigClient(client, source, "config-in-cluster");
+        ApplicationProcess moved =
+            startConfigClient(client, source, "config-in-cluster", WITHOUT_EUREKA)) {
+      assertThat(ahead.awaitStarted().get("/property/colour")).isEqualTo("config-in-eureka");
+      assertThat(behind.awaitStarted().get("/property/colour")).isEqualTo("config-in-cluster");
+      assertThat(moved.awaitStarted().get("/property/colour")).isEqualTo("config-in-cluster");
+
+      for (ApplicationProcess each : List.of(ahead, behind, moved)) {
+        awaitCalls(each, "desk", desk);
+        each.get("/refresh");
+        assertThat(each.get("/property/colour")).startsWith("config-in-");
+        assertThat(each.output()).doesNotContain("Could not locate");
+        assertThat(desk.get("/actuator/gossip"))
+            .containsPattern("config-client-[^{}]*:" + each.ports().gossip());
+      }
+      assertThat(temporaryMembers() - temporaryBefore).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void aTestDoesNotSearchTheClusterOfItsApplicationForTheConfigServer() {
+    Application test =
+        Application.compile(
+                "movertest.MoverTest", Movers.pom(Pom.cloud("config"), Pom.boot("test")))
+            .withJvmOptions(
+                "-Dgossip.seeds=" + Ports.HOST + ":" + movers.seed.gossip(),
+                "-Dspring.config.import=optional:configserver:",
+                "-Dspring.cloud.config.uri=http://" + Ports.HOST + ":" + Ports.next(),
+                "-Dspring.cloud.config.discovery.enabled=true",
+                "-Dspring.cloud.config.discovery.service-id=config-in-cluster");
+    long temporaryBefore = temporaryMembers();
+
+    try (ApplicationProcess process = test.start("tested")) {
+      assertThat(process.awaitLine("The test has the colour")).endsWith("null");
+      assertThat(temporaryMembers()).isEqualTo(temporaryBefore);
+    }
+  }
+
+  private static void startConfigServer(Application server, String name, String registry) {
+    movers.start(
+        server,
+        name,
+        registry,
+        "--spring.profiles.active=native",
+        "--spring.cloud.config.server.prefix=/settings",
+        "--spring.cloud.config.server.overrides.colour=" + name);
+  }
+
+  private static ApplicationProcess startConfigClient(
+      Application client, String source, String server, String... more) {
+    List<String> arguments = new ArrayList<>(List.of(more));
+    arguments.add(source);
+    arguments.add("--spring.cloud.config.fail-fast=true");
+    arguments.add("--spring.cloud.config.discovery.enabled=true");
+    arguments.add("--spring.cloud.config.discovery.service-id=" + server);
+    return movers.start(client, "shop", arguments.toArray(String[]::new));
+  }
+
+  private static long temporaryMembers() {
+    return Pattern.compile("config-client-[0-9a-f-]{36}")
+        .matcher(desk.get("/actuator/gossip"))
+        .results()
+        .map(each -> each.group())
+        .distinct()
+        .count();
+  }
+
+  private static void setAtServer(String instance, String status) {
+    URI uri = URI.create(eureka.url("/eureka/apps/" + instance + "/status?value=" + status));
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.noBody());
+    eureka.awaitThat(() -> assertThat(eureka.send(request).statusCode()).isEqualTo(200));
+  }
+
+  /** Returns a key store whose certificate has the name {@code localhost}, and no IP address. */
+  private static Path keysForLocalhost(Path folder) {
+    Path file = folder.resolve("keys.p12");
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=localhost"));
+    command.addAll(List.of("-ext", "san=dns:localhost", "-storepass", PASSWORD));
+    command.addAll(List.of("-keystore", file.toString()));
+    try (ApplicationProcess keytool = ApplicationProcess.start("keytool", Ports.free(), command)) {
+      assertThat(keytool.awaitExit()).as(keytool.output()).isZero();
+    }
+    return file;
+  }
+}

@@ -1,0 +1,70 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Processes of one test class that move from another registry to the cluster, and their seed. */
+final class Movers implements AutoCloseable {
+
+  static final String WARNING = "lost when that client is switched off";
+
+  /** The ports of the member that all others join. */
+  final Ports seed = Ports.free();
+
+  private final List<String> common = new ArrayList<>();
+  private final List<ApplicationProcess> started = new ArrayList<>();
+
+  /** Creates the group, whose applications all get these arguments. */
+  Movers(String... arguments) {
+    common.addAll(List.of(arguments));
+    common.add("--gossip.seeds=" + Ports.HOST + ":" + seed.gossip());
+    common.add("--management.endpoints.web.exposure.include=health,gossip,serviceregistry");
+    common.add("--gossip.status.health-interval=1s");
+  }
+
+  /** Returns a pom with Spring MVC, the starter, and then these dependencies. */
+  static Pom pom(String... more) {
+    return Pom.of(Pom.boot("webmvc"), Pom.boot("restclient"), Pom.boot("actuator"), Pom.STARTER)
+        .with(more);
+  }
+
+  ApplicationProcess start(Application application, String name, String... arguments) {
+    return start(application, name, Ports.free(), arguments);
+  }
+
+  /** Starts a process. An argument replaces a common one for the same property. */
+  ApplicationProcess start(Application application, String name, Ports ports, String... arguments) {
+    List<String> all = new ArrayList<>(common);
+    for (String own : arguments) {
+      all.removeIf(each -> each.startsWith(own.substring(0, own.indexOf('=') + 1)));
+      all.add(own);
+    }
+    return add(application.start(name, ports, all.toArray(String[]::new)));
+  }
+
+  /** Lets this process end with the others. */
+  ApplicationProcess add(ApplicationProcess process) {
+    started.add(process);
+    return process;
+  }
+
+  /** Waits until calls for a service reach this process, and checks that they reach no other. */
+  static void awaitCalls(ApplicationProcess caller, String service, ApplicationProcess called) {
+    String port = Integer.toString(called.ports().http());
+    caller.awaitThat(() -> assertThat(caller.get("/call/" + service)).isEqualTo(port));
+    for (int i = 0; i < 5; i++) {
+      assertThat(caller.get("/call/" + service)).isEqualTo(port);
+    }
+  }
+
+  static void awaitNoInstance(ApplicationProcess caller, String service) {
+    caller.awaitThat(() -> assertThat(caller.get("/instances/" + service)).isEmpty());
+  }
+
+  @Override
+  public void close() {
+    started.forEach(ApplicationProcess::close);
+  }
+}
