@@ -30,6 +30,9 @@ final class RegistryClient {
   /** How long a caller waits that has nothing. After this time a request is also sent again. */
   private static final Duration LONG_WAIT = Duration.ofSeconds(30);
 
+  /** A shorter delay is no trouble: Eureka's client pauses for seconds at each refresh. */
+  private static final Duration WARN_AFTER = Duration.ofSeconds(10);
+
   /** Callers can ask for any name. Beyond this number, the one asked longest ago is forgotten. */
   private static final int MAX_SERVICES = 10_000;
 
@@ -151,17 +154,13 @@ final class RegistryClient {
 
     /** Returns whether the request has ended in the time that this caller can wait. */
     private boolean await(Request request, boolean hasOthers) {
-      boolean canDoWithout = hasOthers || wasAnswered;
-      Duration wait = canDoWithout ? SHORT_WAIT : LONG_WAIT;
+      Duration wait = hasOthers || wasAnswered ? (hangs ? Duration.ZERO : SHORT_WAIT) : LONG_WAIT;
       long left = request.began + wait.toNanos() - nanoTime.getAsLong();
       try {
-        if (canDoWithout && hangs) {
-          return request.ended.getCount() == 0;
-        }
         if (request.ended.await(left, TimeUnit.NANOSECONDS)) {
           return true;
         }
-        late(request, wait);
+        late(request);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -207,18 +206,18 @@ final class RegistryClient {
         wasAnswered |= values != null;
         if (failure != null) {
           log(failure.toString(), failure);
-        } else if (nanoTime.getAsLong() - request.began < SHORT_WAIT.toNanos()) {
+        } else if (nanoTime.getAsLong() - request.began < WARN_AFTER.toNanos()) {
           wasLogged = false;
         }
       }
       request.ended.countDown();
     }
 
-    private synchronized void late(Request request, Duration waited) {
+    private synchronized void late(Request request) {
       if (request.equals(underWay)) {
         hangs = true;
-        if (wasAnswered || waited.equals(LONG_WAIT)) { // a client may need a while to start
-          log("no answer within " + waited.toSeconds() + " s", null);
+        if (nanoTime.getAsLong() - request.began >= WARN_AFTER.toNanos()) {
+          log("no answer within " + WARN_AFTER.toSeconds() + " s", null);
         }
       }
     }

@@ -2,6 +2,7 @@ package io.gossip.spring.external;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -11,6 +12,9 @@ final class Registry implements DiscoveryClient {
 
   final List<ServiceInstance> instances = new ArrayList<>();
   boolean isDown;
+
+  /** It answers when this is complete. */
+  volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
   /** Adds instances at these addresses. */
   void addInstances(String... addresses) {
@@ -33,6 +37,7 @@ final class Registry implements DiscoveryClient {
 
   @Override
   public List<ServiceInstance> getInstances(String serviceId) {
+    gate.join();
     if (isDown) {
       throw new IllegalStateException("down");
     }

@@ -1,0 +1,52 @@
+package io.gossip.spring.external;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.spring.Cluster;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+/** A request to another registry that never ends. */
+@ExtendWith(OutputCaptureExtension.class)
+class RegistryClientTest {
+
+  private final AtomicLong now = new AtomicLong();
+  private final Registry eureka = new Registry();
+  private final RegistryClient client = new RegistryClient(eureka, now::get);
+  private final CompletableFuture<Boolean> never = new CompletableFuture<>();
+
+  @AfterEach
+  void stop() {
+    never.complete(true);
+    client.close();
+  }
+
+  @Test
+  void isLoggedOnceAndThenReplacedByAnother(CapturedOutput output) {
+    eureka.addInstances("10.0.0.1:81");
+    assertThat(client.instances("stock", false).values()).hasSize(1);
+    eureka.gate = never;
+    eureka.addInstances("10.0.0.1:82");
+
+    assertThat(client.instances("stock", false).values()).hasSize(1);
+    await().atMost(Cluster.PATIENCE).until(() -> never.getNumberOfDependents() > 0);
+    assertThat(output).doesNotContain("did not return");
+
+    now.addAndGet(Duration.ofSeconds(10).toNanos());
+    assertThat(client.instances("stock", false).values()).hasSize(1);
+    assertThat(output.getAll()).containsOnlyOnce("(no answer within 10 s)");
+
+    eureka.gate = CompletableFuture.completedFuture(true);
+    now.addAndGet(Duration.ofSeconds(20).toNanos());
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(() -> client.instances("stock", false).values().size() == 2);
+  }
+}
