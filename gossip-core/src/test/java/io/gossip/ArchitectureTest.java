@@ -203,6 +203,21 @@ class ArchitectureTest {
           .belongToAnyOf(java.util.stream.Collectors.class);
 
   @ArchTest
+  static final ArchRule noTextDependsOnTheDefaultLocale =
+      noClasses()
+          .should()
+          .callMethod(String.class, "toLowerCase")
+          .orShould()
+          .callMethod(String.class, "toUpperCase")
+          .orShould()
+          .callMethod(String.class, "formatted", Object[].class)
+          .orShould()
+          .callMethod(String.class, "format", String.class, Object[].class)
+          .orShould()
+          .dependOnClassesThat()
+          .resideInAPackage("java.text");
+
+  @ArchTest
   static final ArchRule noClassUsesObjectInputStream =
       noClasses().should().dependOnClassesThat().belongToAnyOf(java.io.ObjectInputStream.class);
 

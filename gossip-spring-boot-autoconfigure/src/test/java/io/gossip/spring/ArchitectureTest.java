@@ -53,6 +53,21 @@ class ArchitectureTest {
           .resideInAnyPackage("org.springframework.cloud..", "org.springframework.boot.actuate..");
 
   @ArchTest
+  static final ArchRule noTextDependsOnTheDefaultLocale =
+      noClasses()
+          .should()
+          .callMethod(String.class, "toLowerCase")
+          .orShould()
+          .callMethod(String.class, "toUpperCase")
+          .orShould()
+          .callMethod(String.class, "formatted", Object[].class)
+          .orShould()
+          .callMethod(String.class, "format", String.class, Object[].class)
+          .orShould()
+          .dependOnClassesThat()
+          .resideInAPackage("java.text");
+
+  @ArchTest
   static final ArchRule noClassDoesReverseNameLookups =
       noClasses()
           .should()

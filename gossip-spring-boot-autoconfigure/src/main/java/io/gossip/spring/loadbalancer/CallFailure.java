@@ -10,8 +10,8 @@ import java.net.UnknownHostException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
-import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -27,6 +27,7 @@ enum CallFailure {
   NONE;
 
   private static final int MAX_CAUSES = 20;
+  private static final Set<String> SOCKETS = Set.of("java.net.Socket", "sun.nio.ch.SocketAdaptor");
 
   /**
    * Returns the kind of a failure. Checks all causes, the outermost first, because HTTP clients
@@ -101,14 +102,19 @@ enum CallFailure {
         || cause instanceof PortUnreachableException
         || cause instanceof UnknownHostException
         || cause.getClass().getSimpleName().contains("ConnectTimeout") // the JDK's and Apache's
-        || (cause instanceof SocketTimeoutException && isAboutConnecting(cause.getMessage()));
+        || (cause instanceof SocketTimeoutException && wasThrownWhileConnecting(cause));
   }
 
   /**
-   * Returns whether a time-out happened while connecting. In {@code HttpURLConnection} and Jetty,
-   * only the message tells this.
+   * Returns whether a time-out happened while connecting. {@code HttpURLConnection}, OkHttp and
+   * Jetty use one class for all time-outs, so the place tells: {@code Socket.connect}, or Jetty's
+   * task {@code ManagedSelector$Connect}.
    */
-  private static boolean isAboutConnecting(@Nullable String message) {
-    return message != null && message.toLowerCase(Locale.ROOT).startsWith("connect");
+  private static boolean wasThrownWhileConnecting(Throwable timeout) {
+    return Stream.of(timeout.getStackTrace())
+        .anyMatch(
+            frame ->
+                (SOCKETS.contains(frame.getClassName()) && frame.getMethodName().equals("connect"))
+                    || frame.getClassName().endsWith(".ManagedSelector$Connect"));
   }
 }

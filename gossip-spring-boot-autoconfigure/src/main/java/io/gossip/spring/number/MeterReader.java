@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
@@ -97,7 +98,7 @@ final class MeterReader implements DoubleSupplier {
               + " bean";
     }
     totals.clear();
-    throw new NoValueException(problem.formatted(text));
+    throw new NoValueException(String.format(Locale.ROOT, problem, text));
   }
 
   private static @Nullable Tags parseTags(@Nullable String list) {

@@ -1,18 +1,24 @@
 package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.NoRouteToHostException;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -35,8 +41,12 @@ class CallFailureTest {
         Arguments.of(new HttpConnectTimeoutException("the JDK's"), CallFailure.UNREACHABLE),
         Arguments.of(new NoRouteToHostException(), CallFailure.UNREACHABLE),
         Arguments.of(new UnknownHostException("stock-1"), CallFailure.UNREACHABLE),
-        Arguments.of(new SocketTimeoutException("Connect timed out"), CallFailure.UNREACHABLE),
-        Arguments.of(new SocketTimeoutException("connect timed out"), CallFailure.UNREACHABLE),
+        Arguments.of(timeoutIn("java.net.Socket", "connect"), CallFailure.UNREACHABLE),
+        Arguments.of(
+            timeoutIn("org.eclipse.jetty.io.ManagedSelector$Connect", "run"),
+            CallFailure.UNREACHABLE),
+        Arguments.of(
+            new SocketTimeoutException("Connection idle for too long"), CallFailure.BROKEN),
         Arguments.of(new SocketTimeoutException("Read timed out"), CallFailure.BROKEN),
         Arguments.of(new SocketTimeoutException(), CallFailure.BROKEN),
         Arguments.of(new HttpTimeoutException("request timed out"), CallFailure.BROKEN),
@@ -53,6 +63,33 @@ class CallFailureTest {
         Arguments.of(
             new HttpServerErrorException(HttpStatus.INTERNAL_SERVER_ERROR), CallFailure.NONE),
         Arguments.of(null, CallFailure.NONE));
+  }
+
+  private static Throwable timeoutIn(String type, String method) {
+    Throwable timeout = new SocketTimeoutException("Zeit abgelaufen");
+    timeout.setStackTrace(new StackTraceElement[] {new StackTraceElement(type, method, null, 0)});
+    return timeout;
+  }
+
+  @Test
+  void timeOutOfARealConnectionIsUnreachable() throws IOException {
+    List<Socket> sockets = new ArrayList<>();
+    try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Throwable thrown =
+          catchThrowable(
+              () -> {
+                for (int i = 0; i < 100; i++) { // until its backlog is full
+                  sockets.add(new Socket());
+                  sockets.get(i).connect(full.getLocalSocketAddress(), 200);
+                }
+              });
+
+      assertThat(CallFailure.of(thrown)).isEqualTo(CallFailure.UNREACHABLE);
+    } finally {
+      for (Socket socket : sockets) {
+        socket.close();
+      }
+    }
   }
 
   @ParameterizedTest

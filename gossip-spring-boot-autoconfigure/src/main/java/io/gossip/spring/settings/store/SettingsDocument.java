@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -34,6 +35,8 @@ final class SettingsDocument {
   private static final int VERSION = 1;
   private static final String SETTINGS = "settings";
   private static final String WRITES = "writes";
+
+  @SuppressWarnings("InlineFormatString") // a whole document
   private static final String EMPTY =
       """
       // The settings of a gossip cluster. Edit "settings"; the members maintain "writes".
@@ -63,7 +66,8 @@ final class SettingsDocument {
     this.cluster = cluster;
     source =
         bytes == null
-            ? new FileText(EMPTY.formatted(VERSION, JsonText.quote(cluster)), "\n")
+            ? new FileText(
+                String.format(Locale.ROOT, EMPTY, VERSION, JsonText.quote(cluster)), "\n")
             : FileText.of(bytes);
     root = new JsonText(source.text(), 1, 0);
     isLater = positive(root, "version") > VERSION;
@@ -165,12 +169,13 @@ final class SettingsDocument {
       writes.put(key, write);
       writesText.put(
           key,
-          "{\"value\": %s, \"stamp\": %s, \"writer\": %s, \"proof\": %s}"
-              .formatted(
-                  JsonText.quote(value),
-                  write.stamp(),
-                  JsonText.quote(write.writer()),
-                  JsonText.quote(write.proof())));
+          String.format(
+              Locale.ROOT,
+              "{\"value\": %s, \"stamp\": %s, \"writer\": %s, \"proof\": %s}",
+              JsonText.quote(value),
+              write.stamp(),
+              JsonText.quote(write.writer()),
+              JsonText.quote(write.proof())));
     }
     return isNewValue || isNewWrite;
   }
