@@ -64,7 +64,7 @@ final class ServiceRecords {
             + MODULE
             + "), or give host names or addresses as seeds";
     if (services.size() == seeds.size()) {
-      throw ShellStartException.because(problem, null);
+      throw ShellStartException.moduleMissing(problem);
     }
     log.warn("{}. The node uses only its other seeds", problem);
     return seeds.stream().filter(seed -> !isService(seed)).toList();

@@ -7,23 +7,38 @@ public final class ShellStartException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  private final boolean portInUse;
+  private enum Kind {
+    PORT_IN_USE,
+    MODULE_MISSING,
+    OTHER
+  }
 
-  private ShellStartException(String message, @Nullable Throwable cause, boolean portInUse) {
+  private final Kind kind;
+
+  private ShellStartException(String message, @Nullable Throwable cause, Kind kind) {
     super(message, cause);
-    this.portInUse = portInUse;
+    this.kind = kind;
   }
 
   static ShellStartException portInUse(String message, Throwable cause) {
-    return new ShellStartException(message, cause, true);
+    return new ShellStartException(message, cause, Kind.PORT_IN_USE);
+  }
+
+  static ShellStartException moduleMissing(String message) {
+    return new ShellStartException(message, null, Kind.MODULE_MISSING);
   }
 
   static ShellStartException because(String message, @Nullable Throwable cause) {
-    return new ShellStartException(message, cause, false);
+    return new ShellStartException(message, cause, Kind.OTHER);
   }
 
   /** Returns whether all ports that were tried are in use. */
   public boolean isPortInUse() {
-    return portInUse;
+    return kind == Kind.PORT_IN_USE;
+  }
+
+  /** Returns whether the Java runtime lacks a module. The message names it. */
+  public boolean isModuleMissing() {
+    return kind == Kind.MODULE_MISSING;
   }
 }

@@ -2,6 +2,7 @@ package io.gossip.spring.diagnostics;
 
 import io.gossip.GossipStartException;
 import io.gossip.PortInUseException;
+import io.gossip.netty.ShellStartException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -15,6 +16,9 @@ final class GossipStartFailureAnalyzer extends AbstractFailureAnalyzer<GossipSta
       return null; // PortInUseFailureAnalyzer explains it
     }
     String description = cause.getMessage() + ".";
+    if (cause.getCause() instanceof ShellStartException reason && reason.isModuleMissing()) {
+      return new FailureAnalysis(description, "Use a Java runtime with this module.", cause);
+    }
     String action =
         "Check where the node listens (\"gossip.bind.host\", \"gossip.bind.port\") and which"
             + " address it announces (\"gossip.advertise.host\","
