@@ -2,8 +2,10 @@ package io.gossip.spring.actuate;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.MemberStatus;
+import io.gossip.spring.batch.Background;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -99,6 +101,9 @@ public final class GossipMeterBinder implements MeterBinder {
   private void queue(MeterRegistry registry) {
     Gauge.builder("gossip.events.queue", node, GossipNode::eventsWaiting)
         .description("Events that wait for the slowest listener")
+        .register(registry);
+    FunctionCounter.builder("gossip.tasks.failed", node, any -> Background.failures())
+        .description("Exceptions thrown by background tasks of the starter in this process")
         .register(registry);
   }
 }

@@ -1,20 +1,20 @@
 package io.gossip.spring.batch;
 
 import java.time.Duration;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A thread for the background work of one bean. It can be started again after a stop. It is a
  * daemon thread, and ends while there is nothing to do. Thread-safe.
+ *
+ * <p>Whatever a task throws is logged and counted, and ends neither the thread nor the repetitions.
+ * A single task that has run out of memory is tried again a few times, so it must be safe to
+ * repeat.
  */
 public final class Background {
 
-  private static final long IDLE_SECONDS = 1;
-
   private final String name;
-  private @Nullable ScheduledThreadPoolExecutor thread;
+  private @Nullable TaskThread thread;
 
   /**
    * Starts no thread yet.
@@ -23,6 +23,16 @@ public final class Background {
    */
   public Background(String name) {
     this.name = name;
+  }
+
+  /** Returns how often a task has thrown, on all such threads of this process. */
+  public static long failures() {
+    return TaskThread.failures();
+  }
+
+  /** Counts a failure that a task has caught and logged itself. */
+  public static void countFailure() {
+    TaskThread.countFailure();
   }
 
   /**
@@ -34,24 +44,21 @@ public final class Background {
     if (thread != null) {
       return false;
     }
-    thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread created = new Thread(task, name);
-              created.setDaemon(true);
-              return created;
-            });
-    thread.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-    thread.allowCoreThreadTimeOut(true);
+    thread = new TaskThread(name);
     return true;
   }
 
   /** Runs a task again and again, with a pause in between. Does nothing if not started. */
   public synchronized void repeat(Runnable task, Duration first, Duration pause) {
     if (thread != null) {
-      thread.allowCoreThreadTimeOut(false); // else it wakes each second for nothing
-      thread.scheduleWithFixedDelay(task, first.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+      thread.add(task, first, pause);
+    }
+  }
+
+  /** Runs a task once after a delay. Does nothing if not started. */
+  public synchronized void after(Runnable task, Duration delay) {
+    if (thread != null) {
+      thread.add(task, delay, null);
     }
   }
 
@@ -59,22 +66,28 @@ public final class Background {
    * Runs a task once after a delay. Does nothing if another task waits already, or if not started.
    */
   public synchronized void once(Runnable task, Duration delay) {
-    if (thread != null && thread.getQueue().isEmpty()) {
-      thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    if (thread != null && !thread.hasWaitingTask()) {
+      thread.add(task, delay, null);
     }
   }
 
   /** Runs a task as soon as the current one has ended. Does nothing if not started. */
-  public synchronized void soon(Runnable task) {
-    if (thread != null) {
-      thread.execute(task);
-    }
+  public void soon(Runnable task) {
+    after(task, Duration.ZERO);
   }
 
   /** Drops the waiting tasks and interrupts the current one. */
   public synchronized void stop() {
     if (thread != null) {
-      thread.shutdownNow();
+      thread.end(true);
+      thread = null;
+    }
+  }
+
+  /** Drops the waiting tasks. The current one goes on, because it may be the caller. */
+  public synchronized void stopAfterCurrentTask() {
+    if (thread != null) {
+      thread.end(false);
       thread = null;
     }
   }

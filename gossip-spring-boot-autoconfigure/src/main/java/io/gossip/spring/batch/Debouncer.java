@@ -1,9 +1,6 @@
 package io.gossip.spring.batch;
 
 import java.time.Duration;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a task once for many triggers: when no trigger has come for a while, but at the latest some
@@ -11,13 +8,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Debouncer implements AutoCloseable {
 
-  private static final long IDLE_SECONDS = 10;
-
-  private final String name;
   private final Runnable task;
   private final Window window;
-  private @Nullable ScheduledThreadPoolExecutor thread;
-  private boolean closed;
+  private final Background thread;
+  private boolean isScheduled;
 
   /**
    * Waits for the first trigger.
@@ -25,47 +19,34 @@ public final class Debouncer implements AutoCloseable {
    * @param name name of its thread
    * @param quiet how long no trigger must have come
    * @param longest longest time from the first trigger to the task; {@code quiet} if that is longer
-   * @param task what to run; must not throw
+   * @param task what to run; see {@link Background} for what follows if it throws
    */
   public Debouncer(String name, Duration quiet, Duration longest, Runnable task) {
-    this.name = name;
+    this.thread = new Background(name);
+    thread.start();
     this.task = task;
     this.window = new Window(quiet, longest);
   }
 
   /** Triggers the task. Never blocks for long. Does nothing once closed. */
   public synchronized void trigger() {
-    if (closed) {
-      return;
-    }
-    boolean waiting = window.isOpen();
     long now = System.nanoTime();
     window.touch(now);
-    if (!waiting) {
+    if (!isScheduled) {
       schedule(window.remaining(now));
     }
   }
 
   private void schedule(long delayNanos) {
-    if (thread == null) {
-      thread = new ScheduledThreadPoolExecutor(1, this::newThread);
-      thread.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-      thread.allowCoreThreadTimeOut(true);
-      thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    }
-    thread.schedule(this::runIfDue, delayNanos, TimeUnit.NANOSECONDS);
-  }
-
-  private Thread newThread(Runnable work) {
-    Thread created = new Thread(work, name);
-    created.setDaemon(true);
-    return created;
+    thread.after(this::runIfDue, Duration.ofNanos(delayNanos));
+    isScheduled = true; // only now: on a full heap, the next trigger tries again
   }
 
   private void runIfDue() {
     synchronized (this) {
-      long remaining = window.remaining(System.nanoTime());
-      if (closed) {
+      isScheduled = false;
+      long remaining = window.isOpen() ? window.remaining(System.nanoTime()) : 0;
+      if (!thread.isRunning()) {
         return;
       }
       if (remaining > 0) {
@@ -83,10 +64,6 @@ public final class Debouncer implements AutoCloseable {
    */
   @Override
   public synchronized void close() {
-    closed = true;
-    if (thread != null) {
-      thread.shutdown();
-      thread = null;
-    }
+    thread.stopAfterCurrentTask();
   }
 }

@@ -186,7 +186,7 @@ public final class BusReceiver
   private void deliver(RemoteApplicationEvent event) {
     try {
       bus.consumer().accept(event);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) { // other languages throw checked exceptions
       if (event instanceof ShutdownRemoteApplicationEvent && !node.isRunning()) {
         return; // the bus publishes its ack to the context that it has just closed
       }

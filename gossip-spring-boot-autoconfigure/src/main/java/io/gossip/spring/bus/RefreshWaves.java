@@ -108,9 +108,9 @@ public final class RefreshWaves {
       if (waiting != null) {
         return false;
       }
+      thread.once(this::run, after); // first: on a full heap it throws, and the slot stays free
       waiting = refresh;
       delay = after;
-      thread.once(this::run, delay);
       return true;
     }
 

@@ -1,11 +1,10 @@
 package io.gossip.spring.cache;
 
+import io.gossip.spring.batch.Background;
 import io.gossip.spring.beans.ProxyingPostProcessor;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -27,14 +26,14 @@ public final class CacheManagers extends ProxyingPostProcessor {
 
   /** Creates the post-processor for the caches with these names. */
   public CacheManagers(List<String> names) {
-    this(
-        new SharedCaches(
-            names,
-            System::nanoTime,
-            (task, delay) ->
-                CompletableFuture.delayedExecutor(
-                        delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(task)));
+    this(new SharedCaches(names, System::nanoTime, timer()::after));
+  }
+
+  /** Needs no stop: it has a thread only while an eviction waits. */
+  private static Background timer() {
+    Background timer = new Background("gossip-evictions");
+    timer.start();
+    return timer;
   }
 
   CacheManagers(SharedCaches caches) {

@@ -119,9 +119,9 @@ final class EvictionSender {
 
   private void pause() {
     if (!paused && messages != null) {
+      timer.accept(this::endPause, PAUSE); // first: on a full heap it throws, and nothing pauses
       paused = true;
       addedInPause = 0;
-      timer.accept(this::endPause, PAUSE);
     }
   }
 

@@ -103,7 +103,7 @@ public final class SharedCaches {
       applying.set(true);
       try {
         cache.apply(eviction);
-      } catch (RuntimeException e) {
+      } catch (Throwable e) { // the other caches must still evict
         log.warn("Cache '{}' has failed to evict, and may keep stale values", cache.name, e);
       } finally {
         applying.remove();

@@ -5,13 +5,12 @@ import io.gossip.MembershipListener;
 import io.gossip.Subscription;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.spring.batch.Background;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -39,7 +38,6 @@ public final class ViewChanges implements ApplicationListener<ContextClosedEvent
 
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
   private static final Duration STREAM_DURATION = Duration.ofMinutes(5);
-  private static final long IDLE_SECONDS = 1;
 
   private final GossipNode node;
   private final Runnable onChange;
@@ -47,7 +45,7 @@ public final class ViewChanges implements ApplicationListener<ContextClosedEvent
   private final Duration heartbeatInterval;
   private final Duration streamDuration;
   private final Subscription subscription;
-  private final ScheduledThreadPoolExecutor thread;
+  private final Background thread = new Background("gossip-dashboard");
 
   /** The open streams, each with the time at which it ends, ordered by this time. */
   private final Map<OpenPage, Long> streams = new LinkedHashMap<>();
@@ -77,17 +75,7 @@ public final class ViewChanges implements ApplicationListener<ContextClosedEvent
     this.context = context;
     this.heartbeatInterval = heartbeatInterval;
     this.streamDuration = streamDuration;
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread created = new Thread(task, "gossip-dashboard");
-              created.setDaemon(true);
-              return created;
-            });
-    thread.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-    thread.allowCoreThreadTimeOut(true);
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    thread.start();
     this.subscription = node.subscribe(new Listener());
   }
 
@@ -103,8 +91,8 @@ public final class ViewChanges implements ApplicationListener<ContextClosedEvent
     streams.put(stream, System.nanoTime() + streamDuration.toNanos());
     schedule(() -> sendSignal(stream, version()), 0);
     if (!heartbeatScheduled) {
-      heartbeatScheduled = true;
       schedule(this::sendHeartbeats, heartbeatInterval.toNanos());
+      heartbeatScheduled = true;
     }
     return true;
   }
@@ -136,13 +124,13 @@ public final class ViewChanges implements ApplicationListener<ContextClosedEvent
 
   private synchronized void scheduleSignal() {
     if (!closed && !signalScheduled && !streams.isEmpty()) {
-      signalScheduled = true;
       schedule(this::sendSignals, Math.max(0, lastSignal + SPACING.toNanos() - System.nanoTime()));
+      signalScheduled = true;
     }
   }
 
   private void schedule(Runnable task, long delay) {
-    thread.schedule(task, delay, TimeUnit.NANOSECONDS);
+    thread.after(task, Duration.ofNanos(delay));
   }
 
   private void sendSignals() {
@@ -209,7 +197,7 @@ public final class ViewChanges implements ApplicationListener<ContextClosedEvent
       all = List.copyOf(streams.keySet());
       streams.clear();
     }
-    thread.shutdown();
+    thread.stopAfterCurrentTask();
     all.forEach(stream -> send(stream, stream::end));
   }
 

@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.MembershipListener;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Debouncer;
 import io.gossip.spring.service.RevocationObserver;
 import java.time.Duration;
@@ -110,11 +111,11 @@ public final class HeartbeatPublisher
     if (!open || now.equals(published)) {
       return;
     }
-    published = now;
     String value = "gossip:" + node.id() + ":" + ++count;
     try {
       context.publishEvent(new HeartbeatEvent(client, value));
-    } catch (RuntimeException e) {
+    } catch (Exception e) { // also checked ones, as other languages throw them
+      Background.countFailure();
       log.error(
           "A listener of the heartbeat event {} threw an exception: gateways and other caches may"
               + " keep old instances until the next change. Correct the listener in the stack"
@@ -122,6 +123,7 @@ public final class HeartbeatPublisher
           value,
           e);
     }
+    published = now; // not after an error, so that the event is published again
   }
 
   /** Returns everything that a caller can see of the instances. */

@@ -201,10 +201,11 @@ public final class GossipEventPublisher
     }
     long began = System.nanoTime();
     DispatchTimes outcome = failures;
+    boolean wasInterrupted = Thread.currentThread().isInterrupted();
     try {
       context.publishEvent(event);
       outcome = successes;
-    } catch (RuntimeException e) { // later events must still be published
+    } catch (Throwable e) { // later events must still be published
       log.error(
           "A listener threw an exception on {}. Later events are still published."
               + " Correct the listener in the stack trace",
@@ -212,6 +213,9 @@ public final class GossipEventPublisher
           e);
     } finally {
       outcome.add(System.nanoTime() - began);
+      if (!wasInterrupted) {
+        Thread.interrupted(); // by the listener: it must not reach the next one
+      }
     }
   }
 

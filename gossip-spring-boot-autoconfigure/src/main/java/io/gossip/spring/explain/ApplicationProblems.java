@@ -15,9 +15,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -33,7 +30,6 @@ public final class ApplicationProblems implements SmartLifecycle {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_START = Duration.ofMinutes(1);
-  private static final Logger log = LoggerFactory.getLogger(ApplicationProblems.class);
 
   private final GossipNode node;
   private final LocalService service;
@@ -49,7 +45,6 @@ public final class ApplicationProblems implements SmartLifecycle {
   private long checks;
   private long loggedVersion;
   private boolean dependedOnTime;
-  private boolean hasFailed;
 
   /**
    * Creates the problems, and checks nothing before the start.
@@ -71,7 +66,7 @@ public final class ApplicationProblems implements SmartLifecycle {
 
   /** Returns the present problems, the most serious first. */
   public List<Problem> current() {
-    return Stream.of(node.problems(), own, reasons.problems())
+    return Stream.of(node.problems(), own, problemsOfCalls())
         .flatMap(List::stream)
         .limit(MAX_PROBLEMS)
         .toList();
@@ -89,9 +84,18 @@ public final class ApplicationProblems implements SmartLifecycle {
             .filter(Objects::nonNull)
             .toList();
     problemLog.update(
-        now, node.id(), Stream.concat(own.stream(), reasons.problems().stream()).toList());
+        now, node.id(), Stream.concat(own.stream(), problemsOfCalls().stream()).toList());
     logInstances();
     observers.forEach(Runnable::run);
+  }
+
+  /** Calls of a process without sockets fail at every instance, and say nothing about it. */
+  private List<Problem> problemsOfCalls() {
+    boolean lacksSockets =
+        node.problems().stream().anyMatch(each -> each.kind() == Problem.Kind.NO_SOCKETS);
+    return reasons.problems().stream()
+        .filter(each -> !lacksSockets || each.kind() != Problem.Kind.CALLS_FAIL)
+        .toList();
   }
 
   private @Nullable Problem lateStart(long now) {
@@ -136,23 +140,10 @@ public final class ApplicationProblems implements SmartLifecycle {
     }
   }
 
-  private void checkNow() {
-    try {
-      check(System.nanoTime());
-    } catch (RuntimeException e) { // otherwise no further check would run
-      log.atLevel(hasFailed ? Level.DEBUG : Level.ERROR)
-          .setCause(e)
-          .log(
-              "A check for gossip problems failed; the checks go on. Please report this stack"
-                  + " trace");
-      hasFailed = true;
-    }
-  }
-
   @Override
   public void start() {
     if (background.start()) {
-      background.repeat(this::checkNow, PAUSE, PAUSE);
+      background.repeat(() -> check(System.nanoTime()), PAUSE, PAUSE);
     }
   }
 

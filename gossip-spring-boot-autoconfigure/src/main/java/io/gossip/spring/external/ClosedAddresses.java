@@ -87,8 +87,13 @@ public final class ClosedAddresses implements DisposableBean {
    */
   public void probe(WebAddress address) {
     if (probed.add(address)) { // otherwise a check is already planned
-      background.start();
-      background.soon(() -> probeNow(address));
+      try {
+        background.start();
+        background.soon(() -> probeNow(address));
+      } catch (OutOfMemoryError e) {
+        probed.remove(address);
+        throw e;
+      }
     }
   }
 

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The messages of an application without a node. As in a cluster of one member, they arrive in
@@ -23,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class LocalMessages implements Messages {
 
   static final int MAX_WAITING = 10_000;
+  private static final Logger log = LoggerFactory.getLogger(LocalMessages.class);
   private static final NodeId SELF = new NodeId("local");
 
   private final List<MessageListener> listeners = new CopyOnWriteArrayList<>();
@@ -56,9 +59,9 @@ public final class LocalMessages implements Messages {
               + MAX_WAITING
               + " messages wait for a listener: publish less, or do slow work on another thread");
     }
-    published++;
     thread.start();
     thread.soon(() -> deliver(message));
+    published++;
     return new Publication(0, 0, CompletableFuture.completedStage(null));
   }
 
@@ -79,12 +82,16 @@ public final class LocalMessages implements Messages {
   }
 
   private void deliver(ReceivedMessage message) {
-    try {
-      listeners.forEach(listener -> listener.onMessage(message));
-    } finally {
-      synchronized (this) {
-        delivered++;
+    for (MessageListener listener : listeners) {
+      try {
+        listener.onMessage(message);
+      } catch (Throwable e) { // the other listeners must still get it
+        Background.countFailure();
+        log.error("A listener threw an exception on {}, and does not get it again", message, e);
       }
+    }
+    synchronized (this) {
+      delivered++;
     }
   }
 }

@@ -55,6 +55,7 @@ final class MessageListeners {
           protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent each) {
             if (called.add(listener)) {
               super.invokeListener(listener, each);
+              Thread.interrupted(); // by this listener: it must not reach the next one
             }
           }
         };

@@ -63,10 +63,15 @@ final class OwnNumber {
       return;
     }
     if (!reading) {
-      reading = true;
       wanted = true;
       readingSince = now;
-      readers.execute(() -> read(now, source));
+      reading = true;
+      try {
+        readers.execute(() -> read(now, source));
+      } catch (OutOfMemoryError e) {
+        reading = false; // or the number would never be read again
+        throw e;
+      }
     } else if (now - readingSince > TIMEOUT.toNanos()) {
       failures += wanted ? 1 : 0;
       wanted = false;

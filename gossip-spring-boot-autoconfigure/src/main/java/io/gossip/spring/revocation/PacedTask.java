@@ -25,8 +25,8 @@ final class PacedTask {
 
   synchronized void request() {
     if (!isWaiting) {
-      isWaiting = true;
       background.once(this::run, GAP.minusNanos(System.nanoTime() - lastRun));
+      isWaiting = true; // only now: on a full heap, the next request tries again
     }
   }
 

@@ -201,7 +201,7 @@ public final class RevocationMonitor implements SmartLifecycle, LookUpPreparatio
         standing.update();
       }
       checkFailures.succeeded();
-    } catch (RuntimeException e) { // otherwise no further check would run
+    } catch (Exception e) { // also checked ones, of the application's listeners
       checkFailures.failed(e);
     }
     poller.askIfDue();

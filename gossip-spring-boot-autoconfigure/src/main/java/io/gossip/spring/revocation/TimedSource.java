@@ -31,25 +31,42 @@ final class TimedSource implements RevocationSource {
       throw new TimeoutException(
           MAX_CALLS + " earlier calls still hang: give its client a time-out");
     }
-    FutureTask<List<Revocation>> call = new FutureTask<>(() -> List.copyOf(source.revocations()));
-    Thread thread =
-        new Thread(
-            () -> {
-              call.run();
-              calls.release();
-            },
-            "gossip-revocation-call");
-    thread.setDaemon(true);
-    thread.start();
+    FutureTask<List<Revocation>> call;
+    try {
+      call = begin();
+    } catch (OutOfMemoryError e) {
+      calls.release();
+      throw e;
+    }
     try {
       return call.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
-      throw e.getCause() instanceof Exception cause ? cause : e;
+      // An interruption of the source's thread must not pass for one of the caller's.
+      throw e.getCause() instanceof Exception cause && !(cause instanceof InterruptedException)
+          ? cause
+          : e;
     } catch (TimeoutException e) {
       throw new TimeoutException(
           "no answer within gossip.revocation.source-timeout, " + timeout.toMillis() + " ms");
     } finally {
       call.cancel(true);
     }
+  }
+
+  private FutureTask<List<Revocation>> begin() {
+    FutureTask<List<Revocation>> call = new FutureTask<>(() -> List.copyOf(source.revocations()));
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                call.run();
+              } finally {
+                calls.release();
+              }
+            },
+            "gossip-revocation-call");
+    thread.setDaemon(true);
+    thread.start();
+    return call;
   }
 }

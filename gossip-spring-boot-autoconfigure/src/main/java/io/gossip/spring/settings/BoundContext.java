@@ -168,7 +168,7 @@ final class BoundContext {
     try {
       action.run();
       return true;
-    } catch (RuntimeException e) {
+    } catch (Throwable e) { // of the application's code; the other beans must still follow
       failures.increment();
       log.warn("{} failed after a change of the settings; the change stays", what, e);
       return false;

@@ -97,6 +97,21 @@ class GossipEventPublisherTest {
     assertThat(publisher.successes().nanos()).isPositive();
   }
 
+  @Test
+  void aListenerThatThrowsAnErrorAndInterruptsItsThreadDoesNotStopLaterEvents() {
+    context.addApplicationListener(
+        (ApplicationListener<MemberJoinedEvent>)
+            event -> {
+              Thread.currentThread().interrupt();
+              throw new NoClassDefFoundError("as a test");
+            });
+    publisher.onApplicationEvent(new ContextRefreshedEvent(context));
+    join(A);
+    assertThat(Thread.interrupted()).isFalse();
+    assertThat(events).contains(ServiceInstancesChangedEvent.class);
+    assertThat(publisher.failures().count()).isEqualTo(1);
+  }
+
   private void join(Member member) {
     publisher.onEvent(new MembershipEvent.Joined(member), Members.view(SELF, member));
   }
