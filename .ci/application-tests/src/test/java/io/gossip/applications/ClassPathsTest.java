@@ -262,7 +262,10 @@ class ClassPathsTest {
   }
 
   private static void hasLeftQuietly(ApplicationProcess process) {
-    assertThat(process.warnings()).as("warnings of %s", process).isEmpty();
+    assertThat(process.warnings())
+        .as("warnings of %s", process)
+        .filteredOn(line -> !line.contains("HV000271")) // about annotations in the gateway's code
+        .isEmpty();
     assertThat(process.output()).doesNotContain("NoClassDefFoundError", "Exception in thread");
     partner.awaitThat(
         () -> assertThat(partner.output()).containsPattern(": " + process.name() + "-\\w{8} left"));
