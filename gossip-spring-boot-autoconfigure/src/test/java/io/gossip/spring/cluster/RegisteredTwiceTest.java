@@ -44,7 +44,7 @@ class RegisteredTwiceTest {
             TwoRegistries.class,
             "stock",
             "gossip.instance.host=127.0.0.1",
-            "management.endpoints.web.exposure.include=serviceregistry");
+            "management.endpoints.web.exposure.include=serviceregistry,gossip");
     Cluster.awaitInstances(shop, "stock", 1);
     other = stock.getBean(OtherRegistry.class);
     assertThat(other.receivedCalls).containsExactly("registered");
@@ -106,6 +106,21 @@ class RegisteredTwiceTest {
   void callersLearnTheAddressInTheOtherRegistry() {
     assertThat(Cluster.node(stock).state())
         .containsEntry("meta.registered-at", "stock.internal:" + Cluster.webPort(stock));
+  }
+
+  @Test
+  void anInheritedPasswordReachesCallersButNotTheEndpoint() {
+    assertThat(Cluster.node(stock).state()).containsEntry("meta.user.password", "for-admins");
+    assertThat(
+            RestClient.builder()
+                .requestFactory(new JdkClientHttpRequestFactory())
+                .build()
+                .get()
+                .uri(Cluster.management(stock, "/actuator/gossip"))
+                .retrieve()
+                .body(String.class))
+        .contains("user.password")
+        .doesNotContain("for-admins");
   }
 
   /** Another registry, which records the calls that it gets. */
@@ -170,7 +185,7 @@ class RegisteredTwiceTest {
 
     @Override
     public Map<String, String> getMetadata() {
-      return Map.of();
+      return Map.of("user.password", "for-admins");
     }
   }
 
