@@ -2,6 +2,9 @@ package io.gossip.spring.registry;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -64,10 +67,16 @@ enum KnownClient {
       }
       String path = text(properties, "health-check-url");
       path = path == null ? text(properties, "health-check-path") : path;
-      if (path == null || path.endsWith("/health")) {
+      if (path == null) {
         return "";
       }
-      return path.matches(".*/health/[\\w-]+") ? path.substring(path.lastIndexOf('/') + 1) : null;
+      String base =
+          properties.bind("management.endpoints.web.base-path", String.class).orElse("/actuator");
+      Matcher health =
+          Pattern.compile(
+                  ".*" + Pattern.quote(base.replaceAll("/$", "")) + "/health(?:/([\\w-]+))?")
+              .matcher(path);
+      return health.matches() ? Objects.requireNonNullElse(health.group(1), "") : null;
     }
 
     @Override

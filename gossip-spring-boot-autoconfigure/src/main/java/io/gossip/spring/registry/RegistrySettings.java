@@ -161,7 +161,7 @@ public final class RegistrySettings implements InitializingBean {
     String zone = first(client -> client.zone(properties()));
     return zone == null
             || zone.isBlank()
-            || zone.chars().anyMatch(Character::isISOControl)
+            || !StatusCause.plain(zone).equals(zone)
             || zone.getBytes(StandardCharsets.UTF_8).length > Member.MAX_ZONE_BYTES
             || isSet("gossip.instance.zone")
             || isSet("gossip.instance.metadata.zone")

@@ -8,6 +8,7 @@ import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipServiceRegistryAutoConfiguration;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.registry.RegistrySettings;
 import io.gossip.spring.service.GossipInstance;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -226,6 +227,23 @@ class InheritedSettingsTest {
           refuseAndAccept(context);
           assertThat(client.calls).isEmpty();
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, /actuator/health, ''",
+    "true, /shop/actuator/health/readiness, readiness",
+    "true, /own/health/live, ",
+    "false, /actuator/health, "
+  })
+  void theHealthThatConsulChecksCountsIfCallersAskForPassingInstances(
+      boolean passing, String path, @Nullable String group) {
+    run(
+        CONSUL,
+        context ->
+            assertThat(context.getBean(RegistrySettings.class).healthGroup()).isEqualTo(group),
+        "spring.cloud.consul.discovery.query-passing=" + passing,
+        "spring.cloud.consul.discovery.health-check-path=" + path);
   }
 
   @Test
