@@ -119,6 +119,24 @@ class ConsulTest {
   }
 
   @Test
+  void aConfigServerThatOnlyConsulListsIsFoundInBootstrapMode() {
+    Pom pom = Movers.pom(Pom.cloud("consul-discovery"));
+    Application configServer =
+        Application.compile("configserver.ConfigServer", pom.with(Movers.CONFIG_SERVER));
+    try (ApplicationProcess server =
+        movers.startConfigServer(configServer, "config", "--gossip.enabled=false")) {
+      Application client =
+          Application.compile("mover.Mover", pom.with(Pom.cloud("config"), Pom.cloud("bootstrap")));
+      server.awaitThat(
+          () -> assertThat(agent.get("/v1/health/service/config?passing")).contains("config"));
+
+      try (ApplicationProcess shop = movers.startConfigClient(client, "config")) {
+        assertThat(shop.awaitStarted().get("/property/colour")).isEqualTo("config");
+      }
+    }
+  }
+
+  @Test
   void anApplicationWithoutAWebServerStarts() {
     try (ApplicationProcess worker =
         movers.start(mover, "worker", "--spring.main.web-application-type=none")) {

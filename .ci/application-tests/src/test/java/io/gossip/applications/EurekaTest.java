@@ -59,13 +59,11 @@ class EurekaTest {
         mover.withJvmOptions(
             "-Djavax.net.ssl.trustStore=" + keys, "-Djavax.net.ssl.trustStorePassword=" + PASSWORD);
     Application configServer =
-        Application.compile(
-            "configserver.ConfigServer",
-            Movers.pom(CLIENT, "org.springframework.cloud:spring-cloud-config-server"));
+        Application.compile("configserver.ConfigServer", Movers.pom(CLIENT, Movers.CONFIG_SERVER));
     eureka.awaitStarted();
     desk = movers.start(trusting, "desk", movers.seed);
-    startConfigServer(configServer, "config-in-eureka", "--gossip.enabled=false");
-    startConfigServer(configServer, "config-in-cluster", WITHOUT_EUREKA);
+    movers.startConfigServer(configServer, "config-in-eureka", "--gossip.enabled=false");
+    movers.startConfigServer(configServer, "config-in-cluster", WITHOUT_EUREKA);
     desk.awaitStarted();
     for (String server : List.of("config-in-eureka", "config-in-cluster")) {
       desk.awaitThat(() -> assertThat(desk.get("/instances/" + server)).isNotEmpty());
@@ -167,13 +165,14 @@ class EurekaTest {
     Pom pom = Movers.pom(CLIENT, Pom.cloud("config"));
     Application client =
         Application.compile("mover.Mover", imports ? pom : pom.with(Pom.cloud("bootstrap")));
-    String source = imports ? "--spring.config.import=configserver:" : "--bootstrap=true";
+    String source =
+        imports ? "--spring.config.import=configserver:" : "--spring.cloud.bootstrap.enabled=true";
     long temporaryBefore = temporaryMembers();
 
-    try (ApplicationProcess ahead = startConfigClient(client, source, "config-in-eureka");
-        ApplicationProcess behind = startConfigClient(client, source, "config-in-cluster");
+    try (ApplicationProcess ahead = movers.startConfigClient(client, "config-in-eureka", source);
+        ApplicationProcess behind = movers.startConfigClient(client, "config-in-cluster", source);
         ApplicationProcess moved =
-            startConfigClient(client, source, "config-in-cluster", WITHOUT_EUREKA)) {
+            movers.startConfigClient(client, "config-in-cluster", source, WITHOUT_EUREKA)) {
       assertThat(ahead.awaitStarted().get("/property/colour")).isEqualTo("config-in-eureka");
       assertThat(behind.awaitStarted().get("/property/colour")).isEqualTo("config-in-cluster");
       assertThat(moved.awaitStarted().get("/property/colour")).isEqualTo("config-in-cluster");
@@ -207,26 +206,6 @@ class EurekaTest {
       assertThat(process.awaitLine("The test has the colour")).endsWith("null");
       assertThat(temporaryMembers()).isEqualTo(temporaryBefore);
     }
-  }
-
-  private static void startConfigServer(Application server, String name, String registry) {
-    movers.start(
-        server,
-        name,
-        registry,
-        "--spring.profiles.active=native",
-        "--spring.cloud.config.server.prefix=/settings",
-        "--spring.cloud.config.server.overrides.colour=" + name);
-  }
-
-  private static ApplicationProcess startConfigClient(
-      Application client, String source, String server, String... more) {
-    List<String> arguments = new ArrayList<>(List.of(more));
-    arguments.add(source);
-    arguments.add("--spring.cloud.config.fail-fast=true");
-    arguments.add("--spring.cloud.config.discovery.enabled=true");
-    arguments.add("--spring.cloud.config.discovery.service-id=" + server);
-    return movers.start(client, "shop", arguments.toArray(String[]::new));
   }
 
   private static long temporaryMembers() {

@@ -9,6 +9,7 @@ import java.util.List;
 final class Movers implements AutoCloseable {
 
   static final String WARNING = "lost when that client is switched off";
+  static final String CONFIG_SERVER = "org.springframework.cloud:spring-cloud-config-server";
 
   /** The ports of the member that all others join. */
   final Ports seed = Ports.free();
@@ -42,6 +43,26 @@ final class Movers implements AutoCloseable {
       all.add(own);
     }
     return add(application.start(name, ports, all.toArray(String[]::new)));
+  }
+
+  /** Starts a Config Server with a prefix, whose setting {@code colour} is its own name. */
+  ApplicationProcess startConfigServer(Application server, String name, String registry) {
+    return start(
+        server,
+        name,
+        registry,
+        "--spring.profiles.active=native",
+        "--spring.cloud.config.server.prefix=/settings",
+        "--spring.cloud.config.server.overrides.colour=" + name);
+  }
+
+  /** Starts an application that has to find this Config Server by discovery. */
+  ApplicationProcess startConfigClient(Application client, String server, String... more) {
+    List<String> arguments = new ArrayList<>(List.of(more));
+    arguments.add("--spring.cloud.config.fail-fast=true");
+    arguments.add("--spring.cloud.config.discovery.enabled=true");
+    arguments.add("--spring.cloud.config.discovery.service-id=" + server);
+    return start(client, "shop", arguments.toArray(String[]::new));
   }
 
   /** Lets this process end with the others. */

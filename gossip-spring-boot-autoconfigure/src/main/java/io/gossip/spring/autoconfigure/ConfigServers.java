@@ -79,11 +79,15 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
       return elsewhere.get();
     }
     RunningApplication running = RunningApplication.find(environment);
+    boolean isIsolated = StartOfTest.isIsolated(environment, binder);
+    if (running == null && !isIsolated && hasSeeds(binder)) {
+      running = RunningApplication.inCluster(known);
+    }
     List<ServiceInstance> found;
     if (running != null) {
       found = running.instances(serviceId);
       found = found.isEmpty() ? elsewhere.get() : found;
-    } else if (!last.isEmpty() || StartOfTest.isIsolated(environment, binder)) {
+    } else if (!last.isEmpty() || isIsolated) {
       found = elsewhere.get();
     } else if (hasSeeds(binder)) {
       found = searchBoth(serviceId, known, log, elsewhere);

@@ -14,6 +14,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
@@ -50,6 +51,22 @@ final class RunningApplication implements InitializingBean, DisposableBean {
   /** Returns the application for which a search with this environment runs. */
   static @Nullable RunningApplication find(ConfigurableEnvironment ofSearch) {
     return ALL.stream().filter(each -> each.isServedBy(ofSearch)).findFirst().orElse(null);
+  }
+
+  /**
+   * Returns an application of this process whose node runs in the cluster that these properties
+   * name, such as the parent of a context that starts. Its node has the port.
+   */
+  static @Nullable RunningApplication inCluster(Environment properties) {
+    return ALL.stream()
+        .filter(each -> each.node.isRunning())
+        .filter(each -> cluster(each.environment).equals(cluster(properties)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static String cluster(Environment properties) {
+    return properties.getProperty("gossip.cluster-name", "default");
   }
 
   /** The environments of one start are copies that share their property sources. */
