@@ -127,7 +127,10 @@ public sealed interface MembershipEvent {
     }
   }
 
-  /** A member has left the cluster on purpose. */
+  /**
+   * A member has left the cluster on purpose. If this node has declared it dead and learns of the
+   * leave only later, the view changes without this event.
+   */
   record Left(Member member) implements MembershipEvent {}
 
   /** A member that had failed or left is no longer remembered. */

@@ -53,6 +53,17 @@ public final class Expectation {
     awaitAll(List.of(new MemberCondition(other, "as left", seen -> seen.status().equals("LEFT"))));
   }
 
+  /** Waits until all list a dead member as left. No event says so, so they are asked for views. */
+  public void seesLeftAfterAll(Node other) {
+    Awaitility.await()
+        .atMost(time)
+        .untilAsserted(
+            () -> {
+              nodes.forEach(node -> node.does("view"));
+              new Expectation(nodes, Duration.ofSeconds(1)).seesLeft(other);
+            });
+  }
+
   private static MemberCondition aliveAt(Node other, String address) {
     return new MemberCondition(
         other,

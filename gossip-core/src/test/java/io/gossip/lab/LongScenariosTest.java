@@ -28,6 +28,22 @@ class LongScenariosTest {
   }
 
   @Test
+  void memberThatWasCutOffLearnsThatAnotherHasLeft(Lab lab) {
+    Cluster cluster = lab.cluster(node -> node.key(Lab.KEY), "oak", "elm", "ash");
+    Node elm = cluster.node("elm");
+    Node ash = cluster.node("ash");
+    Firewall firewall = lab.firewall(cluster.only("ash"), cluster.only("oak", "elm"));
+    firewall.drops();
+    elm.leave();
+    ash.within(ofSeconds(90)).seesDead(elm);
+
+    firewall.opens();
+
+    cluster.only("oak", "ash").within(ofSeconds(30)).seesEachOther();
+    ash.within(ofSeconds(15)).seesLeftAfterAll(elm);
+  }
+
+  @Test
   void machineMayChangeItsAddressAgainAndAgain(Lab lab) {
     Cluster cluster = lab.cluster("oak", "elm", "ash", "fir", "yew");
     Node yew = cluster.node("yew");

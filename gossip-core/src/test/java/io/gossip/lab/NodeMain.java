@@ -75,6 +75,7 @@ final class NodeMain {
               .revoke(
                   Revocation.member(words[1], Instant.now().plusSeconds(Long.parseLong(words[2]))));
       case "knows" -> say("KNOWS " + knowledge());
+      case "view" -> say(text(node.members()).strip());
       case "phase" -> say("PHASE " + node.phase());
       case "links" -> {
         SwimReport report = node.report().toCompletableFuture().join().swim();
