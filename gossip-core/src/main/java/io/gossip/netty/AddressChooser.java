@@ -9,6 +9,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +48,7 @@ final class AddressChooser {
   private static final Logger log = LoggerFactory.getLogger(AddressChooser.class);
 
   private final AddressPreference preference;
+  private final List<Pattern> ignoredInterfaces;
   private final SeedResolver resolver;
   private final Function<InetSocketAddress, @Nullable InetAddress> route;
   private final Supplier<List<LocalAddress>> localAddresses;
@@ -68,6 +70,7 @@ final class AddressChooser {
       Supplier<List<LocalAddress>> localAddresses,
       Predicate<InetAddress> isLocal) {
     this.preference = preference;
+    this.ignoredInterfaces = preference.ignoredInterfaces().stream().map(Pattern::compile).toList();
     this.resolver = resolver;
     this.route = route;
     this.localAddresses = localAddresses;
@@ -112,29 +115,33 @@ final class AddressChooser {
 
   /**
    * Chooses again while the node runs, without asking a name server. If other members are known,
-   * the address must be on the route to one of them.
+   * the address must be on the route to one of them. As at the start, only the route to a seed can
+   * lead to an ignored interface: the seeds are the operator's choice, the members are not.
    *
+   * @param isUsable whether the present address still serves other machines. If not, members that
+   *     are behind ignored interfaces, such as containers, get an address of another interface
    * @return {@code null} if this machine has no address now that others can use
    */
-  @Nullable AdvertisedAddress chooseAgain(List<InetSocketAddress> others) {
+  @Nullable AdvertisedAddress chooseAgain(
+      List<InetSocketAddress> others, Collection<InetSocketAddress> seeds, boolean isUsable) {
     List<LocalAddress> candidates = candidates();
-    AdvertisedAddress found = inPreferredNetwork(candidates);
-    if (found != null) {
-      return found;
+    AdvertisedAddress preferred = inPreferredNetwork(candidates);
+    if (preferred != null) {
+      return preferred;
     }
-    return others.isEmpty() ? onInterface(candidates) : towards(others);
-  }
-
-  /** Returns this machine's address on the route to the first of these that has a route. */
-  @Nullable AdvertisedAddress towards(List<InetSocketAddress> others) {
+    boolean hasIgnoredRoute = false;
     for (InetSocketAddress other : others) {
       InetAddress local = isWanted(other.getAddress()) ? route.apply(other) : null;
-      if (local != null && !local.isAnyLocalAddress() && !local.isLoopbackAddress()) {
+      if (local == null || local.isAnyLocalAddress() || local.isLoopbackAddress()) {
+        continue;
+      }
+      if (!isIgnored(local) || seeds.stream().map(route).anyMatch(local::equals)) {
         return new AdvertisedAddress(
             local, "this machine's address on the route to " + other.getAddress().getHostAddress());
       }
+      hasIgnoredRoute = true;
     }
-    return null;
+    return others.isEmpty() || (hasIgnoredRoute && !isUsable) ? onInterface(candidates) : null;
   }
 
   /**
@@ -223,12 +230,19 @@ final class AddressChooser {
   }
 
   private List<LocalAddress> candidates() {
-    List<Pattern> ignored = preference.ignoredInterfaces().stream().map(Pattern::compile).toList();
     return localAddresses.get().stream()
         .filter(LocalAddress::canBeAnnounced)
-        .filter(a -> isWanted(a.address()))
-        .filter(a -> ignored.stream().noneMatch(p -> p.matcher(a.interfaceName()).matches()))
+        .filter(a -> isWanted(a.address()) && !isIgnored(a))
         .toList();
+  }
+
+  private boolean isIgnored(InetAddress address) {
+    return localAddresses.get().stream()
+        .anyMatch(a -> IpAddresses.plain(a.address()).equals(address) && isIgnored(a));
+  }
+
+  private boolean isIgnored(LocalAddress address) {
+    return ignoredInterfaces.stream().anyMatch(p -> p.matcher(address.interfaceName()).matches());
   }
 
   private @Nullable AdvertisedAddress inPreferredNetwork(List<LocalAddress> candidates) {

@@ -123,7 +123,9 @@ final class AddressMonitor {
       others.addAll(seeds.values());
     }
     if (now.getAddress().isLoopbackAddress()) {
-      return isChosen && !others.isEmpty() && change(chooser.chooseAgain(others), "");
+      return isChosen
+          && !others.isEmpty()
+          && change(chooser.chooseAgain(others, seeds.values(), false), "");
     }
     if (chooser.isHere(now)) {
       checksSinceLoss = 0;
@@ -132,10 +134,13 @@ final class AddressMonitor {
       return isChosen
           && isAlone
           && !others.isEmpty()
-          && change(chooser.chooseAgain(others), "No other member is heard at " + host(now) + ". ");
+          && change(
+              chooser.chooseAgain(others, seeds.values(), true),
+              "No other member is heard at " + host(now) + ". ");
     }
     if (change(
-        isChosen ? chooser.chooseAgain(others) : resolvedHost(chooser), LOST + host(now) + ". ")) {
+        isChosen ? chooser.chooseAgain(others, seeds.values(), false) : resolvedHost(chooser),
+        LOST + host(now) + ". ")) {
       return true;
     }
     warnOfLoss(now);
@@ -153,18 +158,19 @@ final class AddressMonitor {
 
   /**
    * Handles the request of another process to join. The first request from another machine shows
-   * which address of this machine is on the route to it.
+   * which address of this machine is on the route to it, unless that is one of an ignored
+   * interface.
    *
    * @return whether the node announces another address from now on
    */
   boolean joinRequestedFrom(InetSocketAddress joiner, Membership view) {
-    boolean isOpen =
-        view.members().size() == 1 || announced.address.getAddress().isLoopbackAddress();
+    boolean isLoopback = announced.address.getAddress().isLoopbackAddress();
+    boolean isOpen = view.members().size() == 1 || isLoopback;
     return chooser != null
         && isChosen
         && isOpen
         && !joiner.getAddress().isLoopbackAddress()
-        && change(chooser.chooseAgain(List.of(joiner)), "");
+        && change(chooser.chooseAgain(List.of(joiner), seeds.values(), !isLoopback), "");
   }
 
   private boolean change(@Nullable AdvertisedAddress found, String reason) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param preferredNetworks in order of preference, IPv4 or IPv6: CIDRs ({@code 10.0.0.0/8}), or, as
  *     in Spring Cloud's InetUtils, beginnings of addresses ({@code 192.168}) and regular
  *     expressions for addresses; may be empty
- * @param ignoredInterfaces regular expressions; an interface whose name matches one is never
- *     announced
+ * @param ignoredInterfaces regular expressions; an interface whose name matches one is announced
+ *     only if the route to a seed leads through it
  * @param family the kind of address to announce
  */
 public record AddressPreference(

@@ -103,6 +103,59 @@ class AddressMonitorTest {
   }
 
   @Test
+  void joinerCannotMoveASeedToAnIgnoredInterface() {
+    has("10.44.0.1");
+    has("docker0", "172.17.0.1");
+    routes.put("172.17.0.2", "172.17.0.1");
+    AddressMonitor monitor = monitor(AddressPreference.automatic(), "10.44.0.1", true);
+
+    assertThat(monitor.joinRequestedFrom(at("172.17.0.2"), view("10.44.0.1"))).isFalse();
+    assertThat(monitor.checkAddress(Phase.ISOLATED, view("10.44.0.1", "172.17.0.2"))).isFalse();
+    assertThat(monitor.address()).isEqualTo(at("10.44.0.1"));
+  }
+
+  @Test
+  void joinerBehindAnIgnoredInterfaceMovesASeedFromLoopbackToAnInterfaceThatIsNotIgnored() {
+    has("docker0", "172.17.0.1");
+    has("10.44.0.1");
+    routes.put("172.17.0.2", "172.17.0.1");
+    AddressMonitor monitor = monitor(AddressPreference.automatic(), "127.0.0.1", true);
+
+    assertThat(monitor.joinRequestedFrom(at("172.17.0.2"), view("127.0.0.1"))).isTrue();
+    assertThat(monitor.address()).isEqualTo(at("10.44.0.1"));
+  }
+
+  @Test
+  void lostAddressIsNotReplacedByOneOfAnIgnoredInterface() {
+    has("10.44.0.1");
+    AddressMonitor monitor = monitor(AddressPreference.automatic(), "10.44.0.1", true);
+    loses("10.44.0.1");
+    has("docker0", "172.17.0.1");
+    routes.put("172.17.0.2", "172.17.0.1");
+    assertThat(monitor.checkAddress(Phase.JOINED, view("10.44.0.1", "172.17.0.2"))).isFalse();
+
+    has("10.44.0.11");
+
+    assertThat(monitor.checkAddress(Phase.JOINED, view("10.44.0.1", "172.17.0.2"))).isTrue();
+    assertThat(monitor.address()).isEqualTo(at("10.44.0.11"));
+  }
+
+  @Test
+  void ignoredInterfaceThatLeadsToTheOwnSeedIsStillUsed() {
+    has("192.168.1.5");
+    has("utun3", "10.8.0.2");
+    AddressMonitor monitor = monitor(AddressPreference.automatic(), "10.8.0.2", true);
+    monitor.resolved(new Seed("books", PORT), List.of(at("10.44.0.9")));
+    loses("10.8.0.2");
+    has("utun4", "10.8.0.7");
+    routes.put("10.44.0.9", "10.8.0.7");
+    routes.put("10.44.0.1", "10.8.0.7");
+
+    assertThat(monitor.checkAddress(Phase.JOINED, view("10.8.0.2", "10.44.0.1"))).isTrue();
+    assertThat(monitor.address()).isEqualTo(at("10.8.0.7"));
+  }
+
+  @Test
   void seedOnAnotherMachineDecidesWhichAddressIsAnnounced() {
     has("10.44.0.1");
     routes.put("10.44.0.9", "10.44.0.1");
@@ -177,7 +230,11 @@ class AddressMonitorTest {
   }
 
   private void has(String address) {
-    local.add(new LocalAddress("eth" + local.size(), local.size(), true, ip(address), null));
+    has("eth" + local.size(), address);
+  }
+
+  private void has(String interfaceName, String address) {
+    local.add(new LocalAddress(interfaceName, local.size(), true, ip(address), null));
     routes.put(address, address);
   }
 
