@@ -48,6 +48,7 @@ public final class Diagnosis {
   private final LocalMember self;
   private final Isolation isolation;
   private final SeedList seeds;
+  private final DeathClaims deathClaims;
   private final PathProblems paths;
   private final SilentMembers silentMembers;
   private final SwimStats stats;
@@ -66,6 +67,7 @@ public final class Diagnosis {
       LocalMember self,
       Isolation isolation,
       SeedList seeds,
+      DeathClaims deathClaims,
       PathProblems paths) {
     this.period = context.config().probeInterval().toNanos();
     this.pauseWarning = context.config().get(SwimSetting.PAUSE_WARNING).toNanos();
@@ -73,6 +75,7 @@ public final class Diagnosis {
     this.self = self;
     this.isolation = isolation;
     this.seeds = seeds;
+    this.deathClaims = deathClaims;
     this.paths = paths;
     this.stats = context.stats();
     this.silentMembers = new SilentMembers(context);
@@ -123,7 +126,7 @@ public final class Diagnosis {
   /** Returns what separates this node from other members; {@code null} if nothing does. */
   private @Nullable Problem separation(long now) {
     hasJoined |= list.size() > 1;
-    unreachableAt = self.isUnreachable(now) ? now : unreachableAt;
+    unreachableAt = deathClaims.showUnreachable(now) ? now : unreachableAt;
     Problem cut = silentMembers.check(now);
     if (self.phase() == Phase.JOINING) {
       return notJoined(now);
@@ -256,10 +259,11 @@ public final class Diagnosis {
       returns = stats.count(SwimStats.Counter.FALSE_DEATHS);
       otherReturnedAt = now;
     }
-    long death = self.declaredDeadAt();
+    long death = deathClaims.lastAt();
     boolean wasPaused = Math.abs(death - pausedAt) < REPEAT_NANOS;
     boolean wasCut = death - Math.max(separatedAt, otherReturnedAt) < SHOWN_NANOS;
-    if (now - death > SHOWN_NANOS || (!wasPaused && (wasCut || now - death < REPEAT_NANOS))) {
+    if (now - death > SHOWN_NANOS
+        || (!wasPaused && (wasCut || now - death < REPEAT_NANOS || !deathClaims.showDeath()))) {
       return null;
     }
     return own(

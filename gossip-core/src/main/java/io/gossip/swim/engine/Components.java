@@ -10,6 +10,7 @@ import io.gossip.swim.Signer;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimStats;
+import io.gossip.swim.diagnosis.DeathClaims;
 import io.gossip.swim.diagnosis.Diagnosis;
 import io.gossip.swim.diagnosis.PathProblems;
 import io.gossip.swim.join.Admission;
@@ -143,6 +144,7 @@ public final class Components {
   final LastMinuteStats lastMinute;
   final Reporter reporter;
   final Sampling sampling;
+  final DeathClaims deathClaims;
   final Diagnosis diagnosis;
 
   public Components(
@@ -318,9 +320,18 @@ public final class Components {
     reconnecting =
         new Reconnecting(
             context, prober, joining, new LeaveQueries(context, selector, outbox), outbox);
+    deathClaims = new DeathClaims(list);
     MemberNews news =
         new MemberNews(
-            context, isolation, suspicions, reconciler, signatures, prober, antiEntropy, outbox);
+            context,
+            isolation,
+            suspicions,
+            reconciler,
+            signatures,
+            prober,
+            antiEntropy,
+            deathClaims,
+            outbox);
     receiver =
         new Receiver(
             context,
@@ -354,6 +365,7 @@ public final class Components {
             self,
             isolation,
             this.seeds,
+            deathClaims,
             new PathProblems(context, udpChecks, tcpChecks, packetSizes, proxy, signer != null));
     lastMinute = new LastMinuteStats(stats);
     reporter =

@@ -1,6 +1,7 @@
 package io.gossip.swim.engine;
 
 import io.gossip.membership.MemberStatus;
+import io.gossip.swim.diagnosis.DeathClaims;
 import io.gossip.swim.members.CompactTrailEntry.Note;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Isolation;
@@ -29,6 +30,7 @@ final class MemberNews {
   private final Signatures signatures;
   private final Prober prober;
   private final AntiEntropy antiEntropy;
+  private final DeathClaims deathClaims;
   private final Outbox outbox;
 
   MemberNews(
@@ -39,6 +41,7 @@ final class MemberNews {
       Signatures signatures,
       Prober prober,
       AntiEntropy antiEntropy,
+      DeathClaims deathClaims,
       Outbox outbox) {
     this.list = context.list();
     this.isolation = isolation;
@@ -47,6 +50,7 @@ final class MemberNews {
     this.signatures = signatures;
     this.prober = prober;
     this.antiEntropy = antiEntropy;
+    this.deathClaims = deathClaims;
     this.outbox = outbox;
   }
 
@@ -104,6 +108,9 @@ final class MemberNews {
         prober.probeAgain(now, sender); // the answer brings its news and proves the sender
       }
       return;
+    }
+    if (sender != null && update instanceof Update.Dead && update.handle() == list.self().handle) {
+      deathClaims.add(now, sender);
     }
     Reconciler.Outcome outcome = reconciler.apply(now, update, true);
     Peer subject = list.find(update.handle());

@@ -427,7 +427,7 @@ public final class Swim {
 
   /** Returns whether others declared this node dead and do not reach it at its address. */
   public boolean isUnreachable(long now) {
-    return components.self.isUnreachable(now);
+    return components.deathClaims.showUnreachable(now);
   }
 
   /** Returns whether large datagrams do not reach some member, though small ones do. */

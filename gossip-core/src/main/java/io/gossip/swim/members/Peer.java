@@ -326,7 +326,7 @@ public final class Peer {
   }
 
   /** The number that the member adds to the view hash. */
-  long term() {
+  public long term() {
     return ViewHash.of(handle, member.incarnation(), member.stateVersion());
   }
 

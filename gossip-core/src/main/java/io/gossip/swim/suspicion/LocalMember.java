@@ -54,14 +54,6 @@ public final class LocalMember {
    */
   private static final long RENEWAL_PAUSE_NANOS = 1_000_000_000L;
 
-  /**
-   * How long the statement that this node is dead counts. A member that believes it repeats it at
-   * each of its pings.
-   */
-  private static final long DECLARED_DEAD_NANOS = 3_000_000_000L;
-
-  private static final long UNREACHABLE_AFTER_NANOS = 5_000_000_000L;
-
   private final StateWriter writer;
   private final MembershipList list;
   private final Dissemination rumors;
@@ -75,8 +67,6 @@ public final class LocalMember {
   private long startMillis;
   private long startedAt;
   private boolean refusedAsFuture;
-  private long declaredDeadSince;
-  private long declaredDeadAt = Long.MIN_VALUE / 2;
   private int renewals;
   private long renewedAt = Long.MIN_VALUE / 2;
   private Phase phase = Phase.ALONE;
@@ -163,28 +153,6 @@ public final class LocalMember {
     if (!isLeaving() && !isInConflict()) {
       refute(now, list.self().incarnation());
     }
-  }
-
-  /** Notes that another member says that this node is dead. */
-  void declaredDeadByOther(long now) {
-    if (now - declaredDeadAt > DECLARED_DEAD_NANOS) {
-      declaredDeadSince = now;
-    }
-    declaredDeadAt = now;
-  }
-
-  /**
-   * Returns whether others keep saying that this node is dead although it refutes that. Then they
-   * do not reach it at the address that it announces.
-   */
-  public boolean isUnreachable(long now) {
-    return now - declaredDeadAt <= DECLARED_DEAD_NANOS
-        && declaredDeadAt - declaredDeadSince >= UNREACHABLE_AFTER_NANOS;
-  }
-
-  /** Returns when another member last said that this node is dead. */
-  public long declaredDeadAt() {
-    return declaredDeadAt;
   }
 
   /** Returns the address of the process that has this node's id; {@code null} if none has. */

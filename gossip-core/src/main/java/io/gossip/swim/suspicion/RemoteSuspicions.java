@@ -145,7 +145,6 @@ public final class RemoteSuspicions {
       return Outcome.NONE;
     }
     if (peer == list.self()) {
-      self.declaredDeadByOther(now);
       accused(now, update.incarnation(), update.charges());
       return Outcome.NONE;
     }

@@ -4,12 +4,15 @@ import static io.gossip.swim.Clusters.others;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.AddressText;
+import io.gossip.membership.Problem;
 import io.gossip.membership.Problem.Kind;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.Clusters;
+import io.gossip.swim.SingleNodeHarness;
 import io.gossip.swim.ZonedClusters;
+import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -236,6 +239,47 @@ class DiagnosisTest {
           cluster.neverHadAny(cluster.sim.nodes().subList(0, 2));
           cluster.healsWithin(40);
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 8})
+  void memberThatHearsNoOtherGivesNoHealthyMemberAProblemOfItsOwn(int size) {
+    Seeds.each(
+        SEEDS,
+        seed -> {
+          Watched cluster = new Watched(seed, size);
+          SimNode deaf = cluster.sim.node(size - 1);
+          List<SimNode> healthy = others(cluster.sim, deaf);
+          cluster.sim.faults().oneWay(healthy, List.of(deaf));
+          cluster.run(150);
+          cluster.neverHadAny(healthy);
+        });
+  }
+
+  @Test
+  void oneMemberThatRepeatsThatThisNodeIsDeadIsNoProblemWhileOthersDoNot() {
+    SingleNodeHarness harness = new SingleNodeHarness();
+    SingleNodeHarness.Actor isolated = harness.members(2).get(0);
+    for (int second = 0; second < 60; second++) {
+      if (second < 20) {
+        isolated.says(new Update.Dead(harness.self(), second, List.of()));
+      }
+      harness.advanceTime(Duration.ofSeconds(1));
+      assertThat(harness.swim.problems(harness.now())).as("after %d s", second).isEmpty();
+    }
+  }
+
+  @Test
+  void twoMembersThatRepeatThatThisNodeIsDeadShowThatItIsUnreachable() {
+    SingleNodeHarness harness = new SingleNodeHarness();
+    List<SingleNodeHarness.Actor> members = harness.members(3);
+    for (int second = 0; second < 8; second++) {
+      members.get(second % 2).says(new Update.Dead(harness.self(), second, List.of()));
+      harness.advanceTime(Duration.ofSeconds(1));
+    }
+    assertThat(harness.swim.problems(harness.now()))
+        .extracting(Problem::kind)
+        .containsExactly(Kind.ADDRESS_UNREACHABLE);
   }
 
   @Test
