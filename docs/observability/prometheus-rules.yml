@@ -229,6 +229,16 @@ groups:
           description: >-
             A killed process is noticed after seconds instead of at once. Exclude the gossip port from the mesh, as the log (SERVICE_MESH) says.
           runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipservicemesh
+      - alert: GossipKeptApart
+        expr: sum by (gossip_cluster) (gossip_problems{kind="kept-apart"}) > 0
+        for: 5m
+        labels:
+          severity: info
+        annotations:
+          summary: '{{ $value }} members stay apart from a process that has their cluster name'
+          description: >-
+            They met it at a reused address, which their logs (KEPT_APART) name. Give each environment a gossip.cluster-name of its own.
+          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipkeptapart
 
   - name: gossip-detection
     rules:

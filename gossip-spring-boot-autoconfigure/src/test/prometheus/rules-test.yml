@@ -58,6 +58,17 @@ tests:
           - {labels: '{alertname="GossipLargeDatagramsLost"}', value: 1}
           - {labels: '{alertname="GossipServiceMesh"}', value: 1}
 
+  - name: all members that stay apart from a stranger give one alert
+    interval: 1m
+    input_series:
+      - {series: 'gossip_problems{instance="a", kind="kept-apart", member="a"}', values: '1x20'}
+      - {series: 'gossip_problems{instance="b", kind="kept-apart", member="b"}', values: '1x20'}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="GossipKeptApart"}', value: 1}
+
   - name: all callers together give one alert for the member that they avoid
     interval: 1m
     input_series:

@@ -113,8 +113,9 @@ final class EngineInput {
     int incarnation = choices.below(4) == 0 ? (int) choices.nextLong() : 0;
     long sender = plausible.handle(choices.below(MEMBERS));
     int flags = choices.below(2);
+    long addressee = incarnation == 0 ? swim.membership().self().identity().handle() : 0;
     return Packets.of(
-        new Header(1, flags, Packets.CLUSTER_HASH, sender, incarnation, view), messages);
+        new Header(1, flags, Packets.CLUSTER_HASH, sender, incarnation, view), messages, addressee);
   }
 
   private byte[] packetOfAnything() {

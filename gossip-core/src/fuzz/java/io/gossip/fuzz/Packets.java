@@ -40,8 +40,16 @@ final class Packets {
    * Returns a packet with these messages. Messages that break a rule or do not fit are left out.
    */
   static byte[] of(Header header, List<? extends Message> messages) {
+    return of(header, messages, 0);
+  }
+
+  /** Returns such a packet that names its addressee, unless that is 0. */
+  static byte[] of(Header header, List<? extends Message> messages, long addressee) {
     PacketWriter writer = new PacketWriter(Limits.FRAME_BYTES);
     writer.begin(header, Limits.FRAME_BYTES);
+    if (addressee != 0) {
+      writer.addAddressee(addressee);
+    }
     for (Message message : messages) {
       add(writer, message);
     }

@@ -11,6 +11,7 @@ import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
 import io.gossip.wire.NumberList;
 import io.gossip.wire.Payload;
+import io.gossip.wire.Proof;
 import io.gossip.wire.RangeStatus;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.TableEntry;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +98,11 @@ final class PlausibleMessages {
       case DIGEST -> digest(choices);
       case FETCH -> new Message.Fetch(entries(choices, -1));
       case OFFER -> new Message.Offer(entries(choices, 0));
-      case JOIN -> new Message.Join(nonce(choices));
+      case JOIN ->
+          new Message.Join(
+              nonce(choices),
+              false,
+              choices.below(2) == 0 ? OptionalLong.empty() : OptionalLong.of(anyHandle(choices)));
       case JOIN_ACCEPTED -> new Message.JoinAccepted(nonce(choices), choices.next());
       case JOIN_REFUSED ->
           new Message.JoinRefused(
@@ -104,6 +110,14 @@ final class PlausibleMessages {
       case BUSY -> new Message.Busy(nonce(choices), List.of(address(choices), address(choices)));
       case PAGE_REQUEST -> new Message.PageRequest(choices.below(3) == 0 ? 0 : anyHandle(choices));
       case PAGE -> new Message.Page(choices.below(3) == 0 ? 0 : anyHandle(choices));
+      case INTRODUCTION ->
+          new Message.Introduction(
+              nonce(choices),
+              address(choices),
+              List.of(anyHandle(choices)),
+              List.of(address(choices)));
+      case INTRODUCTION_ANSWER ->
+          new Message.IntroductionAnswer(nonce(choices), choices.of(Proof.values()));
       case RANGE ->
           new Message.Range(
               nonce(choices), 0, anyHandle(choices), choices.below(3), 100 * choices.below(3));

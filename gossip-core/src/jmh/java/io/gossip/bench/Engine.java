@@ -65,7 +65,9 @@ final class Engine implements Output {
     for (int i = 1; i < size; i++) {
       Update.Alive member = alive(i, 0);
       members.add(member);
-      swim.receive(0, address(1), packet(0, 1, List.of(member)));
+      // The ping shows that the first record, whose sender is not known yet, is meant for this
+      // node.
+      swim.receive(0, address(1), packet(0, 1, i == 1 ? List.of(member, ping()) : List.of(member)));
     }
     // When the first member asks for rumors, the engine first pings it to verify the sender.
     swim.receive(0, address(1), packet(Header.PULL, 1, List.of(new Message.Nack(1, 1))));

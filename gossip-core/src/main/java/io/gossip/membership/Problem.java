@@ -42,6 +42,8 @@ public record Problem(Kind kind, NodeId member, String description, String remed
     PAUSED,
     /** Other members declared this node dead within the last minute. */
     DECLARED_DEAD,
+    /** This node has met a process at a reused address that may belong to another cluster. */
+    KEPT_APART,
     /** A listener of the application does not return. */
     LISTENER_BLOCKED,
     /** The application does not become ready. */

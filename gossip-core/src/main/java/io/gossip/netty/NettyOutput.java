@@ -6,6 +6,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
 import io.gossip.revocation.RevocationList;
+import io.gossip.swim.Merge;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
@@ -124,6 +125,11 @@ final class NettyOutput implements Output {
     if (joiner != null) {
       joiners.accept(joiner);
     }
+  }
+
+  @Override
+  public void merged(Merge merge) {
+    MergeLog.add(merge);
   }
 
   @Override

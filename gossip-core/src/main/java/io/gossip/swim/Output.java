@@ -71,6 +71,9 @@ public interface Output {
    */
   default void askedToJoin(long stream) {}
 
+  /** Reports that this node and another cluster have become one. */
+  default void merged(Merge merge) {}
+
   /** Returns whether members may have this address. */
   default boolean allows(InetAddress address) {
     return true;

@@ -30,7 +30,7 @@ public final class SwimStats {
      * An answer that no question led to, that comes from the wrong address, or that is too late.
      */
     UNEXPECTED,
-    /** About an unknown member, whose own record is needed first. */
+    /** About an unknown member whose record is needed first, or meant for another process. */
     UNKNOWN,
     /** Refused because of a limit. */
     LIMIT,

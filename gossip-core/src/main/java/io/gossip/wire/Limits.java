@@ -35,6 +35,9 @@ public final class Limits {
   /** Alternatives named in a {@link Message.Busy}. */
   public static final int ALTERNATIVES = 8;
 
+  /** The most members, and the most addresses of seeds, in an introduction. */
+  public static final int INTRODUCED = 256;
+
   /** Bytes of UTF-8 in the detail of a refusal. */
   public static final int DETAIL_BYTES = 256;
 

@@ -2,6 +2,7 @@ package io.gossip.wire;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * A message from one member to another. One packet carries a {@link Header} and any number of
@@ -29,6 +30,8 @@ public sealed interface Message
         Message.Busy,
         Message.PageRequest,
         Message.Page,
+        Message.Introduction,
+        Message.IntroductionAnswer,
         Message.Range,
         Message.RangeAck,
         Message.JournalRoot,
@@ -124,11 +127,16 @@ public sealed interface Message
    *
    * @param isAdditional whether the joiner has just asked another seed, which is expected to
    *     broadcast the news
+   * @param via why the joiner asks at this address: {@link #SEED}, or the handle of a member that
+   *     the receiver must know or be; empty from older versions, which do not say it
    */
-  record Join(long nonce, boolean isAdditional) implements Message {
-    /** Creates the request to the first seed. */
+  record Join(long nonce, boolean isAdditional, OptionalLong via) implements Message {
+    /** Says that the address is a seed of the joiner. */
+    public static final long SEED = 0;
+
+    /** Creates the request of an older version to its first seed. */
     public Join(long nonce) {
-      this(nonce, false);
+      this(nonce, false, OptionalLong.empty());
     }
   }
 
@@ -164,6 +172,26 @@ public sealed interface Message
    * @param last handle of the last member on the page; 0 if no page follows
    */
   record Page(long last) implements Message {}
+
+  /**
+   * Asks a process at a remembered address whether it belongs to the sender's cluster.
+   *
+   * @param address the address that the sender announces
+   * @param members handles of members that the sender knows, active or departed
+   * @param seeds the addresses to which its seeds have just been resolved
+   */
+  record Introduction(
+      long nonce, InetSocketAddress address, List<Long> members, List<InetSocketAddress> seeds)
+      implements Message {
+
+    /** Returns whether an address can be sent. A name server may give any, such as 0.0.0.0. */
+    public static boolean mayHave(InetSocketAddress seed) {
+      return MessageRules.address(seed) == null;
+    }
+  }
+
+  /** Answers an {@link Introduction} with what the two processes have in common. */
+  record IntroductionAnswer(long nonce, Proof proof) implements Message {}
 
   // Range broadcast
 

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the bodies of all messages. It is the counterpart of {@link MessageWriter}. */
@@ -78,7 +79,13 @@ final class MessageReader {
       case DIGEST -> new Message.Digest(in.int64(), in.int64(), digestEntries(in));
       case FETCH -> new Message.Fetch(digestEntries(in));
       case OFFER -> new Message.Offer(digestEntries(in));
-      case JOIN -> new Message.Join(in.int64(), in.skipMarker(MessageWriter.ADDITIONAL));
+      case JOIN ->
+          new Message.Join(
+              in.int64(),
+              in.skipMarker(MessageWriter.ADDITIONAL),
+              in.skipMarker(MessageWriter.VIA)
+                  ? OptionalLong.of(in.int64())
+                  : OptionalLong.empty());
       case JOIN_ACCEPTED ->
           new Message.JoinAccepted(in.int64(), (int) in.varint(Integer.MAX_VALUE));
       case JOIN_REFUSED ->
@@ -87,9 +94,14 @@ final class MessageReader {
               RefusalReason.ofCode(in.int8()),
               in.varint(Limits.MAX_GENERATION),
               in.text(Limits.DETAIL_BYTES));
-      case BUSY -> new Message.Busy(in.int64(), alternatives(in));
+      case BUSY -> new Message.Busy(in.int64(), addresses(in, Limits.ALTERNATIVES));
       case PAGE_REQUEST -> new Message.PageRequest(in.int64());
       case PAGE -> new Message.Page(in.int64());
+      case INTRODUCTION ->
+          new Message.Introduction(
+              in.int64(), in.address(), sums(in), addresses(in, Limits.INTRODUCED));
+      case INTRODUCTION_ANSWER ->
+          new Message.IntroductionAnswer(in.int64(), Proof.ofCode(in.int8()));
       case RANGE ->
           new Message.Range(in.int64(), in.int64(), in.int64(), rangeNumber(in), rangeNumber(in));
       case RANGE_ACK ->
@@ -237,14 +249,14 @@ final class MessageReader {
     return Collections.unmodifiableList(entries);
   }
 
-  private static List<InetSocketAddress> alternatives(ByteSource in)
+  private static List<InetSocketAddress> addresses(ByteSource in, int most)
       throws MalformedPacketException {
-    int count = in.count(Limits.ALTERNATIVES, LEAST_ADDRESS);
-    List<InetSocketAddress> alternatives = new ArrayList<>(count);
+    int count = in.count(most, LEAST_ADDRESS);
+    List<InetSocketAddress> addresses = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      alternatives.add(in.address());
+      addresses.add(in.address());
     }
-    return Collections.unmodifiableList(alternatives);
+    return Collections.unmodifiableList(addresses);
   }
 
   private static int rangeNumber(ByteSource in) throws MalformedPacketException {

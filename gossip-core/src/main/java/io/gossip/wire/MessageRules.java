@@ -19,7 +19,15 @@ final class MessageRules {
   /** Returns a description of the first broken rule, or {@code null} if the message breaks none. */
   static @Nullable String violation(Message message) {
     return switch (MessageType.of(message)) {
-      case PING, WRONG_TARGET, JOIN, PAGE_REQUEST, PAGE, TABLE_ROOT, TABLE_PAGE -> null;
+      case PING,
+          WRONG_TARGET,
+          JOIN,
+          PAGE_REQUEST,
+          PAGE,
+          INTRODUCTION_ANSWER,
+          TABLE_ROOT,
+          TABLE_PAGE ->
+          null;
       case ACK -> version(((Message.Ack) message).held());
       case PING_REQ -> handle(((Message.PingReq) message).target());
       case RELAYED_ACK -> handle(((Message.RelayedAck) message).target());
@@ -43,7 +51,9 @@ final class MessageRules {
       case JOIN_ACCEPTED ->
           ((Message.JoinAccepted) message).members() < 0 ? "a negative count of members" : null;
       case JOIN_REFUSED -> refusal((Message.JoinRefused) message);
-      case BUSY -> alternatives(((Message.Busy) message).alternatives());
+      case BUSY ->
+          addresses(((Message.Busy) message).alternatives(), Limits.ALTERNATIVES, "alternatives");
+      case INTRODUCTION -> introduction((Message.Introduction) message);
       case RANGE -> range((Message.Range) message);
       case RANGE_ACK ->
           isRangeNumber(((Message.RangeAck) message).reached()) ? null : "a count out of range";
@@ -104,7 +114,7 @@ final class MessageRules {
   }
 
   /** Checks that a packet can be sent to this address, and reaches only one host there. */
-  private static @Nullable String address(InetSocketAddress address) {
+  static @Nullable String address(InetSocketAddress address) {
     InetAddress host = address.getAddress();
     if (host == null) {
       return "an unresolved address";
@@ -185,12 +195,21 @@ final class MessageRules {
     return problem == null ? text(refused.detail(), Limits.DETAIL_BYTES) : problem;
   }
 
-  private static @Nullable String alternatives(List<InetSocketAddress> alternatives) {
-    if (alternatives.size() > Limits.ALTERNATIVES) {
-      return "more than " + Limits.ALTERNATIVES + " alternatives";
+  private static @Nullable String introduction(Message.Introduction introduction) {
+    if (introduction.members().size() > Limits.INTRODUCED) {
+      return "more than " + Limits.INTRODUCED + " members";
     }
-    for (int i = 0; i < alternatives.size(); i++) {
-      String problem = address(alternatives.get(i));
+    String problem = address(introduction.address());
+    return problem == null ? addresses(introduction.seeds(), Limits.INTRODUCED, "seeds") : problem;
+  }
+
+  private static @Nullable String addresses(
+      List<InetSocketAddress> addresses, int most, String what) {
+    if (addresses.size() > most) {
+      return "more than " + most + " " + what;
+    }
+    for (int i = 0; i < addresses.size(); i++) {
+      String problem = address(addresses.get(i));
       if (problem != null) {
         return problem;
       }

@@ -27,6 +27,8 @@ public enum MessageType {
   BUSY(51),
   PAGE_REQUEST(52),
   PAGE(53),
+  INTRODUCTION(54),
+  INTRODUCTION_ANSWER(55),
   RANGE(56),
   RANGE_ACK(57),
   JOURNAL_ROOT(64),
@@ -103,6 +105,10 @@ public enum MessageType {
       return PAGE_REQUEST;
     } else if (message instanceof Message.Page) {
       return PAGE;
+    } else if (message instanceof Message.Introduction) {
+      return INTRODUCTION;
+    } else if (message instanceof Message.IntroductionAnswer) {
+      return INTRODUCTION_ANSWER;
     } else if (message instanceof Message.Range) {
       return RANGE;
     } else if (message instanceof Message.RangeAck) {

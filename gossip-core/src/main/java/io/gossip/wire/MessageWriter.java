@@ -25,6 +25,9 @@ final class MessageWriter {
   /** The byte at the end of a Join that goes to an additional seed. */
   static final int ADDITIONAL = 0x41;
 
+  /** The byte before the reason why a Join goes to this address. */
+  static final int VIA = 0x56;
+
   private MessageWriter() {}
 
   static void write(Message message, ByteSink to) {
@@ -100,6 +103,10 @@ final class MessageWriter {
         if (join.isAdditional()) {
           to.int8(ADDITIONAL);
         }
+        if (join.via().isPresent()) {
+          to.int8(VIA);
+          to.int64(join.via().getAsLong());
+        }
       }
       case JOIN_ACCEPTED -> {
         Message.JoinAccepted accepted = (Message.JoinAccepted) message;
@@ -116,6 +123,12 @@ final class MessageWriter {
       case BUSY -> busy((Message.Busy) message, to);
       case PAGE_REQUEST -> to.int64(((Message.PageRequest) message).after());
       case PAGE -> to.int64(((Message.Page) message).last());
+      case INTRODUCTION -> introduction((Message.Introduction) message, to);
+      case INTRODUCTION_ANSWER -> {
+        Message.IntroductionAnswer answer = (Message.IntroductionAnswer) message;
+        to.int64(answer.nonce());
+        to.int8(answer.proof().code);
+      }
       case RANGE -> range((Message.Range) message, to);
       case RANGE_ACK -> {
         Message.RangeAck ack = (Message.RangeAck) message;
@@ -237,11 +250,20 @@ final class MessageWriter {
 
   private static void busy(Message.Busy busy, ByteSink to) {
     to.int64(busy.nonce());
-    List<InetSocketAddress> alternatives = busy.alternatives();
-    to.varint(alternatives.size());
-    for (int i = 0; i < alternatives.size(); i++) {
-      to.address(alternatives.get(i));
-    }
+    addresses(busy.alternatives(), to);
+  }
+
+  private static void introduction(Message.Introduction introduction, ByteSink to) {
+    to.int64(introduction.nonce());
+    to.address(introduction.address());
+    to.varint(introduction.members().size());
+    introduction.members().forEach(to::int64);
+    addresses(introduction.seeds(), to);
+  }
+
+  private static void addresses(List<InetSocketAddress> addresses, ByteSink to) {
+    to.varint(addresses.size());
+    addresses.forEach(to::address);
   }
 
   private static void range(Message.Range range, ByteSink to) {

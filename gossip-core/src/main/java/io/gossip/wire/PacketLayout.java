@@ -22,6 +22,12 @@ final class PacketLayout {
    */
   static final int HEADER_BYTES = 32;
 
+  /**
+   * The type under which a packet names the process that it is meant for. It is written like a
+   * message, so that older versions skip it.
+   */
+  static final int ADDRESSEE_TYPE = 8;
+
   private PacketLayout() {}
 
   /**

@@ -55,8 +55,13 @@ public final class PacketReader {
     List<Message> messages = new ArrayList<>(4);
     int skipped = 0;
     int lost = 0;
+    long addressee = 0;
     while (source.remaining() > 0) {
       try {
+        if (source.skipMarker(PacketLayout.ADDRESSEE_TYPE)) {
+          addressee = addressee(source);
+          continue;
+        }
         Message message = next(source);
         if (message == null) {
           skipped++;
@@ -71,7 +76,7 @@ public final class PacketReader {
         break;
       }
     }
-    return new Packet(header, Collections.unmodifiableList(messages), skipped, lost);
+    return new Packet(header, Collections.unmodifiableList(messages), skipped, lost, addressee);
   }
 
   /**
@@ -105,6 +110,13 @@ public final class PacketReader {
     if (expected != PacketLayout.checksum(packet, checksum)) {
       throw new MalformedPacketException(Reason.CHECKSUM, "a packet damaged on its way");
     }
+  }
+
+  private static long addressee(ByteSource source) throws MalformedPacketException {
+    int end = source.limitTo((int) source.varint(Limits.FRAME_BYTES));
+    long handle = source.int64();
+    source.restoreLimit(end);
+    return handle;
   }
 
   /** Reads the next message. Returns {@code null} if its type or its table is unknown. */

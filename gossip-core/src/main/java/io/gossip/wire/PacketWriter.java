@@ -23,6 +23,9 @@ public final class PacketWriter {
   /** The number of bytes that a signature adds to an update. */
   public static final int SIGNATURE_OVERHEAD = 1 + Signature.BYTES;
 
+  /** The number of bytes with which a packet names its addressee: type, length and handle. */
+  public static final int ADDRESSEE_BYTES = 1 + 1 + Long.BYTES;
+
   private final ByteBuffer buffer;
   private final ByteSink sink;
   private final CRC32C checksum = new CRC32C();
@@ -96,6 +99,20 @@ public final class PacketWriter {
     MessageWriter.write(message, sink);
     count++;
     return true;
+  }
+
+  /**
+   * Names the process that the packet is meant for, if there is room. It does not count as a
+   * message.
+   *
+   * @throws IllegalStateException if no packet was begun
+   */
+  public void addAddressee(long handle) {
+    if (remaining() >= ADDRESSEE_BYTES) {
+      sink.int8(PacketLayout.ADDRESSEE_TYPE);
+      sink.varint(Long.BYTES);
+      sink.int64(handle);
+    }
   }
 
   /**

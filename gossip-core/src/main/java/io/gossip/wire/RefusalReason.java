@@ -20,7 +20,9 @@ public enum RefusalReason {
   /** The request was not understood. */
   MALFORMED(7),
   /** The joiner has not proved that it may use its id, or it is not allowed to join. */
-  IDENTITY(8);
+  IDENTITY(8),
+  /** The joiner has found the address only, and may belong to another cluster of the same name. */
+  STRANGER(9);
 
   private final int code;
 

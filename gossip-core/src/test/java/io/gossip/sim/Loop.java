@@ -326,6 +326,7 @@ final class Loop {
     if (view.self() != self) {
       self = view.self();
       world.historyOfMembers().addOwnRecord(node.spec().config().cluster(), self, swim.stats());
+      world.environments.add(node.spec(), self);
     }
     checker.checkView(world.now(), view, swim.phase());
     if (deathInvariants != null) {

@@ -33,7 +33,8 @@ final class NodeDefaults {
         seeds(),
         config,
         Duration.ZERO,
-        Duration.ZERO);
+        Duration.ZERO,
+        "");
   }
 
   private List<Seed> seeds() {

@@ -3,6 +3,7 @@ package io.gossip.sim;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.swim.Merge;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * whole list with its expectations.
  */
 public final class RecordingOutput implements Output {
+  /** The merges that were reported. */
+  public final List<Merge> merges = new ArrayList<>();
+
   private final PacketReader reader;
   private final List<Effect> effects = new ArrayList<>();
   private final Map<Long, InetSocketAddress> ends = new LinkedHashMap<>();
@@ -132,6 +136,11 @@ public final class RecordingOutput implements Output {
   @Override
   public void refused(@Nullable InetSocketAddress source, Misconduct misconduct, String detail) {
     effects.add(new Effect.Refused(source, misconduct, detail));
+  }
+
+  @Override
+  public void merged(Merge merge) {
+    merges.add(merge);
   }
 
   @Override

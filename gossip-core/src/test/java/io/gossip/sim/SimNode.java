@@ -10,6 +10,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.membership.TrailEntry;
+import io.gossip.swim.Merge;
 import io.gossip.swim.Signer;
 import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimReport;
@@ -49,6 +50,7 @@ public final class SimNode {
   private final @Nullable SimCipher cipher;
   private final List<Published> events = new ArrayList<>();
   private final Set<InetSocketAddress> misconductSources = new LinkedHashSet<>();
+  private final List<Merge> merges = new ArrayList<>();
   private NodeSpec spec;
   private int slot = -1;
   private boolean running = true;
@@ -83,6 +85,7 @@ public final class SimNode {
     world
         .historyOfMembers()
         .addOwnRecord(spec.config().cluster(), swim.membership().self(), swim.stats());
+    world.environments.add(spec, swim.membership().self());
   }
 
   private void wake() {
@@ -173,6 +176,11 @@ public final class SimNode {
 
   void addMisconductSource(InetSocketAddress source) {
     misconductSources.add(source);
+  }
+
+  /** Returns the merges that it has reported. */
+  public List<Merge> merges() {
+    return merges;
   }
 
   /** Returns whether it has been neither killed nor stopped. */

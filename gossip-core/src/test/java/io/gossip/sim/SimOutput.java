@@ -5,6 +5,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
+import io.gossip.swim.Merge;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
@@ -194,6 +195,11 @@ final class SimOutput implements Output {
     } else {
       world.resolve(node, seed);
     }
+  }
+
+  @Override
+  public void merged(Merge merge) {
+    node.merges().add(merge);
   }
 
   @Override

@@ -44,6 +44,7 @@ final class SimWorld {
   private final List<FalseDeath> falseDeaths = new ArrayList<>();
   final MessageLedger ledger = new MessageLedger();
   final WriteLedger writes = new WriteLedger();
+  final Environments environments = new Environments();
   private int fullWatchShare = 1;
   private boolean keepsEvents = true;
   private int started;
@@ -176,6 +177,7 @@ final class SimWorld {
   }
 
   void published(SimNode observer, MembershipEvent event) {
+    environments.check(observer.spec(), event.member());
     if (event instanceof MembershipEvent.Failed failed) {
       SimNode victim = slots.runningAs(failed.member());
       if (victim != null) {

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,6 +114,12 @@ public final class SingleNodeHarness {
     /** Whether its packets say that its view differs from the view of the node under test. */
     public boolean disagrees;
 
+    /** Whether its packets with records name the node under test, as older versions do not. */
+    public boolean namesReceiver = true;
+
+    /** The protocol versions that it announces. */
+    public ProtocolRange protocol = new ProtocolRange(1, 1);
+
     /** Whether it answers a ping-req with a nack. */
     public boolean nacks = true;
 
@@ -131,7 +138,7 @@ public final class SingleNodeHarness {
 
     public Update.Alive alive(int inIncarnation) {
       Update.Alive plain =
-          new Update.Alive(id, generation, inIncarnation, address, "", new ProtocolRange(1, 1), 0);
+          new Update.Alive(id, generation, inIncarnation, address, "", protocol, 0);
       Signer own = signer;
       return own == null ? plain : signed(plain, own);
     }
@@ -208,6 +215,9 @@ public final class SingleNodeHarness {
           throw new IllegalArgumentException("no room for " + message);
         }
       }
+      if (namesReceiver && Stream.of(messages).anyMatch(Update.Alive.class::isInstance)) {
+        writer.addAddressee(self());
+      }
       return writer.finish();
     }
 
@@ -260,7 +270,11 @@ public final class SingleNodeHarness {
 
   /** Adds an actor that is not known yet. */
   public Actor stranger(String name) {
-    InetSocketAddress place = Simulation.address(actors.size() + 1);
+    return stranger(name, Simulation.address(actors.size() + 1));
+  }
+
+  /** Adds such an actor at this address. */
+  public Actor stranger(String name, InetSocketAddress place) {
     Actor actor = new Actor(name, place);
     actors.put(place, actor);
     return actor;
@@ -299,6 +313,11 @@ public final class SingleNodeHarness {
   /** Makes the application refuse members at this address. */
   void refuseMembersAt(InetSocketAddress place) {
     output.refuseMembersAt(place);
+  }
+
+  /** Returns the merges that the node has reported. */
+  public List<Merge> merges() {
+    return output.merges;
   }
 
   /** The handle of the node under test. */

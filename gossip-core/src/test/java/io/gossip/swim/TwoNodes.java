@@ -109,6 +109,7 @@ public final class TwoNodes {
     public void learns(Update... updates) {
       for (int from = 0; from < updates.length; from += TOLD_AT_ONCE) {
         writer.begin(new Header(1, 0, Header.clusterHash("default"), 99, 0, 0), Limits.FRAME_BYTES);
+        writer.addAddressee(swim.membership().self().identity().handle());
         for (int i = from; i < Math.min(updates.length, from + TOLD_AT_ONCE); i++) {
           if (!writer.add(updates[i])) {
             throw new IllegalArgumentException("no room for " + updates[i]);

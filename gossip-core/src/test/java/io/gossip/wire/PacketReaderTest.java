@@ -92,6 +92,15 @@ class PacketReaderTest {
   }
 
   @Test
+  void addresseeIsReadWhereverItStandsAndIsNoMessage() throws MalformedPacketException {
+    Packet named = new Packet(Samples.HEADER, List.of(PAGE), 0, 0, 9);
+
+    assertThat(readTail("08 08 0000000000000009" + PAGE_HEX)).isEqualTo(named);
+    assertThat(readTail(PAGE_HEX + "08 09 0000000000000009 ff")).isEqualTo(named);
+    assertThat(readTail(PAGE_HEX + "08 01 09").lost()).isOne();
+  }
+
+  @Test
   void messagesOfAnUnknownTableAreSkippedWhateverTheirBodiesAre() throws MalformedPacketException {
     String root = "50 09 03 0000000000000001";
     String entry = "51 03 03 ffff";

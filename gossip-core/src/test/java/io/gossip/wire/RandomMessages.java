@@ -56,7 +56,9 @@ public final class RandomMessages {
       case DIGEST -> digest();
       case FETCH -> new Message.Fetch(entries(-1));
       case OFFER -> new Message.Offer(entries(0));
-      case JOIN -> new Message.Join(random.nextLong(), random.nextBoolean());
+      case JOIN ->
+          new Message.Join(
+              random.nextLong(), random.nextBoolean(), random.longs(random.nextInt(2)).findAny());
       case JOIN_ACCEPTED -> new Message.JoinAccepted(random.nextLong(), random.nextInt() >>> 1);
       case JOIN_REFUSED ->
           new Message.JoinRefused(
@@ -67,6 +69,14 @@ public final class RandomMessages {
       case BUSY -> new Message.Busy(random.nextLong(), addresses());
       case PAGE_REQUEST -> new Message.PageRequest(random.nextLong());
       case PAGE -> new Message.Page(random.nextLong());
+      case INTRODUCTION ->
+          new Message.Introduction(
+              random.nextLong(),
+              address(),
+              random.longs(random.nextInt(9)).boxed().toList(),
+              addresses());
+      case INTRODUCTION_ANSWER ->
+          new Message.IntroductionAnswer(random.nextLong(), any(Proof.values()));
       case RANGE ->
           new Message.Range(
               random.nextLong(),

@@ -88,6 +88,8 @@ final class Samples {
         new Message.Busy(NONCE, List.of(IPV4, IPV6)),
         new Message.PageRequest(BOB),
         new Message.Page(ALICE),
+        new Message.Introduction(NONCE, IPV4, List.of(ALICE, BOB), List.of(IPV6)),
+        new Message.IntroductionAnswer(NONCE, Proof.SEED),
         new Message.Range(NONCE, BOB, ALICE, 7, 3_000),
         new Message.RangeAck(NONCE, RangeStatus.DONE, 8),
         new Message.JournalRoot(List.of(NONCE)),

@@ -10,6 +10,7 @@ import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimSetting;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.join.SeedList;
+import io.gossip.swim.join.Strangers;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Isolation;
 import io.gossip.swim.members.MembershipList;
@@ -48,6 +49,7 @@ public final class Diagnosis {
   private final LocalMember self;
   private final Isolation isolation;
   private final SeedList seeds;
+  private final Strangers strangers;
   private final DeathClaims deathClaims;
   private final PathProblems paths;
   private final SilentMembers silentMembers;
@@ -67,6 +69,7 @@ public final class Diagnosis {
       LocalMember self,
       Isolation isolation,
       SeedList seeds,
+      Strangers strangers,
       DeathClaims deathClaims,
       PathProblems paths) {
     this.period = context.config().probeInterval().toNanos();
@@ -75,6 +78,7 @@ public final class Diagnosis {
     this.self = self;
     this.isolation = isolation;
     this.seeds = seeds;
+    this.strangers = strangers;
     this.deathClaims = deathClaims;
     this.paths = paths;
     this.stats = context.stats();
@@ -119,6 +123,10 @@ public final class Diagnosis {
     Problem death = wrongDeath(now);
     if (death != null) {
       problems.add(death);
+    }
+    List<InetSocketAddress> apart = strangers.addresses(now);
+    if (!apart.isEmpty()) {
+      problems.add(keptApart(apart));
     }
     return problems;
   }
@@ -274,6 +282,17 @@ public final class Diagnosis {
             + (wasPaused
                 ? ". To allow longer pauses, raise gossip.swim.unresponsive-floor at all members"
                 : ""));
+  }
+
+  private Problem keptApart(List<InetSocketAddress> addresses) {
+    return own(
+        Kind.KEPT_APART,
+        "This node stays apart from "
+            + Names.first(addresses.stream().map(AddressText::of).toList())
+            + ". They have the same cluster name and met because an address was reused, but no"
+            + " common member or common seed address shows that they belong together",
+        "If these are two environments, give each a gossip.cluster-name of its own. If they are"
+            + " one, add a running member of the other side to gossip.seeds");
   }
 
   private Problem own(Kind kind, String description, String remedy) {

@@ -15,6 +15,7 @@ import io.gossip.swim.diagnosis.Diagnosis;
 import io.gossip.swim.diagnosis.PathProblems;
 import io.gossip.swim.join.Admission;
 import io.gossip.swim.join.FormerMembers;
+import io.gossip.swim.join.Introductions;
 import io.gossip.swim.join.JoinRules;
 import io.gossip.swim.join.Joining;
 import io.gossip.swim.join.SeedList;
@@ -125,6 +126,7 @@ public final class Components {
   final AntiEntropy antiEntropy;
   final GossipRounds rounds;
   final Joining joining;
+  final Introductions introductions;
   final SeedList seeds;
   final FormerMembers formerMembers;
   final Admission admission;
@@ -252,7 +254,10 @@ public final class Components {
     EngineContext checking = context.withRandom(new MeasurementRandom(~handle));
     UdpChecks udpChecks = new UdpChecks(checking, outbox);
     TcpChecks tcpChecks = new TcpChecks(checking, outbox);
-    joining = new Joining(context, self, signatures, streams, outbox);
+    JoinParts joins = new JoinParts(context, seeds, self, tombstones, signatures, streams, outbox);
+    joining = joins.joining;
+    introductions = joins.introductions;
+    this.seeds = joins.seeds;
     prober =
         new Prober(
             context,
@@ -265,7 +270,7 @@ public final class Components {
             health,
             times,
             new ProbePaths(config, selector, streamPings, hold, times, udpChecks, outbox),
-            joining,
+            introductions,
             packetSizeProbes);
     suspicions.finalProbes(prober);
     udpChecks.prober((peer, now) -> prober.verify(now, peer));
@@ -273,7 +278,6 @@ public final class Components {
     failureReports = new FailureReports(trails, prober, stats);
     relays = new Relays(context, roundTrips, outbox);
     formerMembers = new FormerMembers(context, streamPings, joining);
-    this.seeds = new SeedList(context, seeds, self, joining);
     antiEntropy =
         new AntiEntropy(
             measuring,
@@ -290,7 +294,7 @@ public final class Components {
             context,
             this.seeds,
             tombstones,
-            new JoinRules(context, self, departedCleanup, signatures, records),
+            new JoinRules(context, self, departedCleanup, signatures, records, joins.proofs),
             signatures,
             records,
             reconciler,
@@ -319,7 +323,12 @@ public final class Components {
     stateBroadcast = new Announcement(config, broadcasts);
     reconnecting =
         new Reconnecting(
-            context, prober, joining, new LeaveQueries(context, selector, outbox), outbox);
+            context,
+            prober,
+            introductions,
+            joins.strangers,
+            new LeaveQueries(context, selector, outbox),
+            outbox);
     deathClaims = new DeathClaims(list);
     MemberNews news =
         new MemberNews(
@@ -337,6 +346,7 @@ public final class Components {
             context,
             self,
             idConflict,
+            new Addressing(list, joins.proofs),
             news,
             new PingAnswers(context, self, repliesToDeparted, prober, reconnecting, outbox),
             prober,
@@ -353,7 +363,7 @@ public final class Components {
             news,
             streams,
             streamPings,
-            joining,
+            joins,
             admission,
             links,
             incomingLinks,
@@ -365,6 +375,7 @@ public final class Components {
             self,
             isolation,
             this.seeds,
+            joins.strangers,
             deathClaims,
             new PathProblems(context, udpChecks, tcpChecks, packetSizes, proxy, signer != null));
     lastMinute = new LastMinuteStats(stats);
@@ -431,7 +442,10 @@ public final class Components {
         prober.underWay(),
         relays.underWay(),
         list.suspicions(),
-        streamPings.underWay() + joining.underWay() + admission.underWay(),
+        streamPings.underWay()
+            + joining.underWay()
+            + introductions.underWay()
+            + admission.underWay(),
         links.size() + incomingLinks.size(),
         timers.size(),
         tombstones.size());

@@ -48,10 +48,10 @@ final class PingAnswers {
    * Answers a ping. The answer to a member carries rumors. Other nodes get no more bytes than they
    * sent.
    */
-  void answer(long now, InetSocketAddress from, @Nullable Peer sender, Ping ping) {
+  void answer(long now, InetSocketAddress from, Header header, @Nullable Peer sender, Ping ping) {
     if (ping.target() != 0 && ping.target() != list.self().handle) {
       outbox.sendBare(now, from, new WrongTarget(ping.nonce(), ping.target()));
-      reconnecting.pingedForPrevious(now, from);
+      reconnecting.pingedForPrevious(now, from, header.sender());
       return;
     }
     if (sender != null) {

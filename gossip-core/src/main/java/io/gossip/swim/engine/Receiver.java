@@ -52,6 +52,7 @@ final class Receiver {
   private final LocalMember self;
   private final IdConflictCheck idConflict;
   private final MembershipList list;
+  private final Addressing addressing;
   private final MemberNews news;
   private final PingAnswers pingAnswers;
   private final Prober prober;
@@ -69,6 +70,7 @@ final class Receiver {
       EngineContext context,
       LocalMember self,
       IdConflictCheck idConflict,
+      Addressing addressing,
       MemberNews news,
       PingAnswers pingAnswers,
       Prober prober,
@@ -82,6 +84,7 @@ final class Receiver {
     this.self = self;
     this.idConflict = idConflict;
     this.list = context.list();
+    this.addressing = addressing;
     this.news = news;
     this.pingAnswers = pingAnswers;
     this.prober = prober;
@@ -140,6 +143,7 @@ final class Receiver {
     if (sender != null) {
       news.heard(now, sender, header, isOnlyNews);
     }
+    Addressing.Meant meant = addressing.check(now, packet);
     List<Message> messages = packet.messages();
     @Nullable Ping ping = null;
     boolean answers = false;
@@ -149,6 +153,8 @@ final class Receiver {
       Message message = messages.get(i);
       if (message instanceof Ping asked) {
         ping = asked;
+      } else if (message instanceof Update update && !meant.allows(update)) {
+        stats.drop(Drop.UNKNOWN);
       } else if (!BroadcastReceiver.handles(message)) {
         answers |= message instanceof Ack;
         long before = list.viewHash();
@@ -175,7 +181,7 @@ final class Receiver {
         (ping == null || sender == null)
             && pingAnswers.tellIfDeparted(now, from, header, length, ping != null);
     if (ping != null && !told) {
-      pingAnswers.answer(now, from, sender, ping);
+      pingAnswers.answer(now, from, header, sender, ping);
     }
     if (sender != null && sender.isActive() && !self.isLeaving()) {
       news.compareViews(now, sender, header.pulls(), ping == null);
@@ -215,7 +221,7 @@ final class Receiver {
     } else if (message instanceof Ack ack) {
       acked(now, from, sender, header, ack);
     } else if (message instanceof WrongTarget wrong) {
-      reconnecting.newProcessAnswered(now, from);
+      reconnecting.newProcessAnswered(now, from, header.sender());
       // Where members sign, any node that knows the nonce could send this, so only TCP counts.
       expect(!news.mustBeSigned() && prober.wrongTarget(now, wrong.nonce(), from));
     } else if (message instanceof JoinRefused refusal && sender != null && sender.isActive()) {

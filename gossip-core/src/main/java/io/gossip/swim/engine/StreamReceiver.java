@@ -6,7 +6,10 @@ import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.join.Admission;
+import io.gossip.swim.join.IntroductionAnswers;
+import io.gossip.swim.join.Introductions;
 import io.gossip.swim.join.Joining;
+import io.gossip.swim.join.Strangers;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.PacketOrigin;
@@ -19,6 +22,8 @@ import io.gossip.wire.Header;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Busy;
+import io.gossip.wire.Message.Introduction;
+import io.gossip.wire.Message.IntroductionAnswer;
 import io.gossip.wire.Message.Join;
 import io.gossip.wire.Message.JoinAccepted;
 import io.gossip.wire.Message.JoinRefused;
@@ -37,8 +42,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles what happens on streams. Pings, joins, pages and watch links each have a stream of their
- * own.
+ * Handles what happens on streams. Pings, introductions, joins and watch links each have a stream
+ * of their own.
  */
 final class StreamReceiver {
 
@@ -49,6 +54,9 @@ final class StreamReceiver {
   private final StreamPings streamPings;
   private final Joining joining;
   private final Admission admission;
+  private final Introductions introductions;
+  private final IntroductionAnswers introductionAnswers;
+  private final Strangers strangers;
   private final WatchLinks links;
   private final IncomingWatchLinks incomingLinks;
   private final Outbox outbox;
@@ -62,7 +70,7 @@ final class StreamReceiver {
       MemberNews news,
       Streams streams,
       StreamPings streamPings,
-      Joining joining,
+      JoinParts joins,
       Admission admission,
       WatchLinks links,
       IncomingWatchLinks incomingLinks,
@@ -73,7 +81,10 @@ final class StreamReceiver {
     this.news = news;
     this.streams = streams;
     this.streamPings = streamPings;
-    this.joining = joining;
+    this.joining = joins.joining;
+    this.introductions = joins.introductions;
+    this.introductionAnswers = joins.introductionAnswers;
+    this.strangers = joins.strangers;
     this.admission = admission;
     this.links = links;
     this.incomingLinks = incomingLinks;
@@ -99,6 +110,9 @@ final class StreamReceiver {
       }
       return;
     }
+    if (!messages.isEmpty() && messages.get(0) instanceof Page) {
+      joining.pageArrived(now, stream, packet.header().sender(), messages);
+    }
     for (int i = 0; i < messages.size(); i++) {
       handle(now, stream, packet.header(), messages.get(i));
     }
@@ -122,8 +136,9 @@ final class StreamReceiver {
   }
 
   /**
-   * Returns whether a stream may be used for a join or a watch link: another node has opened it,
-   * and it has no other use yet. Otherwise its end would be told to one of the two only.
+   * Returns whether a stream may be used for a join, an introduction or a watch link: another node
+   * has opened it, and it has no other use yet. Otherwise its end would be told to one of the two
+   * only.
    */
   private boolean isFreeFor(long stream, boolean hasOtherUse) {
     boolean isFree = stream < 0 && !hasOtherUse;
@@ -167,7 +182,7 @@ final class StreamReceiver {
         stats.drop(Drop.UNEXPECTED);
       }
     } else if (message instanceof Ping ping) {
-      pinged(now, stream, ping);
+      pinged(now, stream, header.sender(), ping);
     } else if (message instanceof Watch watch) {
       if (isFreeFor(stream, admission.owns(stream))) {
         incomingLinks.watchRequested(now, stream, watch, header.sender());
@@ -179,9 +194,15 @@ final class StreamReceiver {
     } else if (message instanceof JoinAccepted accepted) {
       joining.accepted(now, stream, accepted.nonce(), header.sender());
     } else if (message instanceof JoinRefused refused) {
-      joining.refused(now, stream, refused);
+      joining.refused(now, stream, header.sender(), refused);
     } else if (message instanceof Busy busy) {
-      joining.busy(now, stream, busy);
+      joining.busy(now, stream, header.sender(), busy);
+    } else if (message instanceof Introduction introduction) {
+      if (isFreeFor(stream, admission.owns(stream) || incomingLinks.owns(stream))) {
+        introductionAnswers.requested(now, stream, header.sender(), introduction);
+      }
+    } else if (message instanceof IntroductionAnswer answer) {
+      introductions.answered(now, stream, header.sender(), answer);
     } else if (!(message instanceof Page || message instanceof PageRequest)) {
       stats.drop(Drop.UNEXPECTED);
     }
@@ -208,8 +229,11 @@ final class StreamReceiver {
     }
   }
 
-  private void pinged(long now, long stream, Ping ping) {
+  private void pinged(long now, long stream, long sender, Ping ping) {
     boolean meant = ping.target() == 0 || ping.target() == list.self().handle;
+    if (!meant) {
+      strangers.met(now, sender);
+    }
     outbox.frame(
         now,
         stream,

@@ -2,6 +2,7 @@ package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
 import io.gossip.membership.MemberStatus;
+import io.gossip.swim.Merge;
 import io.gossip.swim.Output;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
@@ -45,6 +46,11 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   private static final long[] PING_AT_NANOS = {0, 150_000_000L, 400_000_000L};
   private static final long REACH_NANOS = 1_000_000_000L;
 
+  private static final String STRANGER =
+      "this seed has met your node at a reused address, and nothing shows that they belong to one"
+          + " cluster. If they do, upgrade your node, or add a running member of your cluster to"
+          + " gossip.seeds of this seed";
+
   /** A joiner that has a stream to this node. */
   private static final class Joiner {
     final Join request;
@@ -60,6 +66,9 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
 
     long otherNonce;
     boolean admitted;
+
+    /** Whether it is only assumed that the joiner belongs to this cluster. */
+    boolean isInDoubt;
 
     /** Whether the joiner gets all members, not just a few. */
     boolean getsAllMembers;
@@ -136,6 +145,11 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
+    Proofs.Verdict verdict = rules.judge(now, join, record);
+    if (verdict == Proofs.Verdict.STRANGER) { // before a Busy, which would name other members
+      refuse(now, stream, new JoinRefused(join.nonce(), RefusalReason.STRANGER, 0, STRANGER));
+      return;
+    }
     if (joiners.size() >= config.maxJoins()
         || !signatures.budget().allowsCheck()
         || !pages.hasRoom(now)) {
@@ -144,12 +158,13 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       return;
     }
     Joiner joiner = new Joiner(join, record, state, random.nextLong());
+    joiner.isInDoubt = verdict == Proofs.Verdict.ASSUMED;
     joiners.put(stream, joiner);
     pings.add(joiner.checkNonce, this);
-    output.askedToJoin(stream);
     if (refuseAtOnce(now, stream, joiner)) {
       return;
     }
+    output.askedToJoin(stream);
     for (int i = 0; i < PING_AT_NANOS.length; i++) {
       int step = i;
       timers.whileMember(now + PING_AT_NANOS[i], then -> check(then, stream, step));
@@ -313,6 +328,9 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     }
     joiner.admitted = true;
     stats.add(Counter.JOINERS_ACCEPTED);
+    if (joiner.isInDoubt) {
+      output.merged(new Merge(joiner.record.address(), Merge.Reason.ASSUMED));
+    }
     Peer peer = records.apply(now, joiner.record, true);
     List<Message> answer = new ArrayList<>();
     if (peer != null) {
@@ -427,12 +445,13 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   private void refuse(long now, long stream, RefusalReason reason, long generation, String detail) {
     Joiner joiner = remove(stream);
     if (joiner != null) {
-      stats.add(Counter.JOINERS_REFUSED);
-      outbox.frame(
-          now,
-          stream,
-          List.of(new JoinRefused(joiner.request.nonce(), reason, generation, detail)));
-      output.close(stream);
+      refuse(now, stream, new JoinRefused(joiner.request.nonce(), reason, generation, detail));
     }
+  }
+
+  private void refuse(long now, long stream, JoinRefused refusal) {
+    stats.add(Counter.JOINERS_REFUSED);
+    outbox.frame(now, stream, List.of(refusal));
+    output.close(stream);
   }
 }

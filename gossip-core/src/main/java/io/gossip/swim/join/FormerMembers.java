@@ -39,7 +39,7 @@ public final class FormerMembers {
           deadline,
           (then, outcome) -> {
             if (outcome.evidence() == null && context.list().activeCount() == 1) {
-              joining.ask(then, member.address(), null);
+              joining.askMember(then, member.address(), member.identity().handle());
             }
             return true;
           });

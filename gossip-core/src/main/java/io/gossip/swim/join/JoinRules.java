@@ -8,6 +8,7 @@ import io.gossip.swim.suspicion.DepartedCleanup;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.suspicion.MemberRecords;
 import io.gossip.swim.transmit.Signatures;
+import io.gossip.wire.Message.Join;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
@@ -24,6 +25,7 @@ public final class JoinRules {
   private final DepartedCleanup departedCleanup;
   private final Signatures signatures;
   private final MemberRecords records;
+  private final Proofs proofs;
   private final Output output;
 
   public JoinRules(
@@ -31,13 +33,20 @@ public final class JoinRules {
       LocalMember self,
       DepartedCleanup departedCleanup,
       Signatures signatures,
-      MemberRecords records) {
+      MemberRecords records,
+      Proofs proofs) {
     this.self = self;
     this.list = context.list();
     this.departedCleanup = departedCleanup;
     this.signatures = signatures;
     this.records = records;
+    this.proofs = proofs;
     this.output = context.output();
+  }
+
+  /** Returns what is known about the cluster of a joiner. */
+  Proofs.Verdict judge(long now, Join join, Update.Alive record) {
+    return proofs.judge(now, join, record);
   }
 
   /** Returns why a joiner with this record is refused; {@code null} if it is not. */

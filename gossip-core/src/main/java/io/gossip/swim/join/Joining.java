@@ -1,6 +1,9 @@
 package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
+import io.gossip.swim.Merge;
+import io.gossip.swim.Merge.Reason;
+import io.gossip.swim.Output;
 import io.gossip.swim.Phrases;
 import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimConfig;
@@ -20,6 +23,7 @@ import io.gossip.wire.Message.Join;
 import io.gossip.wire.Message.JoinRefused;
 import io.gossip.wire.Message.Page;
 import io.gossip.wire.Message.PageRequest;
+import io.gossip.wire.Proof;
 import io.gossip.wire.RefusalReason;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -28,13 +32,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Asks other nodes to accept this node, over one stream each. These are seeds, members that a busy
- * seed named, and members that were found at the address of a departed one. Few are asked at once,
- * the others when an attempt has ended.
+ * seed named, and processes with which {@link Introductions} has found a proof. Few are asked at
+ * once, the others when an attempt has ended.
  */
 public final class Joining implements Streams.Owner {
 
@@ -52,16 +57,35 @@ public final class Joining implements Streams.Owner {
    */
   private static final long SLOW_NANOS = 1_000_000_000L;
 
-  /** The least time between two attempts that are caused by packets of unknown senders. */
-  private static final long MISADDRESSED_PAUSE_NANOS = 1_000_000_000L;
+  /**
+   * The reason to ask at an address.
+   *
+   * @param contact the seed that has the address; {@code null} for none
+   * @param via see {@link Join#via}
+   * @param proof what an introduction has found
+   */
+  private record Lead(
+      InetSocketAddress address, @Nullable SeedContact contact, long via, Proof proof) {
 
-  /** An attempt, or an address that waits for one. */
-  private record Attempt(
-      long nonce,
-      InetSocketAddress address,
-      @Nullable SeedContact contact,
-      long since,
-      boolean connected) {}
+    static Lead via(InetSocketAddress address, long member) {
+      return new Lead(address, null, member, Proof.NONE);
+    }
+  }
+
+  private static final class Attempt {
+    final Lead lead;
+    final long nonce;
+    final long since;
+    final MergeCheck merge;
+    boolean isConnected;
+
+    Attempt(Lead lead, long nonce, long since, MergeCheck merge) {
+      this.lead = lead;
+      this.nonce = nonce;
+      this.since = since;
+      this.merge = merge;
+    }
+  }
 
   private final SwimConfig config;
   private final LocalMember self;
@@ -72,10 +96,9 @@ public final class Joining implements Streams.Owner {
   private final Timers timers;
   private final RandomGenerator random;
   private final SwimStats stats;
+  private final Output output;
   private final Map<Long, Attempt> attempts = new LinkedHashMap<>();
-  private final Map<InetSocketAddress, Attempt> waiting = new LinkedHashMap<>();
-
-  private long misaddressedAt = -MISADDRESSED_PAUSE_NANOS;
+  private final Map<InetSocketAddress, Lead> waiting = new LinkedHashMap<>();
 
   public Joining(
       EngineContext context,
@@ -92,6 +115,7 @@ public final class Joining implements Streams.Owner {
     this.timers = context.timers();
     this.random = context.random();
     this.stats = context.stats();
+    this.output = context.output();
   }
 
   /** Returns how many attempts are under way. */
@@ -103,60 +127,60 @@ public final class Joining implements Streams.Owner {
     return attempts.containsKey(stream);
   }
 
+  /** Returns whether any attempt has a connection. */
+  boolean isConnected() {
+    return attempts.values().stream().anyMatch(attempt -> attempt.isConnected);
+  }
+
+  /** Returns whether this node takes part, knows no member at this address and does not ask it. */
+  boolean mayAsk(InetSocketAddress address) {
+    return takesPart()
+        && list.activeAt(address) == null
+        && !isAsked(address)
+        && !waiting.containsKey(address);
+  }
+
   // Beginning
 
-  /** Tries an address that a busy seed named. */
-  void tryAlternative(long now, InetSocketAddress address) {
-    if (list.activeCount() == 1) {
-      ask(now, address, null);
+  /** Asks at a current address of a seed, unless a member is known there. */
+  void askSeed(long now, InetSocketAddress address, SeedContact contact) {
+    ask(now, new Lead(address, contact, Join.SEED, Proof.NONE));
+  }
+
+  /** Asks the process with this handle, which has found a proof, unless it is a member already. */
+  void askProven(long now, InetSocketAddress address, long process, Proof proof) {
+    if (!isKnownElsewhere(process, address)) {
+      ask(now, new Lead(address, null, process, proof));
     }
   }
 
-  /**
-   * Handles a ping from a node that takes this one for the previous process at its address. If this
-   * node is alone, it asks that node to accept it, whatever its seeds are. Because addresses can be
-   * forged, there is only one such attempt at a time, and none while a seed is answering.
-   */
-  public void pingedForPreviousProcess(long now, InetSocketAddress from) {
-    if (list.activeCount() > 1 || now - misaddressedAt < MISADDRESSED_PAUSE_NANOS) {
-      return;
-    }
-    for (Attempt attempt : attempts.values()) {
-      if (attempt.connected || attempt.contact == null) {
-        return;
-      }
-    }
-    misaddressedAt = now;
-    ask(now, from, null);
+  /** Asks a process that a previous run of this node knew as a member. */
+  void askMember(long now, InetSocketAddress address, long handle) {
+    ask(now, Lead.via(address, handle));
   }
 
   /** Asks a member for all members that it knows, as a joiner does. */
-  public void askForMembers(long now, InetSocketAddress address) {
-    if (!isAsked(address) && hasRoom(now)) {
-      open(now, address, null);
+  public void askForMembers(long now, Peer member) {
+    if (!isAsked(member.address()) && hasRoom(now)) {
+      open(now, Lead.via(member.address(), member.handle));
     }
   }
 
-  /**
-   * Asks the node at this address to accept this one, now or when there is room. A node that is
-   * known already is not asked.
-   *
-   * @param contact the seed that has this address; {@code null} for none
-   */
-  public void ask(long now, InetSocketAddress address, @Nullable SeedContact contact) {
-    if (list.activeAt(address) != null) {
-      if (contact != null) {
-        contact.markReachable();
+  /** Asks now or when there is room. A node that is known already is not asked. */
+  private void ask(long now, Lead lead) {
+    if (lead.contact != null && list.activeAt(lead.address) != null) {
+      lead.contact.markReachable();
+    }
+    if (!mayAsk(lead.address)) {
+      return;
+    }
+    if (hasRoom(now)) {
+      open(now, lead);
+    } else if (waiting.size() < MAX_WAITING) {
+      if (waiting.isEmpty()) {
+        timers.always(now + SLOW_NANOS, this::tick);
       }
-    } else if (!isAsked(address) && !waiting.containsKey(address)) {
-      if (hasRoom(now)) {
-        open(now, address, contact);
-      } else if (waiting.size() < MAX_WAITING) {
-        if (waiting.isEmpty()) {
-          timers.always(now + SLOW_NANOS, this::tick);
-        }
-        waiting.put(address, new Attempt(0, address, contact, now, false));
-      }
+      waiting.put(lead.address, lead);
     }
   }
 
@@ -170,39 +194,43 @@ public final class Joining implements Streams.Owner {
 
   private void askWaiting(long now) {
     while (!waiting.isEmpty() && hasRoom(now)) {
-      Iterator<Attempt> first = waiting.values().iterator();
-      Attempt next = first.next();
+      Iterator<Lead> first = waiting.values().iterator();
+      Lead next = first.next();
       first.remove();
-      ask(now, next.address, next.contact);
+      ask(now, next);
     }
   }
 
   private boolean hasRoom(long now) {
     int busy = 0;
     for (Attempt attempt : attempts.values()) {
-      busy += attempt.connected || now - attempt.since < SLOW_NANOS ? 1 : 0;
+      busy += attempt.isConnected || now - attempt.since < SLOW_NANOS ? 1 : 0;
     }
     return busy < MAX_AT_ONCE && attempts.size() < MAX_ATTEMPTS;
   }
 
   private boolean isAsked(InetSocketAddress address) {
     for (Attempt attempt : attempts.values()) {
-      if (attempt.address.equals(address)) {
+      if (attempt.lead.address.equals(address)) {
         return true;
       }
     }
     return false;
   }
 
-  private void open(long now, InetSocketAddress address, @Nullable SeedContact contact) {
-    if (self.isLeaving() || self.isInConflict()) {
+  private boolean takesPart() {
+    return !self.isLeaving() && !self.isInConflict();
+  }
+
+  private void open(long now, Lead lead) {
+    if (!takesPart()) {
       return;
     }
     long stream = streams.next(this);
-    attempts.put(stream, new Attempt(random.nextLong(), address, contact, now, false));
+    attempts.put(stream, new Attempt(lead, random.nextLong(), now, new MergeCheck(now, list)));
     stats.add(Counter.JOINS_ATTEMPTED);
     timers.always(now + config.joinTimeout().toNanos(), then -> timedOut(then, stream));
-    streams.connect(stream, address);
+    streams.connect(stream, lead.address);
   }
 
   // Going on
@@ -211,12 +239,9 @@ public final class Joining implements Streams.Owner {
   public void connected(long now, long stream) {
     Attempt attempt = attempts.get(stream);
     if (attempt != null) {
-      boolean isAdditional = attempts.values().stream().anyMatch(Attempt::connected);
-      attempts.put(
-          stream,
-          new Attempt(attempt.nonce, attempt.address, attempt.contact, attempt.since, true));
       List<Message> request = new ArrayList<>();
-      request.add(new Join(attempt.nonce, isAdditional));
+      request.add(new Join(attempt.nonce, isConnected(), OptionalLong.of(attempt.lead.via)));
+      attempt.isConnected = true;
       list.self().addRecordTo(0, Peer.STATE_RUMOR_BYTES, request);
       outbox.frame(now, stream, request);
     }
@@ -229,19 +254,25 @@ public final class Joining implements Streams.Owner {
       stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
-    SeedContact contact = attempt.contact;
+    SeedContact contact = attempt.lead.contact;
     if (by == list.self().handle) {
       if (contact != null) {
-        contact.answeredByThisNode(now, attempt.address);
+        contact.answeredByThisNode(now, attempt.lead.address);
       }
       end(now, stream);
       return;
     }
     if (contact != null) {
-      contact.answeredByMember(now, attempt.address);
+      contact.answeredByMember(now, attempt.lead.address);
     }
     stats.add(Counter.JOINS_ACCEPTED);
-    if (isKnownElsewhere(by, attempt.address)) {
+    if (attempt.lead.proof != Proof.NONE) {
+      boolean bySeed = attempt.lead.proof == Proof.SEED;
+      output.merged(
+          new Merge(attempt.lead.address, bySeed ? Reason.COMMON_SEED : Reason.COMMON_MEMBER));
+    }
+    if (isKnownElsewhere(by, attempt.lead.address)) {
+      reportIfMerge(attempt, by, List.of());
       end(now, stream); // a virtual address: repair compares the views
     } else {
       outbox.frame(now, stream, List.of(new PageRequest(0)));
@@ -251,6 +282,21 @@ public final class Joining implements Streams.Owner {
   private boolean isKnownElsewhere(long handle, InetSocketAddress address) {
     Peer known = list.find(handle);
     return known != null && known.isActive() && !known.address().equals(address);
+  }
+
+  /** Handles a frame with a page, before its members are applied. */
+  public void pageArrived(long now, long stream, long sender, List<Message> frame) {
+    Attempt attempt = attempts.get(stream);
+    if (attempt != null) {
+      reportIfMerge(attempt, sender, frame);
+      attempts.values().forEach(each -> each.merge.membersArrived(now));
+    }
+  }
+
+  private void reportIfMerge(Attempt attempt, long seed, List<Message> page) {
+    if (attempt.lead.contact != null && attempt.merge.decide(seed, page)) {
+      output.merged(new Merge(attempt.lead.address, Reason.OWN_SEED));
+    }
   }
 
   /** Handles a page whose members have been applied, and asks for the next one. */
@@ -264,7 +310,7 @@ public final class Joining implements Streams.Owner {
     }
   }
 
-  public void refused(long now, long stream, JoinRefused refusal) {
+  public void refused(long now, long stream, long by, JoinRefused refusal) {
     Attempt attempt = attempts.get(stream);
     if (attempt == null || attempt.nonce != refusal.nonce()) {
       stats.drop(SwimStats.Drop.UNEXPECTED);
@@ -289,18 +335,19 @@ public final class Joining implements Streams.Owner {
       if (list.activeCount() == 1) {
         // The seed names the address of the other process, unless it is that process itself.
         self.conflict(
-            Objects.requireNonNullElse(AddressText.atEndOf(refusal.detail()), attempt.address));
+            Objects.requireNonNullElse(
+                AddressText.atEndOf(refusal.detail()), attempt.lead.address));
       }
     } else if (refusal.reason() == RefusalReason.STALE_GENERATION
         && !self.isFuture(now, refusal.generation())) {
-      self.renew(now, refusal.generation(), attempt.address);
+      self.renew(now, refusal.generation(), attempt.lead.address);
       if (!self.isInConflict()) {
-        ask(now, attempt.address, attempt.contact);
+        ask(now, attempt.lead);
       }
     }
   }
 
-  public void busy(long now, long stream, Busy busy) {
+  public void busy(long now, long stream, long by, Busy busy) {
     Attempt attempt = attempts.get(stream);
     if (attempt == null || attempt.nonce != busy.nonce()) {
       stats.drop(SwimStats.Drop.UNEXPECTED);
@@ -311,7 +358,14 @@ public final class Joining implements Streams.Owner {
     for (InetSocketAddress alternative : busy.alternatives()) {
       timers.always(
           now + random.nextLong(config.joinRetryInitial().toNanos()),
-          then -> tryAlternative(then, alternative));
+          then -> tryAlternative(then, Lead.via(alternative, by)));
+    }
+  }
+
+  /** Tries an address that a busy seed named. */
+  private void tryAlternative(long now, Lead lead) {
+    if (list.activeCount() == 1) {
+      ask(now, lead);
     }
   }
 
@@ -332,7 +386,7 @@ public final class Joining implements Streams.Owner {
     if (attempt != null) {
       if (end == StreamEnd.REFUSED) {
         reportProblem(attempt, "connection refused");
-      } else if (attempt.connected || end == StreamEnd.CLOSED) {
+      } else if (attempt.isConnected || end == StreamEnd.CLOSED) {
         reportProblem(attempt, Phrases.CLOSED + " before the join was complete");
       } else {
         reportProblem(attempt, "no connection");
@@ -357,7 +411,7 @@ public final class Joining implements Streams.Owner {
 
   private void reportProblem(Attempt attempt, String problem) {
     stats.add(Counter.JOINS_FAILED);
-    SeedContact contact = attempt.contact;
+    SeedContact contact = attempt.lead.contact;
     if (contact != null) {
       contact.failed(problem);
     }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ final class SeedContact {
   private final Map<InetSocketAddress, Integer> selfAnswers = new LinkedHashMap<>();
   private List<InetSocketAddress> addresses = List.of();
   private boolean lookedUp;
+  private long resolvedAt = Peer.NEVER;
   private @Nullable Boolean reachable;
   private long lastContact = Peer.NEVER;
   private @Nullable String problem;
@@ -59,13 +61,14 @@ final class SeedContact {
   }
 
   /**
-   * Handles the result of a look-up. If the name server does not answer, the known addresses stay
-   * valid and are asked as before.
+   * Handles the result of a look-up. If the name does not resolve, the known addresses are kept,
+   * because the name server may be down. But they are no longer current.
    *
    * @return the addresses to ask now
    */
-  List<InetSocketAddress> resolved(List<InetSocketAddress> found) {
+  List<InetSocketAddress> resolved(long now, List<InetSocketAddress> found) {
     lookedUp = true;
+    resolvedAt = found.isEmpty() ? Peer.NEVER : now;
     List<InetSocketAddress> asked = new ArrayList<>();
     if (found.isEmpty()) {
       reachable = false;
@@ -82,6 +85,26 @@ final class SeedContact {
     }
     asksAll = false;
     return asked;
+  }
+
+  /** Returns the addresses of the last look-up that found any. */
+  List<InetSocketAddress> addresses() {
+    return addresses;
+  }
+
+  /** Returns whether the last look-up has found addresses, and not before this time. */
+  boolean isResolvedSince(long time) {
+    return resolvedAt != Peer.NEVER && resolvedAt >= time;
+  }
+
+  /**
+   * Returns whether the seed means another machine on each machine. A machine's own name does not,
+   * although it may resolve to a loopback address there.
+   */
+  boolean isLocalhost() {
+    return seed.isName()
+        ? seed.host().toLowerCase(Locale.ROOT).contains("localhost")
+        : addresses.stream().allMatch(address -> address.getAddress().isLoopbackAddress());
   }
 
   /** Records that another member has answered at this address. */
@@ -152,7 +175,7 @@ final class SeedContact {
   }
 
   /** Returns the member at one of the seed's addresses; it may be this node. */
-  private @Nullable Peer memberIn(MembershipList list) {
+  @Nullable Peer memberIn(MembershipList list) {
     for (InetSocketAddress address : addresses) {
       Peer member = list.activeAt(address);
       if (member != null) {

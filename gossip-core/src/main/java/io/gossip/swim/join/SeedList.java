@@ -40,25 +40,32 @@ public final class SeedList {
   private final SwimConfig config;
   private final LocalMember self;
   private final MembershipList list;
+  private final SeedAddresses seeds;
   private final Joining joining;
+  private final Introductions introductions;
   private final Timers timers;
   private final RandomGenerator random;
   private final Output output;
-  private final List<SeedContact> contacts = new ArrayList<>();
+  private final List<SeedContact> contacts;
 
   private long nextTick = Peer.NEVER;
 
-  public SeedList(EngineContext context, List<Seed> seeds, LocalMember self, Joining joining) {
+  public SeedList(
+      EngineContext context,
+      SeedAddresses seeds,
+      LocalMember self,
+      Joining joining,
+      Introductions introductions) {
     this.config = context.config();
     this.self = self;
     this.list = context.list();
+    this.seeds = seeds;
     this.joining = joining;
+    this.introductions = introductions;
     this.timers = context.timers();
     this.random = context.random();
     this.output = context.output();
-    for (Seed seed : seeds) {
-      contacts.add(new SeedContact(seed, context.config().joinRetryInitial().toNanos()));
-    }
+    this.contacts = seeds.contacts();
   }
 
   /** Asks all seeds now. */
@@ -152,14 +159,19 @@ public final class SeedList {
     for (SeedContact contact : contacts) {
       if (contact.seed.equals(seed)) {
         boolean isExtraLookUp = contact.isLookedUp() && !contact.asksAll;
-        List<InetSocketAddress> asked = contact.resolved(addresses);
+        List<InetSocketAddress> asked = contact.resolved(now, addresses);
         if (isExtraLookUp && !asked.isEmpty()) {
           askSoon(now, contact);
         }
         shuffle(asked);
         for (InetSocketAddress address : asked) {
-          joining.ask(now, address, contact);
+          if (seeds.isCurrent(now, contact, address)) {
+            joining.askSeed(now, address, contact);
+          } else {
+            introductions.askFormerSeed(now, address);
+          }
         }
+        seeds.answered(now, contact);
       }
     }
   }

@@ -24,6 +24,11 @@ public final class MembershipList {
 
   private static final int MAX_ZONE_NAMES = 1_000;
 
+  private static final int MAX_VACATED = 256;
+
+  /** Twice the time for which the JVM and the name servers of Kubernetes keep an answer. */
+  private static final long VACATED_NANOS = 60_000_000_000L;
+
   private final Sharing sharing;
   private final HandleIndex byHandle = new HandleIndex();
   private final PeerIndex<NodeId> byId = new PeerIndex<>(peer -> peer.member.id());
@@ -36,6 +41,8 @@ public final class MembershipList {
   private final Map<String, String> zoneNames = new TreeMap<>();
   private final HashTree tree = new HashTree();
   private final Zones zones;
+  private final RecentKeys<InetSocketAddress> vacated =
+      new RecentKeys<>(MAX_VACATED, VACATED_NANOS);
 
   /** The number of active members in this node's zone. They come first in {@link #active}. */
   private int near;
@@ -152,6 +159,11 @@ public final class MembershipList {
     return activeByAddress.find(address);
   }
 
+  /** Returns whether no member is at this address now, though one was within the last minute. */
+  public boolean wasJustVacated(long now, InetSocketAddress address) {
+    return activeAt(address) == null && vacated.contains(now, address);
+  }
+
   /**
    * Returns whether this is a loopback address in a cluster on several machines. There it would
    * lead to another process on each machine.
@@ -243,6 +255,7 @@ public final class MembershipList {
 
   /** Removes a member. */
   public void remove(long now, Peer peer) {
+    vacate(now, peer);
     unindex(peer);
     changed(now);
   }
@@ -268,6 +281,7 @@ public final class MembershipList {
       activeRecords.put(peer.member);
       count(peer);
     } else {
+      vacate(now, peer);
       removeFromLists(peer);
       peer.member = sharing.shared(record);
       addToLists(peer);
@@ -313,6 +327,12 @@ public final class MembershipList {
       snapshot = current;
     }
     return current;
+  }
+
+  private void vacate(long now, Peer peer) {
+    if (peer.isActive()) {
+      vacated.add(now, peer.address());
+    }
   }
 
   private void changed(long now) {

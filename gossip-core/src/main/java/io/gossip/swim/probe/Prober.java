@@ -6,7 +6,7 @@ import io.gossip.swim.Rule;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.swim.join.Joining;
+import io.gossip.swim.join.Introductions;
 import io.gossip.swim.members.CompactTrailEntry.Note;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.LocalHealth;
@@ -50,7 +50,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   private final LocalHealth health;
   private final ProbeTimeouts times;
   private final ProbePaths paths;
-  private final Joining joining;
+  private final Introductions introductions;
   private final PacketSizeProbes packetSizeProbes;
   private final Timers timers;
   private final PendingPings pings;
@@ -69,7 +69,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
       LocalHealth health,
       ProbeTimeouts times,
       ProbePaths paths,
-      Joining joining,
+      Introductions introductions,
       PacketSizeProbes packetSizeProbes) {
     this.config = context.config();
     this.list = context.list();
@@ -82,7 +82,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
     this.health = health;
     this.times = times;
     this.paths = paths;
-    this.joining = joining;
+    this.introductions = introductions;
     this.packetSizeProbes = packetSizeProbes;
     this.timers = context.timers();
     this.pings = context.pings();
@@ -365,7 +365,9 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
     } else {
       suspicions.wrongIdentity(now, probe.target);
       InetSocketAddress address = probe.target.address();
-      timers.whileStaying(now + SUCCESSOR_NANOS, then -> joining.ask(then, address, null));
+      timers.whileStaying(
+          now + SUCCESSOR_NANOS,
+          then -> introductions.foundNewProcess(then, address, Introductions.UNKNOWN));
     }
   }
 

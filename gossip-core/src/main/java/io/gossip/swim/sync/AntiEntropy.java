@@ -161,7 +161,7 @@ public final class AntiEntropy {
     different = 0;
     stats.add(Counter.SYNCS);
     if (signatures.budget().isExhaustedFor(now, peer)) {
-      joining.askForMembers(now, peer.address()); // its datagrams would be ignored
+      joining.askForMembers(now, peer); // its datagrams would be ignored
     } else {
       time.begins(now, peer);
       begin(now, peer);

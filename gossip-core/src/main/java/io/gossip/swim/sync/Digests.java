@@ -6,6 +6,7 @@ import io.gossip.wire.Message;
 import io.gossip.wire.Message.Digest;
 import io.gossip.wire.Message.DigestEntry;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.Update;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -58,10 +59,10 @@ final class Digests {
     return new DigestEntry(peer.handle, peer.incarnation(), peer.member.stateVersion());
   }
 
-  /** Puts another message in front of the digests. */
-  void put(Message message) {
-    messages.add(message);
-    room -= PacketWriter.sizeOf(message);
+  /** Puts a record in front of the digests. Its packet also names the receiver. */
+  void put(Update.Alive record) {
+    messages.add(record);
+    room -= PacketWriter.ADDRESSEE_BYTES + PacketWriter.sizeOf(record);
   }
 
   /**

@@ -1,7 +1,8 @@
 package io.gossip.swim.sync;
 
 import io.gossip.membership.MemberStatus;
-import io.gossip.swim.join.Joining;
+import io.gossip.swim.join.Introductions;
+import io.gossip.swim.join.Strangers;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
@@ -19,8 +20,9 @@ import java.util.random.RandomGenerator;
 /**
  * Tries the addresses of departed members again. The whole cluster together tries each address
  * about once per reconnect interval (Serf's reconnect). A member that was declared dead but is
- * alive learns that it has to refute. If a new process runs at the address, this node joins it. So
- * neither a healed partition nor a restarted member needs an operator or a seed.
+ * alive learns that it has to refute. If a new process runs at the address and can show that it
+ * belongs to this cluster, this node joins it. So neither a healed partition nor a restarted member
+ * needs an operator or a seed.
  */
 public final class Reconnecting {
 
@@ -32,7 +34,8 @@ public final class Reconnecting {
   private final long interval;
   private final MembershipList list;
   private final Prober prober;
-  private final Joining joining;
+  private final Introductions introductions;
+  private final Strangers strangers;
   private final LeaveQueries leaveQueries;
   private final Outbox outbox;
   private final Timers timers;
@@ -44,13 +47,15 @@ public final class Reconnecting {
   public Reconnecting(
       EngineContext context,
       Prober prober,
-      Joining joining,
+      Introductions introductions,
+      Strangers strangers,
       LeaveQueries leaveQueries,
       Outbox outbox) {
     this.interval = context.config().reconnectInterval().toNanos();
     this.list = context.list();
     this.prober = prober;
-    this.joining = joining;
+    this.introductions = introductions;
+    this.strangers = strangers;
     this.leaveQueries = leaveQueries;
     this.outbox = outbox;
     this.timers = context.timers();
@@ -89,15 +94,18 @@ public final class Reconnecting {
     }
   }
 
-  /** Handles an answer of a new process at the address of a departed member. */
-  public void newProcessAnswered(long now, InetSocketAddress from) {
+  /** Handles an answer of a new process, which has this handle, at the address of a member. */
+  public void newProcessAnswered(long now, InetSocketAddress from, long sender) {
+    strangers.met(now, sender);
     if (tried.remove(from)) {
-      timers.whileStaying(now + JOINING_NANOS, then -> joining.ask(then, from, null));
+      timers.whileStaying(
+          now + JOINING_NANOS, then -> introductions.foundNewProcess(then, from, sender));
     }
   }
 
-  /** Handles a ping from this address for the previous process at this node's address. */
-  public void pingedForPrevious(long now, InetSocketAddress from) {
-    joining.pingedForPreviousProcess(now, from);
+  /** Handles a ping for the previous process at this node's address. */
+  public void pingedForPrevious(long now, InetSocketAddress from, long sender) {
+    strangers.met(now, sender);
+    introductions.pingedForPreviousProcess(now, from, sender);
   }
 }

@@ -55,6 +55,13 @@ public final class Outbox {
   private final Dissemination.Offer offerToSameView = this::putUnlessInViewHash;
   private final Dissemination.Offer offerDepartures = this::putDeparture;
   private long journalRoot;
+
+  /**
+   * The handle that the current packet has to name before its first record; 0 for none. A receiver
+   * that does not know this node believes records only if they are meant for it.
+   */
+  private long addressee;
+
   private final Map<TableName, Message> tableRoots = new EnumMap<>(TableName.class);
 
   public Outbox(EngineContext context, PacketSizes packetSizes, LocalHealth health) {
@@ -101,8 +108,11 @@ public final class Outbox {
 
   /** Sends these messages in one packet, without rumors. They must fit. */
   public void sendTogether(long now, Peer to, Share share, List<? extends Message> messages) {
-    if (fill(packetSizes.large(), messages, 0) < messages.size()) {
+    if (fill(packetSizes.large(), 0, messages, 0) < messages.size()) {
       throw new IllegalStateException("messages must fit a datagram: " + messages);
+    }
+    if (messages.stream().anyMatch(Update.Alive.class::isInstance)) {
+      writer.addAddressee(to.handle);
     }
     ByteBuffer packet = writer.finish();
     shares.spend(now, share, packet.remaining() + datagramOverhead);
@@ -138,6 +148,7 @@ public final class Outbox {
       room = least > room ? packetSizes.large() : room;
     }
     begin(false, room);
+    addressee = message instanceof Message.Ping ? 0 : to.handle; // a ping names its target itself
     if (news != null) {
       put(news);
     }
@@ -148,7 +159,11 @@ public final class Outbox {
     if (!tableRoots.isEmpty() && message instanceof Message.Ping && to.hasBroadcasts()) {
       tableRoots.values().forEach(this::put);
     }
-    piggyback(now, to);
+    // Another cluster may have the address of a dead member by now. Older versions there would
+    // believe the rumors.
+    if (to.isActive() || to.lastHeard() >= to.since) {
+      piggyback(now, to);
+    }
     flush(now, to.address());
   }
 
@@ -199,9 +214,11 @@ public final class Outbox {
       return false;
     }
     begin(pull, room(to));
+    addressee = to.handle;
     piggyback(now, to);
     if (writer.count() == 0 && isSmall(to)) { // a single rumor may need a large packet
       begin(pull, packetSizes.large());
+      addressee = to.handle;
       piggyback(now, to);
     }
     boolean sends = always || writer.count() > 0;
@@ -242,9 +259,9 @@ public final class Outbox {
         break;
       }
       int before = sent;
-      sent = fill(room(to), messages, sent);
+      sent = fill(room(to), to.handle, messages, sent);
       if (sent == before) {
-        sent = fill(packetSizes.large(), messages, sent);
+        sent = fill(packetSizes.large(), to.handle, messages, sent);
       }
       if (sent == before) {
         throw new IllegalStateException("message must fit a datagram: " + messages.get(sent));
@@ -258,8 +275,9 @@ public final class Outbox {
    * Fills a packet with as many messages as fit, from index {@code from} on. Returns the index of
    * the next message.
    */
-  private int fill(int room, List<? extends Message> messages, int from) {
+  private int fill(int room, long named, List<? extends Message> messages, int from) {
     begin(false, room);
+    addressee = named;
     int next = from;
     while (next < messages.size() && put(messages.get(next))) {
       next++;
@@ -325,6 +343,7 @@ public final class Outbox {
 
   private void begin(boolean pull, int room) {
     writer.begin(header(pull), room);
+    addressee = 0;
   }
 
   private Header header(boolean pull) {
@@ -369,6 +388,13 @@ public final class Outbox {
   private boolean put(Message message) {
     if (mustStayOnMachine(message)) {
       return true;
+    }
+    if (addressee != 0 && message instanceof Update.Alive) {
+      if (writer.remaining() < PacketWriter.ADDRESSEE_BYTES + PacketWriter.sizeOf(message)) {
+        return false;
+      }
+      writer.addAddressee(addressee);
+      addressee = 0;
     }
     if (!writer.add(message)) {
       return false;

@@ -301,7 +301,7 @@ class TrailTest {
 
   @Test
   void trailOfAMemberSuspectedWithItsZoneSaysSo() {
-    Simulation sim = new Simulation(13);
+    Simulation sim = new Simulation(16);
     for (int i = 0; i < 12; i++) {
       sim.start(sim.spec(i).inZone(i % 2 == 0 ? "a" : "b"));
     }

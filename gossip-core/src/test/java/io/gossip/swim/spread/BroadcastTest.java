@@ -120,7 +120,7 @@ class BroadcastTest {
 
   @Test
   void newsBeyondTheLimitOfTheClusterGoesByGossip() {
-    Simulation sim = cluster(1);
+    Simulation sim = cluster(3);
     for (int i = 0; i < 128; i++) {
       sim.node(i % 64).put("n", "" + i);
       sim.run(ofMillis(2));

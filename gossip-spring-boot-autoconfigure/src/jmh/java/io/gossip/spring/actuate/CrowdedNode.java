@@ -50,7 +50,10 @@ final class CrowdedNode implements AutoCloseable {
       while (node.members().members().size() < members) {
         for (int i = 1; i < members; i++) {
           int port = i == 1 ? gossip.getLocalPort() : 7946;
-          send(gossip, to, packet(writer, alive(i, port)));
+          send(
+              gossip,
+              to,
+              packet(writer, node.members().self().identity().handle(), alive(i, port)));
         }
         if (System.nanoTime() - deadline > 0) {
           throw new IllegalStateException(
@@ -60,8 +63,9 @@ final class CrowdedNode implements AutoCloseable {
     }
   }
 
-  private static ByteBuffer packet(PacketWriter writer, Message message) {
+  private static ByteBuffer packet(PacketWriter writer, long addressee, Message message) {
     writer.begin(new Header(1, 0, Header.clusterHash(CLUSTER), identity(1).handle(), 0, 1), 1_400);
+    writer.addAddressee(addressee);
     writer.add(message);
     return writer.finish();
   }

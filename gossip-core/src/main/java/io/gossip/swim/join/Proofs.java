@@ -1,0 +1,101 @@
+package io.gossip.swim.join;
+
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.Tombstones;
+import io.gossip.wire.Limits;
+import io.gossip.wire.Message.Introduction;
+import io.gossip.wire.Message.Join;
+import io.gossip.wire.Proof;
+import io.gossip.wire.Protocol;
+import io.gossip.wire.Update;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides whether another process belongs to this node's cluster. The cluster name does not show
+ * that, because environments share their configuration. Nor does an id or the name of a seed.
+ *
+ * <p>This guards against accidents. Encryption keys guard against attackers.
+ */
+public final class Proofs {
+
+  /** What is known about the cluster of a joiner. */
+  enum Verdict {
+    /** It asks this node as its seed, or was sent by a member. */
+    BELONGS,
+    /** It cannot say why it asks, and is accepted in doubt. */
+    ASSUMED,
+    /** It has only found an address. */
+    STRANGER
+  }
+
+  private final MembershipList list;
+  private final Tombstones tombstones;
+  private final SeedAddresses seeds;
+  private final Strangers strangers;
+
+  public Proofs(
+      EngineContext context, Tombstones tombstones, SeedAddresses seeds, Strangers strangers) {
+    this.list = context.list();
+    this.tombstones = tombstones;
+    this.seeds = seeds;
+    this.strangers = strangers;
+  }
+
+  /** Returns whether the process with this handle is or was a member of this node's view. */
+  public boolean knows(long handle) {
+    if (list.find(handle) != null) {
+      return true;
+    }
+    Tombstones.Tombstone end = tombstones.find(handle);
+    return end != null && end.id() != null; // without an id, any sender may have named it
+  }
+
+  /** Returns what this node can show. In a large view, the nonce chooses the members. */
+  Introduction introduction(long now, long nonce) {
+    List<Long> members = new ArrayList<>();
+    members.add(list.self().handle);
+    for (Iterable<Peer> part : List.of(list.kept(nonce), list.kept(0, nonce))) {
+      for (Peer peer : part) {
+        if (members.size() < Limits.INTRODUCED && peer != list.self()) {
+          members.add(peer.handle);
+        }
+      }
+    }
+    List<InetSocketAddress> addresses =
+        seeds.current(now).stream().filter(Introduction::mayHave).limit(Limits.INTRODUCED).toList();
+    return new Introduction(nonce, list.self().address(), members, addresses);
+  }
+
+  /** Returns what this node has in common with the sender of an introduction. */
+  Proof find(long now, Introduction other) {
+    if (other.members().stream().anyMatch(this::knows)) {
+      return Proof.MEMBER;
+    }
+    return other.seeds().stream().anyMatch(seeds.current(now)::contains) ? Proof.SEED : Proof.NONE;
+  }
+
+  /** Judges a request to join. A joiner that is a stranger is noted as one. */
+  Verdict judge(long now, Join join, Update.Alive joiner) {
+    if (join.via().isPresent()) {
+      long via = join.via().getAsLong();
+      return via == Join.SEED || knows(via) ? Verdict.BELONGS : Verdict.STRANGER;
+    }
+    // An older version does not say why it asks. Since protocol version 2, it also asks at reused
+    // addresses, but only after a ping that was meant for another process.
+    long handle = joiner.handle();
+    if (!Protocol.hasBroadcasts(joiner.protocol())
+        || !strangers.wasJustMet(now, handle)
+        || knows(handle)) {
+      return Verdict.BELONGS;
+    }
+    if (seeds.isProbablySeedOf(joiner.address())) {
+      return Verdict.ASSUMED;
+    }
+    strangers.staysApart(now, handle, joiner.address());
+    return Verdict.STRANGER;
+  }
+}

@@ -1,0 +1,84 @@
+package io.gossip.swim.join;
+
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.RecentKeys;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The processes that this node has met at a reused address, and those that it stays apart from. */
+public final class Strangers {
+  private static final long SECOND = 1_000_000_000L;
+  private static final int MAX_MET = 4_096;
+  private static final int MAX_APART = 256;
+
+  /** The most time between a meeting and the beginning of the join that it leads to. */
+  private static final long JOIN_DELAY_NANOS = 2 * SECOND;
+
+  /** The longest pause between two introductions to one process. */
+  private static final long LONGEST_PAUSE_NANOS = 30 * SECOND;
+
+  /** The time in which a process of this cluster usually joins in another way. */
+  private static final long REPORTED_AFTER_NANOS = 10 * SECOND;
+
+  private static final long KEPT_NANOS = 120 * SECOND;
+
+  /** A process that has shown no proof, for the first time at {@code since}. */
+  private record Apart(InetSocketAddress address, long since, long last) {}
+
+  private final MembershipList list;
+  private final RecentKeys<Long> met;
+  private final Map<Long, Apart> apart = new LinkedHashMap<>(); // by handle, the latest last
+
+  public Strangers(EngineContext context) {
+    this.list = context.list();
+    this.met =
+        new RecentKeys<>(MAX_MET, JOIN_DELAY_NANOS + context.config().joinTimeout().toNanos());
+  }
+
+  /** Notes that a ping between this node and a process was meant for another process. */
+  public void met(long now, long handle) {
+    if (list.find(handle) == null) {
+      met.add(now, handle);
+    }
+  }
+
+  /** Returns whether a join of this process may be the result of such a ping. */
+  boolean wasJustMet(long now, long handle) {
+    return met.contains(now, handle);
+  }
+
+  /** Notes that a process has shown no proof. */
+  void staysApart(long now, long handle, InetSocketAddress address) {
+    Apart before = apart.remove(handle);
+    apart.put(handle, new Apart(address, before == null ? now : before.since, now));
+    if (apart.size() > MAX_APART) {
+      apart.remove(apart.keySet().iterator().next());
+    }
+  }
+
+  /** Returns whether it is time to ask a process for a proof. The pauses double. */
+  boolean isDue(long now, long handle) {
+    Apart known = apart.get(handle);
+    return known == null
+        || now - known.last >= Math.min(known.last - known.since, LONGEST_PAUSE_NANOS);
+  }
+
+  /** Returns the addresses of the processes that this node has lately stayed apart from. */
+  public List<InetSocketAddress> addresses(long now) {
+    apart.entrySet().removeIf(each -> isOver(now, each.getKey(), each.getValue()));
+    return apart.values().stream()
+        .filter(each -> now - each.since >= REPORTED_AFTER_NANOS)
+        .map(Apart::address)
+        .distinct()
+        .toList();
+  }
+
+  private boolean isOver(long now, long handle, Apart process) {
+    return now - process.last > KEPT_NANOS
+        || list.find(handle) != null
+        || list.activeAt(process.address) != null;
+  }
+}
