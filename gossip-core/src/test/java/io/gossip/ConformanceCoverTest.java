@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ConformanceCoverTest {
   private static final Path TESTS = Path.of("src", "test", "java");
   private static final Path LINES = Path.of("..", "docs", "CONFORMANCE.md");
-  private static final int LAST = 142;
+  private static final int LAST = 143;
   private static final Pattern LINE = Pattern.compile("^\\| (\\d+) \\| ([^|]+)\\|([^|]*)\\|$");
   private static final Pattern NAMED = Pattern.compile("T-[A-K] (\\d+(?:, \\d+)*)");
   private static final Pattern NUMBER = Pattern.compile("\\d+");

@@ -22,7 +22,12 @@ public enum RefusalReason {
   /** The joiner has not proved that it may use its id, or it is not allowed to join. */
   IDENTITY(8),
   /** The joiner has found the address only, and may belong to another cluster of the same name. */
-  STRANGER(9);
+  STRANGER(9),
+  /**
+   * The joiner announces another address family than the seed, and has not shown that it reaches
+   * the seed's.
+   */
+  FAMILY(10);
 
   private final int code;
 

@@ -1,6 +1,7 @@
 package io.gossip.lab;
 
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +76,18 @@ class AddressScenariosTest {
     Cluster.of(oak, elm).within(ofSeconds(30)).seesEachOther();
     lab.pass(ofSeconds(10));
     Cluster.of(oak, elm).hasFailedAtMost(0);
+  }
+
+  @Test
+  void joinerWithOnlyIpv6IsRefusedAndOneWithBothFamiliesIsAccepted(Lab lab) {
+    Node oak = lab.host("oak", "10.44.0.1", "fd44::1").node().advertise("10.44.0.1").start();
+
+    Node elm = lab.host("elm", "fd44::2").node().seeds("[fd44::1]").start();
+    Node ash = lab.host("ash", "fd44::3", "10.44.0.3").node().seeds("[fd44::1]").start();
+
+    elm.awaitLog("WARN", "you announce an IPv6 address", "gossip.advertise.family");
+    oak.within(ofSeconds(30)).sees(ash, "fd44::3");
+    assertThat(oak.view()).hasSize(2);
   }
 
   @Test

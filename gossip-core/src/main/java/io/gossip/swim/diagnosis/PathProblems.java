@@ -5,6 +5,7 @@ import io.gossip.membership.Problem;
 import io.gossip.membership.Problem.Kind;
 import io.gossip.swim.Phrases;
 import io.gossip.swim.SwimConfig;
+import io.gossip.swim.members.AddressFamilies;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
@@ -16,6 +17,7 @@ import io.gossip.wire.Limits;
 import io.gossip.wire.PacketWriter;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 
 /** Describes the problems on the way to members that are alive. */
@@ -88,6 +90,7 @@ public final class PathProblems {
 
   private Problem udp(UdpChecks.Blocked path) {
     Peer member = path.member();
+    InetSocketAddress own = list.self().address();
     return new Problem(
         Kind.UDP_BLOCKED,
         member.member.id(),
@@ -96,11 +99,18 @@ public final class PathProblems {
                 + Names.of(member)
                 + ", though its datagrams arrive here"
             : "No UDP datagram comes back from " + Names.of(member) + ", though it is alive",
-        "Allow UDP between "
-            + AddressText.of(list.self().address())
-            + " and "
-            + AddressText.of(member.address())
-            + " in both directions");
+        AddressFamilies.differ(own, member.address())
+            ? "It announces an "
+                + AddressFamilies.of(member.address())
+                + " address, and this node an "
+                + AddressFamilies.of(own)
+                + " address. Set gossip.advertise.family at all members to a family that each host"
+                + " has"
+            : "Allow UDP between "
+                + AddressText.of(own)
+                + " and "
+                + AddressText.of(member.address())
+                + " in both directions");
   }
 
   private Problem tcp(Peer member) {

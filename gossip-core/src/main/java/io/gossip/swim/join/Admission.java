@@ -326,6 +326,12 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     if (joiner.admitted) {
       return;
     }
+    // Not earlier: a node that is alone may take an address of the joiner's family meanwhile.
+    JoinRules.Refusal refusal = rules.checkFamily(stream, joiner.request, joiner.record);
+    if (refusal != null) {
+      refuse(now, stream, refusal.reason(), 0, refusal.detail());
+      return;
+    }
     joiner.admitted = true;
     stats.add(Counter.JOINERS_ACCEPTED);
     if (joiner.isInDoubt) {

@@ -2,6 +2,7 @@ package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
 import io.gossip.swim.Output;
+import io.gossip.swim.members.AddressFamilies;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.suspicion.DepartedCleanup;
@@ -12,6 +13,7 @@ import io.gossip.wire.Message.Join;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
+import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for joiners that need no question to another node. */
@@ -73,6 +75,32 @@ public final class JoinRules {
       return new Refusal(RefusalReason.CONFLICT, "this seed itself has the id " + record.id());
     }
     return checkIdentity(stream, record);
+  }
+
+  /**
+   * Returns the refusal of a joiner that may have no way to the address family of this node; {@code
+   * null} if it has shown one. The detail ends with the address at which it can show that. Older
+   * versions would not try it, so they are not refused.
+   */
+  @Nullable Refusal checkFamily(long stream, Join join, Update.Alive record) {
+    InetSocketAddress own = list.self().address();
+    InetSocketAddress end = output.otherEnd(stream);
+    if (end == null
+        || join.via().isEmpty()
+        || list.find(record.handle()) != null
+        || !AddressFamilies.differ(own, record.address())
+        || !AddressFamilies.differ(own, end)) {
+      return null;
+    }
+    return new Refusal(
+        RefusalReason.FAMILY,
+        "you announce an "
+            + AddressFamilies.of(record.address())
+            + " address, and this seed an "
+            + AddressFamilies.of(own)
+            + " address. Set gossip.advertise.family at all members to a family that each host has,"
+            + " or let your host reach this seed at "
+            + AddressText.of(own));
   }
 
   private @Nullable Refusal checkIdentity(long stream, Update.Alive record) {

@@ -323,6 +323,12 @@ public final class Joining implements Streams.Owner {
     reportProblem(attempt, Phrases.REFUSED + refusal.detail());
     if (refusal.reason() == RefusalReason.FUTURE_GENERATION) {
       self.refusedAsFuture();
+    } else if (refusal.reason() == RefusalReason.FAMILY) {
+      // A machine that has both families is accepted at the address that the seed announces.
+      InetSocketAddress announced = AddressText.atEndOf(refusal.detail());
+      if (announced != null && attempt.lead.via != by) {
+        ask(now, Lead.via(announced, by));
+      }
     }
     if (signatures.areRequired()) {
       // The refusal of one seed does not stop this node: the other seeds are asked as well.
