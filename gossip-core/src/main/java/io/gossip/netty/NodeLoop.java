@@ -20,7 +20,9 @@ final class NodeLoop extends SingleThreadIoEventLoop {
   /** Attempts to end in good order. After them, Netty releases what it can. */
   private static final int MAX_ERRORS = 10;
 
-  private static final long ANSWER_SECONDS = 60;
+  private static final long ANSWER_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final long LOOK_MILLIS = 100;
+  private static final int MAX_TURNS = 10;
 
   private final EngineFaults faults;
 
@@ -54,14 +56,22 @@ final class NodeLoop extends SingleThreadIoEventLoop {
   }
 
   /**
-   * Waits on another thread for work of a loop. An error may have lost its result.
+   * Waits on another thread for work that takes a loop a few turns. If an error hits one of Netty's
+   * own listeners, the result never comes; that shows when the loop goes on running later tasks.
    *
-   * @throws ShellStartException if the loop ends first, or does not answer
+   * @throws ShellStartException if the result is lost, or the loop ends or does not answer
    */
   static <F extends Future<?>> F await(EventLoop loop, F work) throws ShellStartException {
-    for (int waited = 0; !work.awaitUninterruptibly(1, TimeUnit.SECONDS); waited++) {
-      if (loop.isShuttingDown() || waited == ANSWER_SECONDS) {
+    long deadline = System.nanoTime() + ANSWER_NANOS;
+    Future<?> later = null;
+    int turns = 0;
+    while (!work.awaitUninterruptibly(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (loop.isShuttingDown() || turns == MAX_TURNS || System.nanoTime() - deadline > 0) {
         throw ShellStartException.because("its I/O thread does not answer", null);
+      }
+      if (later == null || later.isDone()) {
+        later = loop.submit(() -> {});
+        turns++;
       }
     }
     return work;
