@@ -7,10 +7,13 @@ import static io.gossip.LoopbackNodes.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.crypto.Key;
+import io.gossip.crypto.Keyring;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.Problem;
+import io.gossip.netty.Encryption;
 import io.gossip.netty.Sabotage;
 import io.gossip.netty.ShellStats;
 import io.gossip.swim.SwimReport;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +98,18 @@ class RecoveryTest {
     List<String> heard = LoopbackNodes.record(node);
     other.close();
     until(() -> heard.contains("Left other"));
+  }
+
+  @Test
+  void listenersOfSettingsAreCalledBecauseTheyMayHaveMissedAChange() {
+    Keyring keys = Keyring.of(Key.of(new byte[32]));
+    GossipNode node = nodes.start("node", builder -> builder.encryption(Encryption.with(keys)));
+    AtomicInteger calls = new AtomicInteger();
+    node.settings().subscribe(calls::incrementAndGet);
+
+    Sabotage.STATE_MACHINE.hit(node, noMemory);
+
+    await().untilAsserted(() -> assertThat(calls).hasValue(1));
   }
 
   @Test

@@ -52,6 +52,16 @@ public record NodeParts(
     dispatcher.deliver();
   }
 
+  /** Tells the listeners of the tables: an error may have come between a change and their call. */
+  void afterFailure() {
+    if (table(TableName.SETTINGS) != null) {
+      settings.announceChange();
+    }
+    if (table(TableName.REVOCATIONS) != null) {
+      revocations.changed();
+    }
+  }
+
   /** Drops what is too old. It has to be called every second. */
   void sweep() {
     revocations.checkEnds();

@@ -169,7 +169,8 @@ public final class RevocationStore {
     changed();
   }
 
-  private void changed() {
+  /** Makes the next reader compute the list again, and tells the listeners. */
+  void changed() {
     changes.incrementAndGet();
     tellListeners();
   }

@@ -170,8 +170,13 @@ public final class SettingStore {
         .sum();
   }
 
-  private void changed(@Nullable TableEntry before, TableEntry after) {
+  /** Queues a call of each listener, unless one waits already. */
+  void announceChange() {
     subscribers.forEach(each -> each.calls.addOnce(each.onChange));
+  }
+
+  private void changed(@Nullable TableEntry before, TableEntry after) {
+    announceChange();
     String self = dispatcher.view().self().id().value();
     if (before != null && after.conflictsWith(before, self)) {
       report(

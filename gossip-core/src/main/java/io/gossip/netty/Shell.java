@@ -149,6 +149,9 @@ public final class Shell {
 
   private void begin() {
     driver.begin();
+    if (recovery.before() != null) {
+      parts.afterFailure();
+    }
     parts.begin(driver, settings.swim());
   }
 
