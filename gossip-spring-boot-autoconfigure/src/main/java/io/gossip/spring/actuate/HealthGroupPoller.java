@@ -66,7 +66,9 @@ public final class HealthGroupPoller implements SmartLifecycle {
       }
       Map<String, ServiceStatus> failing = failingParts(health, wasStarting);
       service.health(group.isEmpty() ? worst(failing) : status(health), cause(failing));
-    } catch (RuntimeException e) {
+    } catch (OutOfMemoryError e) {
+      throw e; // says nothing about the group; the next poll reads it
+    } catch (Throwable e) { // indicators are code of the application
       log.warn(
           "Health group {} cannot be read, so the service of this application is DOWN: check"
               + " gossip.status.health-group",

@@ -153,11 +153,16 @@ public final class OtherRegistries implements DisposableBean {
   /** Asks the registries again soon, because one of them has reported a change. */
   public void refresh() {
     if (background.isRunning() && refreshing.compareAndSet(false, true)) {
-      background.soon(
-          () -> {
-            refreshing.set(false);
-            askForAll();
-          });
+      try {
+        background.soon(
+            () -> {
+              refreshing.set(false);
+              askForAll();
+            });
+      } catch (OutOfMemoryError e) {
+        refreshing.set(false);
+        throw e;
+      }
     }
   }
 

@@ -109,7 +109,7 @@ public final class NodeStart implements DisposableBean {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the context closes
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       result.completeExceptionally(e);
     } finally {
       result.complete(null);

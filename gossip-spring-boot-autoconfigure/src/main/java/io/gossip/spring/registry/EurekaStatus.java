@@ -116,7 +116,7 @@ public final class EurekaStatus {
     if (isEarly || now - checked >= interval) {
       try {
         health = followed.checkHealth().name();
-      } catch (RuntimeException e) {
+      } catch (Exception e) {
         health = "DOWN"; // as for Eureka's client, which logs the exception
       }
       checked = isEarly ? now - interval : now;

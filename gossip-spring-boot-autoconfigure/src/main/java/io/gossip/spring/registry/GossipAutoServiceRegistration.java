@@ -81,7 +81,7 @@ public final class GossipAutoServiceRegistration
     for (RegistrationLifecycle<GossipRegistration> lifecycle : lifecycles) {
       try {
         call.accept(lifecycle);
-      } catch (RuntimeException e) {
+      } catch (Throwable e) { // other languages throw checked exceptions
         log.error(
             "{} threw an exception; the service leaves the cluster nevertheless."
                 + " Correct this RegistrationLifecycle",
