@@ -124,7 +124,11 @@ class ConsulTest {
     Application configServer =
         Application.compile("configserver.ConfigServer", pom.with(Movers.CONFIG_SERVER));
     try (ApplicationProcess server =
-        movers.startConfigServer(configServer, "config", "--gossip.enabled=false")) {
+        movers.startConfigServer(
+            configServer,
+            "config",
+            "--gossip.enabled=false",
+            DISCOVERY + "metadata.configPath=/settings")) {
       Application client =
           Application.compile("mover.Mover", pom.with(Pom.cloud("config"), Pom.cloud("bootstrap")));
       server.awaitThat(

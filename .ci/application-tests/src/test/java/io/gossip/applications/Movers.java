@@ -46,14 +46,12 @@ final class Movers implements AutoCloseable {
   }
 
   /** Starts a Config Server with a prefix, whose setting {@code colour} is its own name. */
-  ApplicationProcess startConfigServer(Application server, String name, String registry) {
-    return start(
-        server,
-        name,
-        registry,
-        "--spring.profiles.active=native",
-        "--spring.cloud.config.server.prefix=/settings",
-        "--spring.cloud.config.server.overrides.colour=" + name);
+  ApplicationProcess startConfigServer(Application server, String name, String... more) {
+    List<String> arguments = new ArrayList<>(List.of(more));
+    arguments.add("--spring.profiles.active=native");
+    arguments.add("--spring.cloud.config.server.prefix=/settings");
+    arguments.add("--spring.cloud.config.server.overrides.colour=" + name);
+    return start(server, name, arguments.toArray(String[]::new));
   }
 
   /** Starts an application that has to find this Config Server by discovery. */
