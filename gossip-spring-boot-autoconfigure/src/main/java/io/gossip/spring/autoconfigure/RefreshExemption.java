@@ -7,43 +7,70 @@ import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.bus.GossipBusProperties;
 import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
-import org.springframework.boot.EnvironmentPostProcessor;
-import org.springframework.boot.SpringApplication;
-import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
 
 /**
  * Keeps Spring Cloud from binding the properties of this starter again at each refresh. They are
  * immutable, and Spring Cloud would log a warning about that every time. Other classes read those
  * properties again that may change at a refresh.
  */
-final class RefreshExemption implements EnvironmentPostProcessor {
+final class RefreshExemption
+    implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
   private static final String PROPERTY = "spring.cloud.refresh.never-refreshable";
 
   /** What Spring Cloud exempts if the user does not set the property. */
   private static final String DEFAULT_EXEMPTION = "com.zaxxer.hikari.HikariDataSource";
 
+  private static final List<Class<?>> IMMUTABLE =
+      List.of(
+          GossipProperties.class,
+          GossipCacheProperties.class,
+          GossipRevocationProperties.class,
+          GossipInstanceProperties.class,
+          GossipSwimProperties.class,
+          GossipBusProperties.class,
+          GossipSettingsProperties.class);
+
   @Override
-  public void postProcessEnvironment(
-      ConfigurableEnvironment environment, SpringApplication application) {
-    Set<String> exempt = new LinkedHashSet<>();
-    Collections.addAll(exempt, environment.getProperty(PROPERTY, DEFAULT_EXEMPTION).split(",", -1));
-    exempt.add(GossipProperties.class.getName());
-    exempt.add(GossipCacheProperties.class.getName());
-    exempt.add(GossipRevocationProperties.class.getName());
-    exempt.add(GossipInstanceProperties.class.getName());
-    exempt.add(GossipSwimProperties.class.getName());
-    exempt.add(GossipBusProperties.class.getName());
-    exempt.add(GossipSettingsProperties.class.getName());
-    environment
-        .getPropertySources()
-        .addFirst(
-            new MapPropertySource(
-                "gossipRefreshExemption", Map.of(PROPERTY, String.join(",", exempt))));
+  public void initialize(ConfigurableApplicationContext context) {
+    context.getEnvironment().getPropertySources().addFirst(new Added(context.getEnvironment()));
+  }
+
+  /** Adds to the application's value at each reading, because a later source may bring it. */
+  private static final class Added extends PropertySource<Object> {
+
+    @SuppressWarnings("ThreadLocalUsage") // each environment has its own
+    private final ThreadLocal<Boolean> isReading = ThreadLocal.withInitial(() -> false);
+
+    private final Environment environment;
+
+    Added(Environment environment) {
+      super("gossipRefreshExemption");
+      this.environment = environment;
+    }
+
+    @Override
+    public @Nullable String getProperty(String name) {
+      if (!name.equals(PROPERTY) || isReading.get()) {
+        return null;
+      }
+      isReading.set(true);
+      try {
+        return IMMUTABLE.stream()
+            .map(Class::getName)
+            .collect(
+                Collectors.joining(
+                    ",", environment.getProperty(PROPERTY, DEFAULT_EXEMPTION) + ",", ""));
+      } finally {
+        isReading.remove();
+      }
+    }
   }
 }

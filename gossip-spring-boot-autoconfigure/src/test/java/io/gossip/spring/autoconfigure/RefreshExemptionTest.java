@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.GossipProperties;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.SpringApplication;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 
 class RefreshExemptionTest {
@@ -25,8 +25,19 @@ class RefreshExemptionTest {
         .contains("com.zaxxer.hikari.HikariDataSource", GossipProperties.class.getName());
   }
 
+  @Test
+  void classesThatALaterSourceNamesAreNeverRefreshed() {
+    MockEnvironment environment = new MockEnvironment();
+    assertThat(exempt(environment)).doesNotContain("com.example.Pool");
+    environment.setProperty(PROPERTY, "com.example.Pool");
+    assertThat(environment.getRequiredProperty(PROPERTY, String[].class))
+        .contains("com.example.Pool", GossipProperties.class.getName());
+  }
+
   private static String[] exempt(MockEnvironment environment) {
-    new RefreshExemption().postProcessEnvironment(environment, new SpringApplication());
+    GenericApplicationContext context = new GenericApplicationContext();
+    context.setEnvironment(environment);
+    new RefreshExemption().initialize(context);
     return environment.getRequiredProperty(PROPERTY, String[].class);
   }
 }
