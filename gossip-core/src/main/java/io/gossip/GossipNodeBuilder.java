@@ -3,6 +3,7 @@ package io.gossip;
 import io.gossip.crypto.Authority;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.OneLine;
 import io.gossip.netty.AddressPreference;
 import io.gossip.netty.Encryption;
 import io.gossip.netty.MemberFilter;
@@ -145,7 +146,7 @@ public final class GossipNodeBuilder {
           "zone must have at most "
               + Member.MAX_ZONE_BYTES
               + " bytes and no control characters, but was '"
-              + name
+              + OneLine.of(name)
               + "'");
     }
     this.zone = name;

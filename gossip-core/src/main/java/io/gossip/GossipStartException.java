@@ -1,5 +1,7 @@
 package io.gossip;
 
+import io.gossip.membership.OneLine;
+
 /**
  * Thrown when a node cannot start. The node then holds no socket and no thread, and can be started
  * again.
@@ -10,6 +12,6 @@ public class GossipStartException extends RuntimeException {
 
   /** Creates the exception with a message that says what went wrong. */
   public GossipStartException(String message, Throwable cause) {
-    super(message, cause);
+    super(OneLine.of(message), cause);
   }
 }

@@ -25,7 +25,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
           "node id must be 1 to "
               + MAX_BYTES
               + " bytes of UTF-8 without whitespace or control characters, but was '"
-              + value
+              + OneLine.of(value)
               + "'");
     }
   }

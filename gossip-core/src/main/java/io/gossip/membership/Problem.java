@@ -10,6 +10,12 @@ package io.gossip.membership;
  */
 public record Problem(Kind kind, NodeId member, String description, String remedy) {
 
+  /** Keeps both sentences on one line, because they quote names from the configuration. */
+  public Problem {
+    description = OneLine.of(description);
+    remedy = OneLine.of(remedy);
+  }
+
   /** The kinds of problems, the most serious first. Later versions may have more. */
   public enum Kind {
     /** Another process has the id of this node, which is therefore silent. */

@@ -1,5 +1,6 @@
 package io.gossip.netty;
 
+import io.gossip.membership.OneLine;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -49,7 +50,8 @@ public record AddressPreference(
       try {
         Pattern.compile(expression);
       } catch (PatternSyntaxException e) {
-        throw new IllegalArgumentException("ignoredInterfaces: " + e.getMessage(), e);
+        throw new IllegalArgumentException(
+            "ignoredInterfaces: " + OneLine.of(e.getPattern()) + ": " + e.getDescription(), e);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.gossip.netty;
 
+import io.gossip.membership.OneLine;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class Cidr {
 
   private static IllegalArgumentException malformed(String text) {
     return new IllegalArgumentException(
-        "'" + text + "' is not a network such as 10.0.0.0/8 or fd00::/8");
+        "'" + OneLine.of(text) + "' is not a network such as 10.0.0.0/8 or fd00::/8");
   }
 
   boolean contains(InetAddress address) {

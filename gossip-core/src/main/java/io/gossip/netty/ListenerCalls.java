@@ -1,5 +1,6 @@
 package io.gossip.netty;
 
+import io.gossip.membership.OneLine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,7 @@ final class ListenerCalls {
       if (failure instanceof OutOfMemoryError) {
         log.error("A listener has missed a call, because the process was out of memory", failure);
       } else {
-        log.error(warning, failure);
+        log.error(warning, OneLine.trace(failure));
       }
     } catch (Throwable unlogged) {
       // Logging needs memory too. The next call matters more than this line.

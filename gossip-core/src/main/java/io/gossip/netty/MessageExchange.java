@@ -1,6 +1,7 @@
 package io.gossip.netty;
 
 import io.gossip.membership.Membership;
+import io.gossip.membership.OneLine;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MessageRefusedException;
 import io.gossip.message.MessageRefusedException.Reason;
@@ -84,7 +85,7 @@ public final class MessageExchange {
           "the name of a message must have 1 to "
               + Limits.KEY_BYTES
               + " bytes and no control characters, but was '"
-              + name
+              + OneLine.of(name)
               + "'");
     }
     Membership view = dispatcher.view();

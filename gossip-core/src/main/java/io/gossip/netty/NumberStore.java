@@ -2,6 +2,7 @@ package io.gossip.netty;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.OneLine;
 import io.gossip.number.MemberNumber;
 import io.gossip.swim.NumberNames;
 import io.gossip.wire.Limits;
@@ -87,7 +88,7 @@ public final class NumberStore {
       throw new IllegalArgumentException(
           "the name of a number must have 1 to 32 letters, digits, dots, hyphens or underscores,"
               + " but was '"
-              + name
+              + OneLine.of(name)
               + "'");
     }
     if (ownNames.size() == Limits.NUMBERS) {

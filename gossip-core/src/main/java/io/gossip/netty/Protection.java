@@ -2,6 +2,7 @@ package io.gossip.netty;
 
 import io.gossip.crypto.Keyring;
 import io.gossip.membership.Member;
+import io.gossip.membership.OneLine;
 import io.gossip.revocation.RevocationList;
 import java.net.InetAddress;
 import java.util.List;
@@ -156,7 +157,7 @@ public final class Protection {
             "The member filter threw an exception for {}, so this member is refused. Correct the"
                 + " filter; further exceptions are not logged",
             member.id(),
-            e);
+            OneLine.trace(e));
       }
       return false;
     }

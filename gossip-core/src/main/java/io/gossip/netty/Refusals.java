@@ -1,5 +1,6 @@
 package io.gossip.netty;
 
+import io.gossip.membership.OneLine;
 import io.gossip.swim.TokenBucket;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -182,7 +183,7 @@ public final class Refusals {
       if (entry == null) {
         entry = new Entry();
       }
-      entry.detail = detail;
+      entry.detail = OneLine.of(detail);
       entry.count++;
       entry.lastMillis = System.currentTimeMillis();
       if (recent.size() >= MAX_REMEMBERED) {
@@ -197,7 +198,7 @@ public final class Refusals {
           subject(reason),
           key.sourceText(),
           reason.sentence,
-          detail.isEmpty() ? "" : " (" + detail + ")",
+          detail.isEmpty() ? "" : " (" + OneLine.of(detail) + ")",
           reason.advice);
     }
   }

@@ -4,6 +4,7 @@ import io.gossip.crypto.Keyring;
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.OneLine;
 import io.gossip.membership.Problem;
 import io.gossip.membership.TrailEntry;
 import io.gossip.swim.SwimReport;
@@ -159,7 +160,7 @@ public final class Shell {
     log.info(
         "Gossip node {} of cluster {} listens on {} ({}), announces {} ({}); seeds: {}",
         settings.id(),
-        settings.swim().cluster(),
+        OneLine.of(settings.swim().cluster()),
         AddressText.of(bound()),
         transport(),
         AddressText.of(address.address()),

@@ -2,6 +2,7 @@ package io.gossip.netty;
 
 import io.gossip.crypto.Authority;
 import io.gossip.membership.Member;
+import io.gossip.membership.OneLine;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingRefusedException.Reason;
@@ -256,7 +257,7 @@ final class TableCopy implements TableOutput {
               Locale.ROOT,
               "'%.100s' has %,d bytes with its value: a setting is text of at most %d bytes, with a"
                   + " key of 1 to %d bytes without control characters",
-              entry.key(),
+              OneLine.of(entry.key()),
               entry.size(),
               Limits.TABLE_ENTRY_BYTES,
               Limits.TABLE_KEY_BYTES));

@@ -1,6 +1,7 @@
 package io.gossip.revocation;
 
 import io.gossip.membership.NodeId;
+import io.gossip.membership.OneLine;
 import java.math.BigInteger;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -56,7 +57,11 @@ public record Revocation(Kind kind, String subject, Instant until) {
     private static void require(boolean isValid, String subject, String rule) {
       if (!isValid) {
         throw new IllegalArgumentException(
-            "the subject of this revocation must be " + rule + ", but was '" + subject + "'");
+            "the subject of this revocation must be "
+                + rule
+                + ", but was '"
+                + OneLine.of(subject)
+                + "'");
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.gossip.swim;
 
 import io.gossip.membership.AddressText;
+import io.gossip.membership.OneLine;
 import java.util.List;
 
 /**
@@ -25,7 +26,7 @@ public record Seed(String host, int port) {
     if (!host.chars().allMatch(Seed::isAllowedInHost)) {
       throw new IllegalArgumentException(
           "seed host must not contain blanks, brackets or control characters, but was '"
-              + host
+              + OneLine.of(host)
               + "'");
     }
     if (port < 1 || port > 65535) {

@@ -1,5 +1,6 @@
 package io.gossip.swim;
 
+import io.gossip.membership.OneLine;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -153,6 +154,7 @@ final class SeedText {
   }
 
   private IllegalArgumentException malformed() {
-    return new IllegalArgumentException("seed must be host[:port], but was '" + text + "'");
+    return new IllegalArgumentException(
+        "seed must be host[:port], but was '" + OneLine.of(text) + "'");
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.swim;
 
+import io.gossip.membership.OneLine;
 import io.gossip.wire.Limits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -354,7 +355,7 @@ public record SwimConfig(
 
   static void check(boolean isValid, String name, Object value, String rule) {
     if (!isValid) {
-      throw new IllegalArgumentException(name + " must " + rule + ", but was " + value);
+      throw new IllegalArgumentException(name + " must " + rule + ", but was " + OneLine.of(value));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.actuate;
 
+import io.gossip.membership.OneLine;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -14,7 +15,8 @@ final class PlainText {
 
   /** Answers a request that makes no sense with 400 and the reason. */
   static WebEndpointResponse<String> refuse(@Nullable String why) {
-    return new WebEndpointResponse<>(why, WebEndpointResponse.STATUS_BAD_REQUEST, PLAIN);
+    return new WebEndpointResponse<>(
+        OneLine.of(why), WebEndpointResponse.STATUS_BAD_REQUEST, PLAIN);
   }
 
   /** Answers with 200 and this text. */

@@ -29,6 +29,9 @@ final class AddressPreferences {
    * @throws InvalidGossipPropertyException if a property has an invalid value
    */
   static AddressPreference of(GossipProperties.Advertise advertise, Environment environment) {
+    if (advertise.host() != null) {
+      PropertyRules.plain("gossip.advertise.host", advertise.host());
+    }
     Integer port = advertise.port();
     if (port != null) {
       PropertyRules.between("gossip.advertise.port", port, 1, 65_535);

@@ -65,6 +65,10 @@ final class NodeFactory {
     PropertyRules.between("gossip.bind.port-attempts", bind.portAttempts(), 1, 1000);
     PropertyRules.between(
         "gossip.events.queue-capacity", properties.events().queueCapacity(), 1, Integer.MAX_VALUE);
+    if (instance.register()) {
+      PropertyRules.plainKeys("gossip.instance.metadata", instance.metadata());
+      PropertyRules.plainKeys("gossip.instance.ports", instance.ports());
+    }
     List<Seed> parsed = parse(seeds);
     GossipNodeBuilder builder =
         GossipNode.builder()
@@ -197,9 +201,12 @@ final class NodeFactory {
     if (zone == null) {
       return "";
     }
+    String property =
+        instance.zone() == null ? "spring.cloud.loadbalancer.zone" : "gossip.instance.zone";
+    PropertyRules.plain(property, zone);
     if (zone.getBytes(StandardCharsets.UTF_8).length > Member.MAX_ZONE_BYTES) {
       throw new InvalidGossipPropertyException(
-          "gossip.instance.zone", zone, "must have at most " + Member.MAX_ZONE_BYTES + " bytes");
+          property, zone, "must have at most " + Member.MAX_ZONE_BYTES + " bytes");
     }
     return zone;
   }

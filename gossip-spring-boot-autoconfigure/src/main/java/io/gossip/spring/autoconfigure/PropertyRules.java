@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import java.time.Duration;
+import java.util.Map;
 
 /** Checks the values of properties. */
 final class PropertyRules {
@@ -16,6 +17,26 @@ final class PropertyRules {
     if (value < min || value > max) {
       throw new InvalidGossipPropertyException(property, value, "must be " + min + " to " + max);
     }
+  }
+
+  static void plain(String property, String value) {
+    if (hasControl(value)) {
+      throw new InvalidGossipPropertyException(
+          property, value, "must have no line breaks or other control characters");
+    }
+  }
+
+  static void plainKeys(String property, Map<String, ?> entries) {
+    for (String key : entries.keySet()) {
+      if (hasControl(key)) {
+        throw new InvalidGossipPropertyException(
+            property, key, "must have no key with line breaks or other control characters");
+      }
+    }
+  }
+
+  private static boolean hasControl(String text) {
+    return text.chars().anyMatch(Character::isISOControl);
   }
 
   static void notNegative(String property, Duration value) {

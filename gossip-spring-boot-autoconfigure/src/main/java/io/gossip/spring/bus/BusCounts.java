@@ -1,5 +1,6 @@
 package io.gossip.spring.bus;
 
+import io.gossip.membership.OneLine;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +50,7 @@ public final class BusCounts {
 
   void warn(Outcome outcome, String sentence, @Nullable Throwable cause) {
     if (mayWarn(outcome)) {
-      log.warn(sentence, cause);
+      log.warn(OneLine.of(sentence), cause == null ? null : OneLine.trace(cause));
     }
     count(outcome);
   }

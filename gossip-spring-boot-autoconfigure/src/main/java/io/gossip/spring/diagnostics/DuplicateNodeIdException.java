@@ -1,5 +1,7 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
+
 /** Another live process has the id of this node. The node has been stopped again. */
 public final class DuplicateNodeIdException extends RuntimeException {
 
@@ -10,7 +12,7 @@ public final class DuplicateNodeIdException extends RuntimeException {
 
   /** Names the id, and the cluster in which it is taken. */
   public DuplicateNodeIdException(String nodeId, String cluster) {
-    super("node id '" + nodeId + "' is taken in cluster '" + cluster + "'");
+    super("node id '" + nodeId + "' is taken in cluster '" + OneLine.of(cluster) + "'");
     this.nodeId = nodeId;
     this.cluster = cluster;
   }

@@ -1,5 +1,6 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
@@ -18,6 +19,6 @@ final class DuplicateNodeIdFailureAnalyzer
     String action =
         "Give each process its own \"gossip.node-id\", or remove this property: the node then"
             + " makes a new id at each start.";
-    return new FailureAnalysis(description, action, cause);
+    return new FailureAnalysis(OneLine.of(description), action, cause);
   }
 }

@@ -1,5 +1,7 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
+
 /** A property has an invalid value. Nothing has been started. */
 public final class InvalidGossipPropertyException extends RuntimeException {
 
@@ -16,7 +18,7 @@ public final class InvalidGossipPropertyException extends RuntimeException {
    *     1 to 10"
    */
   public InvalidGossipPropertyException(String property, Object value, String rule) {
-    super(property + " " + rule + ", but was '" + value + "'");
+    super(OneLine.of(property + " " + rule + ", but was '" + value + "'"));
     this.property = property;
     this.value = String.valueOf(value);
     this.rule = rule;

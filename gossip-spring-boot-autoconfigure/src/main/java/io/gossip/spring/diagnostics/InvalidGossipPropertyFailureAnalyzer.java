@@ -1,5 +1,6 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
@@ -24,6 +25,6 @@ final class InvalidGossipPropertyFailureAnalyzer
     if (cause.property().startsWith("gossip.encryption.keys")) {
       action += " This command makes a key: head -c 32 /dev/urandom | base64";
     }
-    return new FailureAnalysis(description, action, cause);
+    return new FailureAnalysis(OneLine.of(description), OneLine.of(action), cause);
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
 import java.util.Locale;
 
 /** The name of a service cannot be the host of a URI. Nothing has been started. */
@@ -12,7 +13,7 @@ public final class InvalidServiceIdException extends RuntimeException {
 
   /** Names the service, and the property that the name comes from. */
   public InvalidServiceIdException(String serviceId, String property) {
-    super("'" + serviceId + "' from " + property + " is not a valid service id");
+    super(OneLine.of("'" + serviceId + "' from " + property + " is not a valid service id"));
     this.serviceId = serviceId;
     this.property = property;
   }

@@ -1,5 +1,6 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
@@ -24,6 +25,6 @@ final class InvalidServiceIdFailureAnalyzer
             + cause.proposal()
             + "\". If the application offers no service, set"
             + " \"gossip.instance.register=false\": then it needs no service id.";
-    return new FailureAnalysis(description, action, cause);
+    return new FailureAnalysis(OneLine.of(description), action, cause);
   }
 }

@@ -1,5 +1,7 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
+
 /**
  * The application would announce more than the state of a member may hold. Nothing has been
  * started.
@@ -20,7 +22,17 @@ public final class MetadataTooLargeException extends RuntimeException {
    * @param what the part that is too large, such as "value"
    */
   public MetadataTooLargeException(String property, String what, int size, int limit, String unit) {
-    super("the " + what + " of " + property + " has " + size + " " + unit + ", limit " + limit);
+    super(
+        "the "
+            + what
+            + " of "
+            + OneLine.of(property)
+            + " has "
+            + size
+            + " "
+            + unit
+            + ", limit "
+            + limit);
     this.property = property;
     this.what = what;
     this.size = size;

@@ -1,5 +1,6 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
@@ -13,7 +14,7 @@ final class MetadataTooLargeFailureAnalyzer
         "The "
             + cause.what()
             + " of \""
-            + cause.property()
+            + OneLine.of(cause.property())
             + "\" has "
             + cause.size()
             + " "

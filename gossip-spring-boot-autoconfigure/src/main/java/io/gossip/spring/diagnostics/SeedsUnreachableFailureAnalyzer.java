@@ -1,5 +1,6 @@
 package io.gossip.spring.diagnostics;
 
+import io.gossip.membership.OneLine;
 import io.gossip.swim.SwimReport.SeedReport;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -38,6 +39,6 @@ final class SeedsUnreachableFailureAnalyzer
       problem = Boolean.TRUE.equals(seed.reachable()) ? "answered" : "has not answered yet";
     }
     String resolved = seed.resolved().isEmpty() ? "no address" : seed.resolved().toString();
-    return seed.seed() + " (" + resolved + "): " + problem;
+    return seed.seed() + " (" + resolved + "): " + OneLine.of(problem);
   }
 }

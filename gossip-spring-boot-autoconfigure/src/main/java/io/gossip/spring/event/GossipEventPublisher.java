@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.MembershipListener;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.OneLine;
 import io.gossip.membership.Problem;
 import io.gossip.netty.ListenerWatch;
 import io.gossip.spring.GossipProperties;
@@ -210,7 +211,7 @@ public final class GossipEventPublisher
           "A listener threw an exception on {}. Later events are still published."
               + " Correct the listener in the stack trace",
           event,
-          e);
+          OneLine.trace(e));
     } finally {
       outcome.add(System.nanoTime() - began);
       if (!wasInterrupted) {

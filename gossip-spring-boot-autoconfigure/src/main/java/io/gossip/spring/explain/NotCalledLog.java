@@ -1,5 +1,6 @@
 package io.gossip.spring.explain;
 
+import io.gossip.membership.OneLine;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.ServiceStatus;
 import java.util.LinkedHashMap;
@@ -97,6 +98,6 @@ final class NotCalledLog {
     log.atLevel(level == Level.INFO && ++lines > MAX_LINES ? Level.DEBUG : level)
         .addKeyValue("gossip.member", instance.member())
         .addKeyValue("gossip.service", instance.service())
-        .log("{} ({}) {}", instance.member(), instance.service(), text);
+        .log("{} ({}) {}", instance.member(), OneLine.of(instance.service()), OneLine.of(text));
   }
 }

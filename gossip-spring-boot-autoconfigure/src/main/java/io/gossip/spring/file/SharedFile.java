@@ -1,5 +1,6 @@
 package io.gossip.spring.file;
 
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -7,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -45,6 +47,20 @@ public final class SharedFile {
   public SharedFile(Path path, int maxBytes) {
     this.path = path.toAbsolutePath();
     this.maxBytes = maxBytes;
+  }
+
+  /**
+   * Reads the value of a property as a path.
+   *
+   * @throws InvalidGossipPropertyException if no file can have this path
+   */
+  public static Path parse(String property, String path) {
+    try {
+      return Path.of(path);
+    } catch (InvalidPathException e) {
+      throw new InvalidGossipPropertyException(
+          property, path, "must be the path of a file (" + e.getReason() + ")");
+    }
   }
 
   /** Returns the absolute path. */

@@ -1,5 +1,6 @@
 package io.gossip.spring.lifecycle;
 
+import io.gossip.membership.OneLine;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +43,7 @@ public final class RefreshListener implements ApplicationListener<EnvironmentCha
       log.warn(
           "The new values of gossip.instance are not used, and the service is announced as before."
               + " Correct the property that the exception names",
-          e);
+          OneLine.trace(e));
     }
   }
 }

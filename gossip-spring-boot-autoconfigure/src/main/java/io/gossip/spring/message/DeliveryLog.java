@@ -1,5 +1,6 @@
 package io.gossip.spring.message;
 
+import io.gossip.membership.OneLine;
 import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.TokenBucket;
 import java.util.HashSet;
@@ -57,7 +58,7 @@ final class DeliveryLog {
           "A listener threw an exception on {}, and does not get it again. Other listeners are"
               + " still called. Correct the listener in the stack trace",
           subject,
-          cause);
+          OneLine.trace(cause));
     }
   }
 

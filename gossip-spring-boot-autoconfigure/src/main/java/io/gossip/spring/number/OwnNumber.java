@@ -1,6 +1,7 @@
 package io.gossip.spring.number;
 
 import io.gossip.Numbers;
+import io.gossip.membership.OneLine;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
@@ -125,7 +126,7 @@ final class OwnNumber {
     if (!problemLogged && (loggedAt == null || now - loggedAt >= QUIET.toNanos())) {
       problemLogged = true;
       loggedAt = now;
-      log.warn("Number " + name + " has no value, because " + problem, cause);
+      log.warn("Number " + name + " has no value, because " + OneLine.of(problem), cause);
     }
   }
 }

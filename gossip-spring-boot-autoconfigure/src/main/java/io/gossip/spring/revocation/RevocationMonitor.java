@@ -9,12 +9,12 @@ import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Debouncer;
+import io.gossip.spring.file.SharedFile;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.lifecycle.LookUpPreparation;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.service.RevocationObserver;
 import io.gossip.spring.service.RevocationText;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +73,10 @@ public final class RevocationMonitor implements SmartLifecycle, LookUpPreparatio
     this.file =
         path == null || path.isBlank()
             ? null
-            : new RevocationFile(Path.of(path), node.revocations(), source != null);
+            : new RevocationFile(
+                SharedFile.parse("gossip.revocation.file", path),
+                node.revocations(),
+                source != null);
   }
 
   @Override

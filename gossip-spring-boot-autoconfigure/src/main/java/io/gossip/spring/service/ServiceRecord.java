@@ -2,6 +2,7 @@ package io.gossip.spring.service;
 
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Member;
+import io.gossip.membership.OneLine;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Collections;
@@ -337,6 +338,6 @@ public record ServiceRecord(
 
   @Override
   public String toString() {
-    return serviceId + "/" + instanceId + " " + status.name().toLowerCase(Locale.ROOT);
+    return serviceId + "/" + OneLine.of(instanceId) + " " + status.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.membership.OneLine;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -170,7 +171,8 @@ final class BoundContext {
       return true;
     } catch (Throwable e) { // of the application's code; the other beans must still follow
       failures.increment();
-      log.warn("{} failed after a change of the settings; the change stays", what, e);
+      log.warn(
+          "{} failed after a change of the settings; the change stays", what, OneLine.trace(e));
       return false;
     }
   }

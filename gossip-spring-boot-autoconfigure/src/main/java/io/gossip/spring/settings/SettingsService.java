@@ -5,6 +5,7 @@ import io.gossip.Settings;
 import io.gossip.Subscription;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.OneLine;
 import io.gossip.setting.SettingConflict;
 import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.Background;
@@ -216,7 +217,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
       }
     } catch (RuntimeException e) {
       binding.failures.increment();
-      log.error("The settings could not be bound; the next change tries again", e);
+      log.error("The settings could not be bound; the next change tries again", OneLine.trace(e));
     }
   }
 

@@ -77,6 +77,8 @@ public final class TrialBinding {
   /** Returns the reasons by key, if these values were all the settings. */
   Map<String, String> refusals(Map<String, String> values) {
     Map<String, String> refusals = new TreeMap<>();
+    values.forEach(
+        (key, value) -> refusals.compute(key, (same, none) -> LogLevels.whyRefused(key, value)));
     checkInjections(values, refusals);
     keysByBean(values.keySet())
         .forEach(

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.store;
 
+import io.gossip.membership.OneLine;
 import java.io.IOException;
 
 /** The content of a settings file is refused. The file has not been changed. */
@@ -7,6 +8,6 @@ final class DamagedFileException extends IOException {
   private static final long serialVersionUID = 1L;
 
   DamagedFileException(int line, String reason) {
-    super("line " + line + ": " + reason);
+    super("line " + line + ": " + OneLine.of(reason));
   }
 }

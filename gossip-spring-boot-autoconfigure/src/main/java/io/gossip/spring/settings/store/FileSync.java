@@ -1,6 +1,7 @@
 package io.gossip.spring.settings.store;
 
 import io.gossip.Settings;
+import io.gossip.membership.OneLine;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.spring.file.SharedFile;
@@ -84,7 +85,7 @@ public final class FileSync {
     List<String> shown = found.stream().limit(MAX_PROBLEMS).toList();
     shown.stream()
         .filter(problem -> !problems.contains(problem))
-        .forEach(problem -> log.warn("Settings file {}: {}", path(), problem));
+        .forEach(problem -> log.warn("Settings file {}: {}", path(), OneLine.of(problem)));
     if (shown.isEmpty() && !problems.isEmpty()) {
       log.info("Settings file {} has no problems any more", path());
     }

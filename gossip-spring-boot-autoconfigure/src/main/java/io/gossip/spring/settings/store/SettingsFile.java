@@ -4,7 +4,6 @@ import io.gossip.setting.Setting;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.file.SharedFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +35,7 @@ public final class SettingsFile {
       throw new InvalidGossipPropertyException(
           PROPERTY, path, "needs the library tools.jackson.core:jackson-core");
     }
-    this.file = new SharedFile(Path.of(path), MAX_BYTES);
+    this.file = new SharedFile(SharedFile.parse(PROPERTY, path), MAX_BYTES);
     this.cluster = cluster;
     try {
       SettingsDocument document = new SettingsDocument(file.read(), cluster);
