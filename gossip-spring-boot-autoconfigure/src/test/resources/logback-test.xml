@@ -6,6 +6,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{36} - %msg%n</pattern>
     </encoder>
   </appender>
+  <logger name="io.gossip.spring.isolation" level="INFO"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

@@ -10,11 +10,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.core.env.Environment;
 
 /** A typical test of an application, with the seeds of production in its environment. */
 @SpringBootTest(
     classes = Cluster.Application.class,
-    properties = {"server.port=0", "spring.main.banner-mode=off"})
+    properties = {
+      "server.port=0",
+      "spring.main.banner-mode=off",
+      "spring.profiles.active=isolated"
+    })
 class ApplicationUnderTestTest {
 
   private static final String SEEDS = "gossip.seeds";
@@ -32,9 +37,16 @@ class ApplicationUnderTestTest {
   }
 
   @Test
+  void settingsInTheFileOfTheTestsAreKept(@Autowired Environment environment) {
+    assertThat(environment.getProperty("gossip.shutdown.drain-delay")).isEqualTo("1ms");
+  }
+
+  @Test
   void theTestDoesNotJoinTheProductionCluster() {
     NodeReport report = node.report().toCompletableFuture().join();
     assertThat(report.swim().seeds()).isEmpty();
     assertThat(report.bound().getAddress().isLoopbackAddress()).isTrue();
+    assertThat(report.bound().getPort()).isNotEqualTo(GossipNode.DEFAULT_PORT);
+    assertThat(report.cluster()).startsWith("test-");
   }
 }

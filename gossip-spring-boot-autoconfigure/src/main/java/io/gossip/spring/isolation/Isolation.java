@@ -1,0 +1,140 @@
+package io.gossip.spring.isolation;
+
+import io.gossip.GossipNodeBuilder;
+import io.gossip.membership.OneLine;
+import io.gossip.netty.AddressPreference;
+import io.gossip.netty.AddressPreference.Family;
+import io.gossip.spring.GossipNodeCustomizer;
+import io.netty.util.NetUtil;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+
+/**
+ * The settings of an isolated test: no seeds, a free port on loopback, and a cluster name that no
+ * other process has. Each gives way to a setting of the test. That is decided when it is read,
+ * because dynamic properties may be added later.
+ */
+final class Isolation extends EnumerablePropertySource<Object> {
+
+  private static final String NAME = "gossip: isolated test";
+  private static final String CLUSTER = "gossip.cluster-name";
+  private static final String HOST = "gossip.bind.host";
+  private static final String PORT = "gossip.bind.port";
+  private static final String ADVERTISED_HOST = "gossip.advertise.host";
+  private static final String ADVERTISED_PORT = "gossip.advertise.port";
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final Logger log = LoggerFactory.getLogger(Isolation.class);
+
+  private final ConfigurableEnvironment environment;
+  private final String cluster;
+  private final Map<String, String> values = new TreeMap<>();
+
+  /** Creates the settings, with the cluster of a parent context if that has one. */
+  Isolation(ConfigurableEnvironment environment) {
+    super(NAME);
+    this.environment = environment;
+    this.cluster =
+        environment.getPropertySources().get(NAME) instanceof Isolation parent
+            ? parent.cluster
+            : "test-" + UUID.randomUUID();
+    values.put(TestSettings.SEEDS, "");
+    values.put(CLUSTER, cluster);
+    values.put(HOST, LOOPBACK);
+    values.put(PORT, "0");
+    values.put(ADVERTISED_HOST, LOOPBACK);
+    values.put(ADVERTISED_PORT, "");
+    values.put("gossip.bus.refresh-when-missed", "false"); // Spring pauses the contexts of tests
+    values.put("gossip.join.fail-fast", "false");
+    values.put("gossip.join.min-members", "1");
+    values.put("gossip.revocation.file", "");
+    values.put("gossip.revocation.when-stale", "serve"); // no authority can reach the test
+    values.put("gossip.settings.file", "");
+    values.put("gossip.shutdown.drain-delay", "0s");
+  }
+
+  @Override
+  public String[] getPropertyNames() {
+    return values.keySet().toArray(String[]::new);
+  }
+
+  @Override
+  public boolean containsProperty(String name) {
+    return getProperty(name) != null;
+  }
+
+  @Override
+  public @Nullable String getProperty(String name) {
+    if (!values.containsKey(name)) {
+      return null;
+    }
+    TestSettings test = new TestSettings(environment);
+    return test.isSwitchedOn() && !test.namesSeeds() && !test.isSetByTest(name)
+        ? values.get(name)
+        : null;
+  }
+
+  /**
+   * Isolates the node itself, as its last {@link GossipNodeCustomizer}. Beans of the application
+   * and the properties of a Config Server could otherwise lead it into a cluster.
+   */
+  void enforce(GossipNodeBuilder node) {
+    TestSettings test = new TestSettings(environment);
+    if (!test.isSwitchedOn()) {
+      return;
+    }
+    if (test.namesSeeds()) {
+      log.info("This test is not isolated, because it sets {}", describe(test, TestSettings.SEEDS));
+      return;
+    }
+    node.seeds(List.of());
+    if (!test.isSetByTest(CLUSTER)) {
+      node.cluster(cluster);
+    }
+    if (!test.isSetByTest(PORT)) {
+      node.bindPort(0);
+    }
+    if (!test.isSetByTest(HOST)) {
+      node.bindHost(NetUtil.LOCALHOST4);
+    }
+    if (!test.isSetByTest(ADVERTISED_HOST) && !test.isSetByTest(ADVERTISED_PORT)) {
+      node.address(new AddressPreference(LOOPBACK, null, List.of(), List.of(), Family.AUTO));
+    }
+    logReplaced(test);
+  }
+
+  private void logReplaced(TestSettings test) {
+    String replaced =
+        values.keySet().stream()
+            .filter(name -> test.origin(name) != null && !test.isSetByTest(name))
+            .map(name -> describe(test, name))
+            .collect(Collectors.joining(", "));
+    log.info(
+        "This test is isolated: its gossip node joins no cluster. {}To use the settings and beans of"
+            + " the application as they are, set {}=false",
+        replaced.isEmpty() ? "" : "These settings are not used: " + replaced + ". ",
+        TestSettings.SWITCH);
+    if (test.isSetByTest(CLUSTER) && test.isSetByTest(PORT) && !isAnyPort()) {
+      log.warn(
+          "Other processes can join this test, because it sets both {} and {}. Remove one of them"
+              + " from the test",
+          describe(test, CLUSTER),
+          describe(test, PORT));
+    }
+  }
+
+  private boolean isAnyPort() {
+    return "0".equals(environment.getProperty(PORT));
+  }
+
+  private static String describe(TestSettings test, String property) {
+    return property + " (" + OneLine.of(test.origin(property)) + ")";
+  }
+}
