@@ -13,6 +13,7 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
@@ -40,6 +41,9 @@ final class RevocationFilter extends ProxyingPostProcessor implements Initializi
    */
   @Override
   public void afterPropertiesSet() {
+    if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
+      return; // only the running application knows whether revocation is in use
+    }
     List<String> lists =
         Arrays.stream(context.getBeanNamesForType(ServiceInstanceListSupplier.class, true, false))
             .filter(context::containsBeanDefinition)

@@ -11,19 +11,25 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.support.GenericApplicationContext;
 import reactor.core.publisher.Flux;
 
 /** An application's own list loses revoked instances, and keeps its class and its callbacks. */
@@ -85,6 +91,21 @@ class RevocationFilterTest {
             context ->
                 assertThat(bean(context, ServiceInstanceListSupplier.class))
                     .isExactlyInstanceOf(OwnList.class));
+  }
+
+  @Test
+  void buildAheadOfTimeDoesNotDecideWhetherAListIsFiltered() {
+    revoking(FinalList.class)
+        .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
+        .withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
+        .run(
+            context -> {
+              LoadBalancerClientFactory services = context.getBean(LoadBalancerClientFactory.class);
+              GenericApplicationContext stock = services.buildContext("stock");
+              services.registerBeans("stock", stock);
+              stock.refreshForAotProcessing(new RuntimeHints());
+              assertThat(stock.getBeanNamesForType(ServiceInstanceListSupplier.class)).hasSize(1);
+            });
   }
 
   private ApplicationContextRunner revoking(Class<?>... configurations) {
