@@ -1,5 +1,6 @@
 package io.gossip.spring.external;
 
+import io.gossip.membership.OneLine;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.external.RegistryClient.Answer;
 import java.time.Duration;
@@ -184,8 +185,8 @@ public final class OtherRegistries implements DisposableBean {
             log.warn(
                 "Could not read the instances of {} in other registries; those found before stay in"
                     + " use. Correct the entries there, or set gossip.discovery.merge=false",
-                serviceId,
-                e);
+                OneLine.of(serviceId),
+                OneLine.trace(e));
           }
         });
   }

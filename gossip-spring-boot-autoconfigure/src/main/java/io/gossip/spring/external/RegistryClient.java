@@ -1,5 +1,6 @@
 package io.gossip.spring.external;
 
+import io.gossip.membership.OneLine;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -227,7 +228,7 @@ final class RegistryClient {
       if (wasLogged || threads.isShutdown()) {
         log.debug(message, registry.description(), subject, seen, failure);
       } else {
-        log.warn(message, registry.description(), subject, seen);
+        log.warn(message, registry.description(), OneLine.of(subject), OneLine.of(seen));
       }
       wasLogged = true;
     }
