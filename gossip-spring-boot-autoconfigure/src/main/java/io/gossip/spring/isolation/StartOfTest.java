@@ -19,8 +19,6 @@ public final class StartOfTest {
   /** Spring Boot gives this property source to each test before it reads any file. */
   private static final String OF_EACH_TEST = "Inlined Test Properties";
 
-  private static final String SEEDS = "gossip.seeds";
-
   private StartOfTest() {}
 
   /**
@@ -30,15 +28,15 @@ public final class StartOfTest {
    */
   public static boolean isIsolated(ConfigurableEnvironment environment, Binder files) {
     return environment.getPropertySources().contains(OF_EACH_TEST)
-        && files.bind("gossip.test.isolated", Boolean.class).orElse(true)
-        && !new TestSettings(environment).isSetByTest(SEEDS)
+        && files.bind(TestSettings.SWITCH, Boolean.class).orElse(true)
+        && !new TestSettings(environment).namesSeeds()
         && !hasSeedsFromFileOfTest(files);
   }
 
   private static boolean hasSeedsFromFileOfTest(Binder files) {
     List<ConfigurationProperty> seeds = new ArrayList<>();
     files.bind(
-        SEEDS,
+        TestSettings.SEEDS,
         Bindable.listOf(String.class),
         new BindHandler() {
           @Override
