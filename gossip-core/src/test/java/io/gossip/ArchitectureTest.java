@@ -214,8 +214,12 @@ class ArchitectureTest {
           .orShould()
           .callMethod(String.class, "format", String.class, Object[].class)
           .orShould()
-          .dependOnClassesThat()
-          .resideInAPackage("java.text");
+          .dependOnClassesThat(
+              describe(
+                  "format or compare text by a locale",
+                  (JavaClass type) ->
+                      type.getPackageName().equals("java.text")
+                          && !type.getName().startsWith("java.text.Normalizer")));
 
   @ArchTest
   static final ArchRule noClassUsesObjectInputStream =
