@@ -38,7 +38,7 @@ check_trouble() { # NAME
   remedied_at=$SECONDS
   remedy
   await "$RECOVERY_SECONDS" is_healthy
-  all=$(fired_alerts | xargs)
+  all=$(fired_alerts | sed -E "/^($MAY_FIRE)$/d" | xargs)
   [[ $all == "$ALERT" ]] || fail "Expected ${ALERT:-no alert}, but these have fired: $all"
   echo "| $1 | $logged | ${ALERT:-none} | $fired | $((SECONDS - remedied_at)) |"
 }

@@ -33,6 +33,7 @@ start() { # HOST
 processes() { ip netns pids "$(namespace "$1")"; }
 runs() { [[ -n $(processes "$1") ]]; }
 signal() { processes "$1" | xargs --no-run-if-empty kill "-$2" 2>/dev/null || true; } # HOST SIGNAL
+limit_files() { prlimit "--pid=$(processes "$1")" "--nofile=$2:"; }                     # HOST NUMBER
 
 stop() { # HOST [SIGNAL]
   signal "$1" "${2:-TERM}"

@@ -2,6 +2,7 @@
 #   CAUSE       the solution, for the player
 #   WITNESS     the host (or a pattern of hosts) whose log must have SENTENCE, a regular expression
 #   ALERT       the one alert that must fire, if any; its summary must match NAMED (default: the victim)
+#   MAY_FIRE    a regular expression for alerts that fire or not by chance
 #   prepare     what happens before the cluster starts
 #   cause       what happens when it runs
 #   remedy      what the starter tells the operator to do
@@ -10,14 +11,14 @@ trouble_names() { basename --suffix=.sh "$HERE"/troubles/*.sh; }
 
 trouble_file() { # NAME
   local file=$HERE/troubles/$1.sh
-  [[ $1 =~ ^(extra/)?[a-z-]+$ && -e $file ]] || fail "There is no trouble '$1'. These exist: $(trouble_names | xargs)"
+  [[ $1 =~ ^(extra/)?[a-z0-9-]+$ && -e $file ]] || fail "There is no trouble '$1'. These exist: $(trouble_names | xargs)"
   echo "$file"
 }
 
 load_trouble() {
   local name
   read -r name VICTIM PARTNER <"$LIVE/trouble"
-  WITNESS=$VICTIM NAMED=$VICTIM ALERT='' ALERT_SECONDS=150 RECOVERY_SECONDS=150
+  WITNESS=$VICTIM NAMED=$VICTIM ALERT='' MAY_FIRE='' ALERT_SECONDS=150 RECOVERY_SECONDS=150
   prepare() { :; }
   cause() { :; }
   source "$(trouble_file "$name")"

@@ -15,5 +15,4 @@ gossip:
 logging:
   level:
     root: warn
-    org.springframework.cloud.loadbalancer.config: error # wants a better cache; none is used here
   pattern.console: "%d{HH:mm:ss.SSS} %-5p %m%n"

@@ -21,6 +21,5 @@ management:
 logging:
   level:
     root: warn
-    org.springframework.cloud.loadbalancer.config: error # wants a better cache; none is used here
     io.gossip: info
   pattern.console: "%d{HH:mm:ss.SSS} %-5p %m%n"

@@ -37,7 +37,6 @@ management:
 logging:
   level:
     root: warn
-    org.springframework.cloud.loadbalancer.config: error # wants a better cache; none is used here
     io.gossip: info
     io.gossip.spring.lifecycle.MembershipLog: off # what it says, MemberLog says here
   pattern.console: "%d{HH:mm:ss.SSS} %-5p %m%n"

@@ -2,13 +2,14 @@ package io.gossip.samples.drill;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.event.GossipMemberEvent;
+import java.io.IOException;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.event.EventListener;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The work of the application, with three places where it can hang. */
+/** The work of the application, with three places where it can hang or fail. */
 @RestController
 class Catalog implements ApplicationRunner {
   private final GossipNode node;
@@ -31,7 +32,10 @@ class Catalog implements ApplicationRunner {
   }
 
   @EventListener(GossipMemberEvent.class)
-  void memberChanged() throws InterruptedException {
+  void memberChanged() throws InterruptedException, IOException {
     hooks.waitWhileOn("listener");
+    if (hooks.isOn("exception")) {
+      throw new IOException("the catalog cannot be written");
+    }
   }
 }

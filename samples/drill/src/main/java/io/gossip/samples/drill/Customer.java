@@ -10,7 +10,7 @@ import org.springframework.web.client.RestClient;
 
 /** Calls {@code books} twice a second, and counts who answered. */
 @Component
-@ConditionalOnExpression("'${spring.application.name}' != 'books'")
+@ConditionalOnExpression("!'${spring.application.name}'.startsWith('books')")
 class Customer {
   private static final String NOBODY = "nobody";
 

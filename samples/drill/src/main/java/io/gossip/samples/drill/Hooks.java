@@ -1,5 +1,6 @@
 package io.gossip.samples.drill;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.springframework.beans.factory.annotation.Value;
@@ -16,6 +17,11 @@ class Hooks {
 
   boolean isOn(String hook) {
     return Files.exists(folder.resolve(hook));
+  }
+
+  /** Returns whether a hook is on, and turns it off. */
+  boolean takeIfOn(String hook) throws IOException {
+    return Files.deleteIfExists(folder.resolve(hook));
   }
 
   void waitWhileOn(String hook) throws InterruptedException {
