@@ -252,7 +252,7 @@ public final class Broadcast implements PendingPings.Sender {
       part.due = now + ASK_AGAIN_NANOS;
       return;
     }
-    if (tools.outbox.shares().room(now, news.share()) <= 0) {
+    if (!hasRoom(now)) {
       lacksBandwidth = true;
       part.due = now + BandwidthShares.RETRY_NANOS;
       return;
@@ -261,16 +261,9 @@ public final class Broadcast implements PendingPings.Sender {
     List<Message> packet =
         new ArrayList<>(part.isAccepted ? List.of() : news.messages().apply(now));
     packet.add(request(now, part));
-    tools.outbox.sendTogether(now, member, news.share(), packet);
-    packetsLeft--;
-    if (part.unanswered >= TRIES_WITH_RANGE
-        && !part.isAccepted
-        && member.status() == MemberStatus.ALIVE
-        && packet.get(packet.size() - 1) instanceof Message.Range) {
-      // Perhaps only the path from here is broken.
-      Peer relay = relayTo(member);
-      if (relay != null) {
-        tools.outbox.sendTogether(now, relay, news.share(), packet);
+    for (Peer receiver : receivers(part, packet)) {
+      if (hasRoom(now)) {
+        tools.outbox.sendTogether(now, receiver, news.share(), packet);
         packetsLeft--;
       }
     }
@@ -283,6 +276,28 @@ public final class Broadcast implements PendingPings.Sender {
             + (isCounted && part.range.others() == 0
                 ? Math.min(timeout, ASK_AGAIN_NANOS)
                 : timeout);
+  }
+
+  private boolean hasRoom(long now) {
+    return tools.outbox.shares().room(now, news.share()) > 0;
+  }
+
+  /**
+   * Returns the member, and a relay if the member stays silent: perhaps only the path from here is
+   * broken. The two come first in turn, because there may be bandwidth for only one packet.
+   */
+  private List<Peer> receivers(Part part, List<Message> packet) {
+    Peer member = part.range.member();
+    boolean needsRelay =
+        part.unanswered >= TRIES_WITH_RANGE
+            && !part.isAccepted
+            && member.status() == MemberStatus.ALIVE
+            && packet.get(packet.size() - 1) instanceof Message.Range;
+    Peer relay = needsRelay ? relayTo(member) : null;
+    if (relay == null) {
+      return List.of(member);
+    }
+    return part.unanswered % 2 == 0 ? List.of(relay, member) : List.of(member, relay);
   }
 
   /** Prefers a member that has answered, because the paths to the others may be broken too. */

@@ -178,6 +178,19 @@ class BroadcastTest {
   }
 
   @Test
+  void copiesForRelaysStayWithinTheBandwidth() {
+    Simulation sim = new Simulation(1).config(config -> config.bandwidth(8_192)).assembled(3);
+    SimNode writer = sim.run(ofSeconds(3)).node(0);
+    sim.faults().oneWay(List.of(writer), List.of(sim.node(1)));
+
+    writer.settings().write("k0", "v".repeat(800));
+    writer.settings().write("k1", "v".repeat(800));
+    sim.run(ofSeconds(8)); // the simulator checks the bytes of each second
+
+    assertThat(sim.node(1).settings().values()).containsOnlyKeys("k0", "k1");
+  }
+
+  @Test
   void crashIsKnownBeforeAnyGossipRoundAlsoWhereMembersSign() {
     Seeds.each(
         SEEDS,
