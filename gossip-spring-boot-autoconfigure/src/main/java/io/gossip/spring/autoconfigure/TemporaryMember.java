@@ -75,8 +75,11 @@ final class TemporaryMember implements AutoCloseable {
     if (!await(() -> started.members().members().size() > 1, wait)) {
       throw new IllegalStateException(
           "The cluster could not be searched for the Config Server, because no seed of"
-              + " gossip.seeds=%s has accepted this application within %d s"
-                  .formatted(String.join(",", seeds), wait.toSeconds()));
+              + " gossip.seeds="
+              + String.join(",", seeds)
+              + " has accepted this application within "
+              + wait.toSeconds()
+              + " s");
     }
     GossipServices services = new GossipServices(started::members, false);
     await(() -> !services.instances(serviceId).isEmpty(), VIEW_TIMEOUT);
