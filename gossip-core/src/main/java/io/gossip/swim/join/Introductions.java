@@ -26,7 +26,10 @@ public final class Introductions implements Streams.Owner {
   /** Stands for the handle of a process that has not been heard. */
   public static final long UNKNOWN = 0;
 
-  /** The most introductions at a time. Other addresses are asked the next time. */
+  /**
+   * The most introductions at a time. Other addresses are asked the next time, as are those for
+   * which the bandwidth cap has no room.
+   */
   private static final int MAX_AT_ONCE = 16;
 
   /** The least time between two introductions that are caused by packets of unknown senders. */
@@ -128,6 +131,7 @@ public final class Introductions implements Streams.Owner {
 
   private @Nullable Attempt add(long now, InetSocketAddress address, long process) {
     if (attempts.size() >= MAX_AT_ONCE
+        || !outbox.isWithinCap(now)
         || attempts.containsKey(address)
         || !joining.mayAsk(address)
         || !strangers.isDue(now, process)) {
@@ -139,7 +143,7 @@ public final class Introductions implements Streams.Owner {
   }
 
   private void open(long now, Attempt attempt) {
-    if (!joining.mayAsk(attempt.address)) {
+    if (!joining.mayAsk(attempt.address) || !outbox.isWithinCap(now)) {
       attempts.remove(attempt.address);
       return;
     }

@@ -32,6 +32,12 @@ public final class Proofs {
     STRANGER
   }
 
+  /**
+   * The members in one introduction. One common member is enough, and the next introduction has
+   * others. When a whole cluster restarts, each of its members sends many introductions.
+   */
+  private static final int SHOWN_MEMBERS = 32;
+
   private final MembershipList list;
   private final Tombstones tombstones;
   private final SeedAddresses seeds;
@@ -60,7 +66,7 @@ public final class Proofs {
     members.add(list.self().handle);
     for (Iterable<Peer> part : List.of(list.kept(nonce), list.kept(0, nonce))) {
       for (Peer peer : part) {
-        if (members.size() < Limits.INTRODUCED && peer != list.self()) {
+        if (members.size() < SHOWN_MEMBERS && peer != list.self()) {
           members.add(peer.handle);
         }
       }
