@@ -22,6 +22,7 @@ import io.gossip.swim.Seed;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -184,6 +185,7 @@ class StayingApartTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void environmentsThatExchangeAddressesAgainAndAgainStayApartAndWhole(Seeding seeding) {
     Seeds.each(
         12,
