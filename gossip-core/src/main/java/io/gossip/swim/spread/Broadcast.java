@@ -72,6 +72,7 @@ public final class Broadcast implements PendingPings.Sender {
     long due;
     int unanswered;
     boolean isAccepted;
+    boolean isRelayFirst;
     int reached;
 
     Part(Ranges.Range range, long nonce, int reassigned) {
@@ -265,6 +266,8 @@ public final class Broadcast implements PendingPings.Sender {
       if (hasRoom(now)) {
         tools.outbox.sendTogether(now, receiver, news.share(), packet);
         packetsLeft--;
+      } else {
+        part.isRelayFirst = receiver != member;
       }
     }
     if (part.unanswered++ > 0) {
@@ -284,7 +287,7 @@ public final class Broadcast implements PendingPings.Sender {
 
   /**
    * Returns the member, and a relay if the member stays silent: perhaps only the path from here is
-   * broken. The two come first in turn, because there may be bandwidth for only one packet.
+   * broken. If there is bandwidth for only one packet, the other one comes first next time.
    */
   private List<Peer> receivers(Part part, List<Message> packet) {
     Peer member = part.range.member();
@@ -297,7 +300,7 @@ public final class Broadcast implements PendingPings.Sender {
     if (relay == null) {
       return List.of(member);
     }
-    return part.unanswered % 2 == 0 ? List.of(relay, member) : List.of(member, relay);
+    return part.isRelayFirst ? List.of(relay, member) : List.of(member, relay);
   }
 
   /** Prefers a member that has answered, because the paths to the others may be broken too. */
