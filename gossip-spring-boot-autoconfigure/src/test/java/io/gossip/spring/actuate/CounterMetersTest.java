@@ -32,7 +32,7 @@ class CounterMetersTest {
     TrafficMeters.bind(node, registry);
     int expected =
         CounterMeters.ROWS.size()
-            + 2 * EnumSet.range(MessageType.PING, MessageType.PAGE).size()
+            + 2 * EnumSet.range(MessageType.PING, MessageType.INTRODUCTION_ANSWER).size()
             + 2 * List.of("range", "journal", "number", "table").size()
             + io.gossip.swim.SwimStats.Drop.values().length
             + io.gossip.netty.Refusals.Reason.values().length
