@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the simulated world agrees with SWIM's formulas (goal G4). */
+@Tag("slow")
 @Tag("once") // runs on the first of two JDKs only
 class SelfCheckTest {
 

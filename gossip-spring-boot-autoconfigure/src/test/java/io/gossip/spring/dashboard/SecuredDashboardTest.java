@@ -44,6 +44,7 @@ import org.springframework.util.ClassUtils;
  * may read endpoints, but only an operator may read {@code gossip}. The test has its own class
  * path, see the pom.
  */
+@Tag("slow")
 @Tag("once") // on the first of two JDKs
 class SecuredDashboardTest {
 
