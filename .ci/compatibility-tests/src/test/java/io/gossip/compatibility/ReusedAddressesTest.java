@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A process of one version starts at the address of a departed member of another version. */
+@Tag("slow")
 @Tag("once")
 class ReusedAddressesTest {
   private static final String ANY_PORT = "0";
