@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.PropertySource;
 
 /**
  * Keeps Spring Cloud from binding the properties of this starter again at each refresh. They are
@@ -43,8 +43,11 @@ final class RefreshExemption
     context.getEnvironment().getPropertySources().addFirst(new Added(context.getEnvironment()));
   }
 
-  /** Adds to the application's value at each reading, because a later source may bring it. */
-  private static final class Added extends PropertySource<Object> {
+  /**
+   * Adds to the application's value at each reading, because a later source may bring it. It lists
+   * its name: otherwise Spring would try to bind every nested property of every bean.
+   */
+  private static final class Added extends EnumerablePropertySource<Object> {
 
     @SuppressWarnings("ThreadLocalUsage") // each environment has its own
     private final ThreadLocal<Boolean> isReading = ThreadLocal.withInitial(() -> false);
@@ -54,6 +57,11 @@ final class RefreshExemption
     Added(Environment environment) {
       super("gossipRefreshExemption");
       this.environment = environment;
+    }
+
+    @Override
+    public String[] getPropertyNames() {
+      return new String[] {PROPERTY};
     }
 
     @Override
