@@ -47,11 +47,23 @@ class ReusedAddressesTest {
     if (release == Version.A0BB93B) { // it finds a new process only as its seed
       upgraded.address();
       second.tell("rejoin");
-    } else {
-      awaitLog(upgraded, "WARN", "without proof", second.address());
     }
     upgraded.awaitMembers(List.of("second", "upgraded"));
     second.awaitMembers(List.of("second", "upgraded"));
+  }
+
+  @Test
+  void nodeWithoutSeedsWarnsWhenAReleasedMemberJoinsAtAReusedAddress() {
+    NodeProcess first = start("first", Version.C31D57B, ANY_PORT);
+    NodeProcess seed = start("seed", Version.C31D57B, ANY_PORT, first);
+    NodeProcess member = start("member", Version.C31D57B, ANY_PORT, seed);
+    member.awaitMembers(List.of("first", "member", "seed"));
+    portAfterLeave(seed); // so the member has no seed left, and only remembers the address
+
+    NodeProcess upgraded = start("upgraded", PRESENT, portAfterLeave(first));
+
+    awaitLog(upgraded, "WARN", "without proof", member.address());
+    upgraded.awaitMembers(List.of("member", "upgraded"));
   }
 
   @Test
