@@ -6,9 +6,10 @@ import io.gossip.spring.settings.TrialBinding;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
@@ -116,11 +117,13 @@ public final class BusRules {
         bound =
             node.report()
                 .toCompletableFuture()
-                .orTimeout(REPORT_SECONDS, TimeUnit.SECONDS)
-                .join()
+                .get(REPORT_SECONDS, TimeUnit.SECONDS)
                 .bound()
                 .getAddress();
-      } catch (CompletionException e) {
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return null;
+      } catch (ExecutionException | TimeoutException e) {
         return null;
       }
     }

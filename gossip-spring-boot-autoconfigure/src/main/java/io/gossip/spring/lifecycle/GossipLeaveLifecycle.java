@@ -2,11 +2,11 @@ package io.gossip.spring.lifecycle;
 
 import io.gossip.GossipNode;
 import io.gossip.SpreadResult;
+import io.gossip.spring.batch.Timeouts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,10 +113,7 @@ public final class GossipLeaveLifecycle
     if (announcement.leave()) {
       leftAt = System.nanoTime();
       // Limited, because a listener may block the thread that completes it.
-      spreadResult =
-          node.spread()
-              .toCompletableFuture()
-              .completeOnTimeout(null, LONGEST.toMillis(), TimeUnit.MILLISECONDS);
+      spreadResult = Timeouts.completeAfter(LONGEST, node.spread().toCompletableFuture(), null);
     }
   }
 
@@ -171,8 +168,7 @@ public final class GossipLeaveLifecycle
           waits ? rest.toMillis() : 0);
     }
     if (waits) {
-      CompletableFuture.delayedExecutor(rest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-          .execute(callback);
+      Timeouts.completeAfter(rest, new CompletableFuture<>(), callback).thenAccept(Runnable::run);
     } else {
       callback.run();
     }

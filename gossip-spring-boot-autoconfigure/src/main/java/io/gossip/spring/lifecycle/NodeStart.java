@@ -3,10 +3,10 @@ package io.gossip.spring.lifecycle;
 import io.gossip.GossipNode;
 import io.gossip.Subscription;
 import io.gossip.membership.Membership;
+import io.gossip.spring.batch.Timeouts;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,7 +87,7 @@ public final class NodeStart implements DisposableBean {
     if (!startsOnLookUp && !isWorthWaiting()) {
       first.complete(null);
     } else {
-      first.completeOnTimeout(null, timeout.plus(STUCK).toMillis(), TimeUnit.MILLISECONDS);
+      Timeouts.completeAfter(timeout.plus(STUCK), first, null);
       Thread thread = new Thread(() -> prepare(first), "gossip-first-look-up");
       thread.setDaemon(true);
       thread.start();

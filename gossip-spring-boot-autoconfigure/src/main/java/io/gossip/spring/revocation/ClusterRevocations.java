@@ -4,10 +4,11 @@ import io.gossip.Revocations;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;
 import io.gossip.setting.SettingRefusedException;
+import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.settings.SettingsService;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -79,8 +80,10 @@ public final class ClusterRevocations {
     CompletionStage<Void> held = change.apply(monitor.node().revocations());
     monitor.check();
     boolean stored = monitor.save();
-    return held.handle((done, failure) -> new Receipt(hasOthers && failure == null, stored))
-        .toCompletableFuture()
-        .completeOnTimeout(new Receipt(false, stored), CONFIRMATION_SECONDS, TimeUnit.SECONDS);
+    return Timeouts.completeAfter(
+        Duration.ofSeconds(CONFIRMATION_SECONDS),
+        held.handle((done, failure) -> new Receipt(hasOthers && failure == null, stored))
+            .toCompletableFuture(),
+        new Receipt(false, stored));
   }
 }

@@ -9,6 +9,7 @@ import io.gossip.membership.OneLine;
 import io.gossip.setting.SettingConflict;
 import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.Background;
+import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.settings.store.FileSync;
@@ -169,10 +170,10 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     CompletionStage<Boolean> stored =
         keeper == null
             ? CompletableFuture.completedFuture(false)
-            : keeper
-                .store(written.entries())
-                .toCompletableFuture()
-                .completeOnTimeout(false, RECEIPT_SECONDS, TimeUnit.SECONDS);
+            : Timeouts.completeAfter(
+                Duration.ofSeconds(RECEIPT_SECONDS),
+                keeper.store(written.entries()).toCompletableFuture(),
+                false);
     apply();
     return held.thenCombine(stored, ClusterSettings.Receipt::new);
   }
