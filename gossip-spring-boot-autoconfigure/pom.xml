@@ -167,6 +167,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <!-- The payload of messages. -->
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

@@ -9,6 +9,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
@@ -57,9 +58,14 @@ public class Partner {
       return String.join(",", addresses);
     }
 
+    @GetMapping("/metadata/{service}")
+    String metadata(@PathVariable String service) {
+      return discovery.getInstances(service).get(0).getMetadata().toString();
+    }
+
     @GetMapping("/call/{service}")
-    String call(@PathVariable String service) {
-      return client.get().uri("http://" + service + "/name").retrieve().body(String.class);
+    String call(@PathVariable String service, @RequestParam(defaultValue = "") String path) {
+      return client.get().uri("http://" + service + path + "/name").retrieve().body(String.class);
     }
   }
 }

@@ -100,7 +100,16 @@ final class ApplicationProcess implements AutoCloseable {
 
   /** Returns the body of the answer, which must have the status 200. */
   String get(String path) {
-    HttpResponse<String> response = send(HttpRequest.newBuilder(URI.create(url(path))));
+    return answer(path, HttpRequest.newBuilder());
+  }
+
+  /** Posts nothing, and returns the body of the answer, which must have the status 200. */
+  String post(String path) {
+    return answer(path, HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody()));
+  }
+
+  private String answer(String path, HttpRequest.Builder request) {
+    HttpResponse<String> response = send(request.uri(URI.create(url(path))));
     assertThat(response.statusCode())
         .as("status of %s at %s, with the body %s", path, name, response.body())
         .isEqualTo(200);
@@ -116,6 +125,12 @@ final class ApplicationProcess implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Writes an empty line to the standard input. */
+  void pressEnter() throws IOException {
+    process.getOutputStream().write('\n');
+    process.getOutputStream().flush();
   }
 
   /** Waits until Spring Boot says that the application has started. */

@@ -33,7 +33,7 @@ final class Build {
     return settings.build();
   }
 
-  /** Creates a folder below {@code target/applications}, which stays for whoever seeks a fault. */
+  /** Creates a folder below {@code target/applications}, which stays after the test. */
   static Path newFolder(String name) throws IOException {
     Path parent = Files.createDirectories(MODULE.resolve("target/applications"));
     return Files.createTempDirectory(parent, name.replaceAll("[^\\w.-]", "_") + "-");

@@ -185,6 +185,27 @@ class ClassPathsTest {
   }
 
   @Test
+  void aPausedApplicationIsNotCalledUntilItResumes() {
+    try (ApplicationProcess process =
+        join(
+            Application.compile("partner.Partner", MVC),
+            "pausing",
+            "--management.endpoints.web.exposure.include=*",
+            "--management.endpoints.access.default=unrestricted")) {
+      process.awaitThat(() -> assertThat(partner.get("/instances/pausing")).isNotEmpty());
+      process.post("/actuator/pause");
+      process.awaitThat(() -> assertThat(partner.get("/instances/pausing")).isEmpty());
+      process.post("/actuator/resume");
+      process.awaitThat(() -> assertThat(partner.get("/instances/pausing")).isNotEmpty());
+    }
+  }
+
+  @Test
+  void workerWithAPropertySourceThatDoesNotListItsNames() {
+    runs("vault.WorkerWithVault", ALONE, "vault");
+  }
+
+  @Test
   void onlyAnApplicationThatUsesTheLoadBalancersCacheIsToldOfCaffeine() {
     try (ApplicationProcess process =
         join(Application.compile("caching.Caching", MVC), "caching")) {

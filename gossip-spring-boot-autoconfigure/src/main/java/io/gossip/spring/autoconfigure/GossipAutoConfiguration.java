@@ -29,18 +29,21 @@ import io.gossip.spring.lifecycle.LocalServiceSettings;
 import io.gossip.spring.lifecycle.LookUpPreparation;
 import io.gossip.spring.lifecycle.MembershipLog;
 import io.gossip.spring.lifecycle.NodeStart;
+import io.gossip.spring.lifecycle.PauseListener;
 import io.gossip.spring.lifecycle.PlainAnnouncer;
 import io.gossip.spring.lifecycle.ReadinessListener;
 import io.gossip.spring.lifecycle.RefreshListener;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.lifecycle.ServiceAnnouncer;
 import io.gossip.spring.lifecycle.ServiceDefinition;
+import io.gossip.spring.lifecycle.ServletContainer;
 import io.gossip.spring.lifecycle.WebServerListener;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.registry.RegistrySettings;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.swim.SwimConfig;
+import jakarta.servlet.ServletContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -61,6 +64,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.restart.PauseHandler;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -380,15 +384,17 @@ public final class GossipAutoConfiguration {
     }
   }
 
-  /** For applications in a servlet container. Only the properties can name its port. */
+  /** For applications in a servlet container. */
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(WebApplicationContext.class)
+  @ConditionalOnClass({WebApplicationContext.class, ServletContext.class})
   @ConditionalOnWarDeployment
   static class ContainerConfiguration {
 
     @Bean
-    SmartInitializingSingleton gossipContainerPort(LocalService service, Environment environment) {
-      return () -> service.container(environment.getProperty("server.port", Integer.class, 0));
+    @Lazy(false)
+    ServletContainer gossipServletContainer(
+        LocalService service, ServletContext servletContext, Environment environment) {
+      return new ServletContainer(service, servletContext, environment);
     }
   }
 
@@ -466,6 +472,11 @@ public final class GossipAutoConfiguration {
                   environment,
                   node,
                   build));
+    }
+
+    @Bean
+    PauseListener gossipPauseListener(LocalService service) {
+      return new PauseListener(service, PauseHandler.class.getPackage().getImplementationVersion());
     }
 
     @Bean

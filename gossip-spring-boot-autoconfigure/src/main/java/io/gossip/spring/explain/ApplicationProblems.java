@@ -118,7 +118,9 @@ public final class ApplicationProblems implements SmartLifecycle {
             + service.status()
             + " and gets no calls: "
             + service.statusCause(),
-        "Let it return, and use a separate thread for code that never ends");
+        service.awaitsOnlyContainer()
+            ? "See in the container's log which listener, servlet or other application it waits for"
+            : "Let it return, and use a separate thread for code that never ends");
   }
 
   private void logInstances() {

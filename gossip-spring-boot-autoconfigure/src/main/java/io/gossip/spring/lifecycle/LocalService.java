@@ -40,6 +40,7 @@ public final class LocalService {
 
   private static final Logger log = LoggerFactory.getLogger(LocalService.class);
   private static final int MUCH_METADATA = 512;
+  private static final String PAUSED = "paused through /actuator/pause until /actuator/resume";
 
   private final GossipNode node;
   private final Environment environment;
@@ -55,6 +56,10 @@ public final class LocalService {
   /** {@code null} without a web server, and 0 for a container whose port is not known. */
   private @Nullable Integer webPort;
 
+  /** The context path in a servlet container; {@code null} outside of one. */
+  private @Nullable String containerPath;
+
+  private boolean awaitsContainer;
   private @Nullable Integer managementPort;
   private @Nullable Integer grpcPort;
   private @Nullable Boolean accepting;
@@ -187,11 +192,32 @@ public final class LocalService {
     change(() -> webPort = port);
   }
 
-  /**
-   * Sets the port of the container in which the application runs, as far as the properties tell it.
-   */
-  public void container(int port) {
-    change(() -> webPort = port);
+  /** Sets the port of the servlet container, or 0 if it is not known, and the context path. */
+  void container(int port, String path) {
+    change(
+        () -> {
+          webPort = port;
+          containerPath = path;
+        });
+  }
+
+  /** Returns whether the application runs in a servlet container, and not in its own web server. */
+  synchronized boolean isInContainer() {
+    return containerPath != null;
+  }
+
+  /** Sets whether the servlet container has yet to answer calls. */
+  void awaitContainer(boolean awaits) {
+    change(() -> awaitsContainer = awaits);
+  }
+
+  /** Returns whether the application is ready, but its servlet container is not. */
+  public synchronized boolean awaitsOnlyContainer() {
+    return awaitsContainer && hasStarted();
+  }
+
+  private boolean hasStarted() {
+    return serving && (!settings.readiness() || accepting != null);
   }
 
   /** Sets the port of the management server, if it has its own. */
@@ -289,6 +315,20 @@ public final class LocalService {
         });
   }
 
+  /** Sets the operator's status {@code OUT_OF_SERVICE}, for Spring Cloud's pause. */
+  void pause() {
+    change(
+        () -> {
+          override = ServiceStatus.OUT_OF_SERVICE;
+          overrideCause = PAUSED;
+        });
+  }
+
+  /** Ends a pause. A status that an operator has set since then stays. */
+  void resume() {
+    change(() -> override = overrideCause.equals(PAUSED) ? null : override);
+  }
+
   /** Returns whether an operator can set this status. Other registries have further ones. */
   public static boolean isStatus(String status) {
     return OVERRIDES.contains(plain(status));
@@ -314,10 +354,7 @@ public final class LocalService {
     if (override != null) {
       return override;
     }
-    if (!serving) {
-      return definition.initialStatus();
-    }
-    if (settings.readiness() && accepting == null) {
+    if (!hasStarted() || awaitsContainer) {
       return definition.initialStatus();
     }
     if (settings.readiness() && Boolean.FALSE.equals(accepting)) {
@@ -338,15 +375,20 @@ public final class LocalService {
       return overrideCause;
     }
     if (isStarting()) {
-      return !isLate
-          ? null
-          : serving
-              ? "a CommandLineRunner or ApplicationRunner has not returned"
-              : "a Lifecycle bean has not finished its start";
+      return isLate ? whatTheStartAwaits() : null;
     }
     return settings.readiness() && Boolean.FALSE.equals(accepting)
         ? "the application has set its readiness state to REFUSING_TRAFFIC"
         : StatusCause.plain(elsewhere == ServiceStatus.UP ? healthCause : elsewhereCause);
+  }
+
+  private String whatTheStartAwaits() {
+    if (hasStarted()) {
+      return "the servlet container has not finished its start";
+    }
+    return serving
+        ? "a CommandLineRunner or ApplicationRunner has not returned"
+        : "a Lifecycle bean has not finished its start";
   }
 
   /** Returns whether the service gets no calls only because it still starts. */
@@ -357,7 +399,7 @@ public final class LocalService {
         && refusal == null
         && override == null
         && status() != ServiceStatus.UP
-        && (!serving || (settings.readiness() && accepting == null));
+        && (!hasStarted() || awaitsContainer);
   }
 
   /** Tells callers what the start waits for, because it takes unusually long. */
@@ -379,7 +421,8 @@ public final class LocalService {
     ServiceDefinition defined = definition.withGrpcPort(grpcPort).with(values);
     Map<String, String> known = new TreeMap<>();
     if (settings.autoMetadata()) {
-      known.putAll(ManagementMetadata.of(environment, managementPort, defined.scheme()));
+      known.putAll(
+          ManagementMetadata.of(environment, managementPort, defined.scheme(), containerPath));
     }
     known.putAll(values.metadata());
     known.putAll(registered);

@@ -23,13 +23,23 @@ final class ManagementMetadata {
 
   private ManagementMetadata() {}
 
+  /** Returns the metadata of an application with its own web server. */
+  static Map<String, String> of(Environment environment, @Nullable Integer port, String scheme) {
+    return of(environment, port, scheme, null);
+  }
+
   /**
    * Returns the metadata.
    *
    * @param port port of the management server; {@code null} if it has no port of its own
    * @param scheme scheme of the application's port
+   * @param containerPath context path in a servlet container; {@code null} outside of one
    */
-  static Map<String, String> of(Environment environment, @Nullable Integer port, String scheme) {
+  static Map<String, String> of(
+      Environment environment,
+      @Nullable Integer port,
+      String scheme,
+      @Nullable String containerPath) {
     Map<String, String> metadata = new TreeMap<>();
     if (port != null) {
       metadata.put("management.port", port.toString());
@@ -42,7 +52,7 @@ final class ManagementMetadata {
         copy(environment, "management.server.address", metadata, "management.address");
       }
     }
-    String path = parent(environment, port != null) + path(environment);
+    String path = parent(environment, port != null, containerPath) + path(environment);
     if (!path.equals(DEFAULT_PATH)) {
       metadata.put("management.context-path", path.isEmpty() ? "/" : path);
     }
@@ -51,13 +61,16 @@ final class ManagementMetadata {
     return metadata;
   }
 
-  private static String parent(Environment environment, boolean ownServer) {
+  private static String parent(
+      Environment environment, boolean ownServer, @Nullable String containerPath) {
     if (ownServer) {
       return environment.getProperty("management.server.base-path", "");
     }
-    String servlet =
-        environment.getProperty("server.servlet.context-path", "")
-            + withoutSlash(environment.getProperty("spring.mvc.servlet.path", ""));
+    String context =
+        containerPath == null
+            ? environment.getProperty("server.servlet.context-path", "")
+            : containerPath;
+    String servlet = context + withoutSlash(environment.getProperty("spring.mvc.servlet.path", ""));
     return servlet.isEmpty() ? environment.getProperty("spring.webflux.base-path", "") : servlet;
   }
 

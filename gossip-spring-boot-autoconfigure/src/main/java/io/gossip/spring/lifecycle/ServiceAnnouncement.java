@@ -91,9 +91,12 @@ public final class ServiceAnnouncement {
     }
   }
 
-  /** Returns whether other applications may call this one. */
+  /**
+   * Returns whether calls may arrive, and are answered, while the application closes. A servlet
+   * container has stopped answering by then.
+   */
   boolean isCalled() {
-    return service.isAnnounced() && service.record().hasPort();
+    return service.isAnnounced() && service.record().hasPort() && !service.isInContainer();
   }
 
   /** Returns whether the service is called at the web server of this context. */

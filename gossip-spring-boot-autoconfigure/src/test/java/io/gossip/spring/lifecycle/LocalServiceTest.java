@@ -107,7 +107,7 @@ class LocalServiceTest {
     environment.setProperty("spring.grpc.server.port", "9090");
     assertThat(up().record().port()).isEqualTo(8080);
     LocalService inContainer = service();
-    inContainer.container(0); // the properties do not name its port
+    inContainer.container(0, ""); // the properties do not name its port
     assertThat(inContainer.record().port()).isZero();
     assertThat(service("gossip.instance.port", "80").record().port()).isEqualTo(80);
   }
@@ -116,6 +116,39 @@ class LocalServiceTest {
   void aGrpcServerThatIsSwitchedOffHasNoPort() {
     environment.setProperty("spring.grpc.server.port", "9090");
     assertThat(service("spring.grpc.server.enabled", "false").record().hasPort()).isFalse();
+  }
+
+  @Test
+  void theServiceStartsUntilItsServletContainerAnswers() {
+    LocalService service = up();
+    service.awaitContainer(true);
+    service.startIsLate();
+    assertThat(status()).isEqualTo("STARTING");
+    assertThat(service.statusCause()).contains("servlet container");
+    service.awaitContainer(false);
+    assertThat(status()).isEqualTo("UP");
+  }
+
+  @Test
+  void resumingEndsAPauseButNotALaterStatusOfAnOperator() {
+    LocalService service = up();
+    PauseListener listener = new PauseListener(service, "5.0.4");
+    listener.pause();
+    assertThat(status()).isEqualTo("OUT_OF_SERVICE");
+    assertThat(service.statusCause()).contains("/actuator/resume");
+    listener.resume();
+    assertThat(status()).isEqualTo("UP");
+
+    listener.pause();
+    service.override("DOWN", "a test");
+    listener.resume();
+    assertThat(status()).isEqualTo("DOWN");
+  }
+
+  @Test
+  void aPauseThatSpringCloudCouldNotEndDoesNotBegin() {
+    new PauseListener(up(), "5.0.3").pause();
+    assertThat(status()).isEqualTo("UP");
   }
 
   @Test
