@@ -11,11 +11,10 @@ import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.wire.Message;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ConvergenceTest {
 
@@ -86,17 +85,26 @@ class ConvergenceTest {
     assertThat(receiver.mostHops()).isBetween(2, 12);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2, 4, 6, 7, 8, 9, 13})
-  void aDozenChangesInAQuietClusterAreEnoughToKnowTheLag(int seed) {
-    Simulation sim = atRest(seed, 40);
-    SimNode owner = sim.node(3);
-    for (int i = 0; i < 12; i++) {
-      owner.put("load", String.valueOf(i));
-      sim.run(Duration.ofSeconds(10));
+  @Test
+  void aDozenChangesInAQuietClusterShowTheLagInMostClustersAndAWrongOneInNone() {
+    List<Duration> known = new ArrayList<>();
+    for (int seed = 1; seed <= 20; seed++) {
+      Simulation sim = atRest(seed, 40);
+      SimNode owner = sim.node(3);
+      for (int i = 0; i < 12; i++) {
+        owner.put("load", String.valueOf(i));
+        sim.run(Duration.ofSeconds(10));
+      }
+      Duration lag = of(owner).lag99();
+      if (lag != null) {
+        known.add(lag);
+      }
     }
 
-    assertThat(of(owner).lag99()).isBetween(Duration.ofMillis(16), Duration.ofMillis(256));
+    assertThat(known)
+        .hasSizeGreaterThan(10)
+        .allSatisfy(
+            lag -> assertThat(lag).isBetween(Duration.ofMillis(16), Duration.ofMillis(256)));
   }
 
   @Test

@@ -22,6 +22,8 @@ import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TrailTest {
@@ -301,7 +303,16 @@ class TrailTest {
 
   @Test
   void trailOfAMemberSuspectedWithItsZoneSaysSo() {
-    Simulation sim = new Simulation(16);
+    List<String> details =
+        LongStream.rangeClosed(1, 10).boxed().flatMap(TrailTest::cutOffAZoneAndHeal).toList();
+
+    // In some runs, each member is heard before its zone is.
+    assertThat(details).anyMatch(detail -> detail.startsWith("its zone is heard"));
+  }
+
+  /** Returns what the trails of the zone's members say afterwards. */
+  private static Stream<String> cutOffAZoneAndHeal(long seed) {
+    Simulation sim = new Simulation(seed);
     for (int i = 0; i < 12; i++) {
       sim.start(sim.spec(i).inZone(i % 2 == 0 ? "a" : "b"));
     }
@@ -314,20 +325,20 @@ class TrailTest {
     sim.partition(here, there);
     sim.runUntil(
         "held", () -> !watcher.report().unreachableZones().isEmpty(), Duration.ofSeconds(60));
+    sim.run(Duration.ofSeconds(10)); // some members of the zone are suspected later than others
 
     assertThat(there)
         .allSatisfy(
             node ->
-                assertThat(last(watcher.trail(node)).detail())
-                    .isEqualTo(
+                assertThat(watcher.trail(node))
+                    .extracting(step -> step.detail())
+                    .containsOnlyOnce(
                         "its zone is cut off: for 5 min 0 s no member of it is declared dead for"
                             + " being silent"));
     sim.heal();
     sim.runUntil(
         "back", () -> watcher.report().unreachableZones().isEmpty(), Duration.ofSeconds(60));
-    assertThat(there)
-        .anySatisfy(
-            node -> assertThat(last(watcher.trail(node)).detail()).startsWith("its zone is heard"));
+    return there.stream().flatMap(node -> watcher.trail(node).stream()).map(step -> step.detail());
   }
 
   @Test

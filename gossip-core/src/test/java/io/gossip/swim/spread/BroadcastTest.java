@@ -120,14 +120,21 @@ class BroadcastTest {
 
   @Test
   void newsBeyondTheLimitOfTheClusterGoesByGossip() {
-    Simulation sim = cluster(3);
-    for (int i = 0; i < 128; i++) {
-      sim.node(i % 64).put("n", "" + i);
-      sim.run(ofMillis(2));
+    int clusters = 8;
+    long broadcasts = 0;
+    long capped = 0;
+    for (int seed = 1; seed <= clusters; seed++) {
+      Simulation sim = cluster(seed);
+      for (int i = 0; i < 128; i++) {
+        sim.node(i % 64).put("n", "" + i);
+        sim.run(ofMillis(2));
+      }
+      sim.runUntilConverged(ofSeconds(5));
+      broadcasts += sum(sim, stats -> stats.count(Counter.BROADCASTS));
+      capped += sum(sim, stats -> stats.count(Counter.BROADCASTS_CAPPED));
     }
-    sim.runUntilConverged(ofSeconds(5));
-    assertThat(sum(sim, stats -> stats.count(Counter.BROADCASTS))).isBetween(50L, 70L);
-    assertThat(sum(sim, stats -> stats.count(Counter.BROADCASTS_CAPPED))).isGreaterThan(50);
+    assertThat(broadcasts / clusters).isBetween(50L, 70L);
+    assertThat(capped / clusters).isGreaterThan(50);
   }
 
   @Test
