@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The event loop of one run, with one daemon thread that starts with the first task. Netty's own
- * loop keeps what a scheduled task throws in a future that nobody reads, and an error ends its
+ * loop keeps what a scheduled task throws in a future that is never read, and an error ends its
  * thread. Here both reach the {@link EngineFaults}. After a {@link Breakdown}, the loop closes its
  * sockets and ends.
  */

@@ -30,7 +30,7 @@ public final class Inheritance {
 
   private static final String GROUP = "gossip.instance.";
 
-  /** Metadata that clients add by themselves, and that nobody misses without them. */
+  /** Metadata that clients add by themselves, and that is not needed without them. */
   private static final Set<String> AUTOMATIC = Set.of("management.port", "jmx.port", "secure");
 
   private final LocalService service;

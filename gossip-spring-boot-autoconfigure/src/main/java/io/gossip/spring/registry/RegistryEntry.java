@@ -29,9 +29,7 @@ final class RegistryEntry {
     this.registrar = registrar;
   }
 
-  /**
-   * Returns whether the client wants to be registered: it has started, and nobody has stopped it.
-   */
+  /** Returns whether the client wants to be registered: it has started and has not stopped. */
   boolean isWanted() {
     return registrar instanceof AbstractAutoServiceRegistration<?> automatic
         ? automatic.isRunning()
