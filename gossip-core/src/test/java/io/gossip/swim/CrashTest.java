@@ -9,8 +9,10 @@ import io.gossip.sim.Simulation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CrashTest {
 
   private static final int MEMBERS = 64;

@@ -16,11 +16,13 @@ import io.gossip.sim.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests cuts that leave a few members of a zone connected to the other zones. */
+@Tag("slow")
 class PartialCutTest {
   private static final Duration CUT = Duration.ofSeconds(90);
   private static final Duration HEALED = Duration.ofSeconds(30);

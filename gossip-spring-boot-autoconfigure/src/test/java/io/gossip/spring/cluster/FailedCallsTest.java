@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.netty.DisposableServer;
@@ -25,6 +26,7 @@ import reactor.netty.DisposableServer;
  * Checks calls to an instance whose process is alive and gossips, but whose port is closed. Only
  * callers can notice that.
  */
+@Tag("slow")
 class FailedCallsTest {
 
   private static final int CALLS = 20;

@@ -8,6 +8,7 @@ import io.gossip.spring.Cluster;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -20,6 +21,7 @@ import reactor.netty.DisposableServer;
 
 /** Asks a caller why it does not call an instance, and does what the answer says. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class NotCalledTest {
   private static final String LOG = "logging.level.io.gossip.spring.explain=info";
 

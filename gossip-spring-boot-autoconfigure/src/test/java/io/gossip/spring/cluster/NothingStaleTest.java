@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -24,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * stale pick is visible: the call began after the caller's view had changed, and this server
  * answered it.
  */
+@Tag("slow")
 class NothingStaleTest {
 
   private static final int CALLS = 10;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.health.contributor.Health;
@@ -24,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * the log lines of the others are lost.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class TroubledStartTest {
 
   private static final String KEYS = "gossip.encryption.keys=";

@@ -38,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Tag("once") // runs only on the first of two JDKs
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class AdminTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Builds the shop ahead of time without the settings of its deployment, and starts it with them and
  * with a cache of its classes.
  */
+@Tag("slow")
 class AheadOfTimeTest {
 
   /** Settings that only the deployment knows. */
