@@ -22,11 +22,7 @@ final class Addressing {
     /** The datagram does not say. It may tell of members, but add none. */
     UNSTATED,
     /** Another one. */
-    FOR_ANOTHER;
-
-    boolean allows(Update update) {
-      return this == FOR_THIS_NODE || (this == UNSTATED && !(update instanceof Update.Alive));
-    }
+    FOR_ANOTHER
   }
 
   private static final int MAX_PINGERS = 64;
@@ -44,6 +40,15 @@ final class Addressing {
   Addressing(MembershipList list, Proofs proofs) {
     this.list = list;
     this.proofs = proofs;
+  }
+
+  /** Returns whether an update counts. News about this process does, because it may refute it. */
+  boolean allows(Meant meant, Update update) {
+    if (meant == Meant.FOR_THIS_NODE) {
+      return true;
+    }
+    return !(update instanceof Update.Alive)
+        && (meant == Meant.UNSTATED || update.handle() == list.self().handle);
   }
 
   Meant check(long now, Packet packet) {

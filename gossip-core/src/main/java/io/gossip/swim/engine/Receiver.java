@@ -153,7 +153,7 @@ final class Receiver {
       Message message = messages.get(i);
       if (message instanceof Ping asked) {
         ping = asked;
-      } else if (message instanceof Update update && !meant.allows(update)) {
+      } else if (message instanceof Update update && !addressing.allows(meant, update)) {
         stats.drop(Drop.UNKNOWN);
       } else if (!BroadcastReceiver.handles(message)) {
         answers |= message instanceof Ack;

@@ -39,6 +39,12 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   private static final long SUCCESSOR_NANOS = 500_000_000L;
   private static final long FINAL_PROBE_STEP_NANOS = 100_000_000L;
 
+  /**
+   * A long final probe spreads its pings. All members may make one at the same time, and a member
+   * whose answers are lost would otherwise exceed its bandwidth with them.
+   */
+  private static final int MAX_FINAL_PROBE_STEPS = 20;
+
   private final SwimConfig config;
   private final MembershipList list;
   private final ProbeTurns turns;
@@ -145,7 +151,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   }
 
   private void scheduleFinalPing(long now, Probe probe) {
-    long next = now + FINAL_PROBE_STEP_NANOS;
+    long next = now + Math.max(FINAL_PROBE_STEP_NANOS, probe.window / MAX_FINAL_PROBE_STEPS);
     if (next < probe.startedAt + probe.window) {
       timers.whileStaying(next, then -> continueFinalProbe(then, probe.nonce));
     }
