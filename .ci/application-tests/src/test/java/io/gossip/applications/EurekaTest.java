@@ -139,11 +139,25 @@ class EurekaTest {
       awaitCalls(desk, "books", books);
 
       books.get("/refresh");
+      // A new client that registers earlier is removed by the old one, which has the same id.
+      assertThat(books.output().split("Shutting down DiscoveryClient", 2)[1])
+          .containsSubsequence("deregister", "Discovery Client initialized");
       books.get("/readiness/REFUSING_TRAFFIC");
       awaitNoInstance(desk, "books");
       books.get("/readiness/ACCEPTING_TRAFFIC");
       awaitCalls(desk, "books", books);
       assertThat(books.warnings()).noneMatch(line -> line.contains("Could not"));
+    }
+  }
+
+  @Test
+  void aCopyThatIsHiddenFromEurekaByTheSwitchForDiscoveryOffersNoService() {
+    try (ApplicationProcess copy =
+        movers.start(mover, "hidden", "--spring.cloud.discovery.enabled=false")) {
+      copy.awaitStarted();
+      assertThat(copy.output())
+          .contains("because spring.cloud.discovery.enabled is false")
+          .doesNotContain("is announced as");
     }
   }
 

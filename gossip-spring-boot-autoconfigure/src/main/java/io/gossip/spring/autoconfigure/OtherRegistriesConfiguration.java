@@ -9,6 +9,7 @@ import io.gossip.spring.discovery.MergedDiscoveryClients;
 import io.gossip.spring.discovery.MergedReactiveDiscoveryClients;
 import io.gossip.spring.discovery.OtherHeartbeats;
 import io.gossip.spring.external.ClosedAddresses;
+import io.gossip.spring.external.EurekaRefresh;
 import io.gossip.spring.external.MemberAddresses;
 import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.OtherRegistries;
@@ -58,9 +59,11 @@ class OtherRegistriesConfiguration {
   static class BlockingConfiguration {
 
     @Bean
-    OtherRegistries gossipOtherRegistries(ObjectProvider<DiscoveryClient> clients) {
+    OtherRegistries gossipOtherRegistries(
+        ObjectProvider<DiscoveryClient> clients, ConfigurableListableBeanFactory beans) {
       return new OtherRegistries(
-          () -> clients.orderedStream().filter(BlockingConfiguration::isOther).toList());
+          () -> clients.orderedStream().filter(BlockingConfiguration::isOther).toList(),
+          () -> EurekaRefresh.awaitEnd(beans));
     }
 
     /**
@@ -92,14 +95,16 @@ class OtherRegistriesConfiguration {
     @ConditionalOnBooleanProperty(
         name = "spring.cloud.discovery.blocking.enabled",
         havingValue = false)
-    OtherRegistries gossipOtherReactiveRegistries(ObjectProvider<ReactiveDiscoveryClient> clients) {
+    OtherRegistries gossipOtherReactiveRegistries(
+        ObjectProvider<ReactiveDiscoveryClient> clients, ConfigurableListableBeanFactory beans) {
       return new OtherRegistries(
           () ->
               clients
                   .orderedStream()
                   .filter(ReactiveConfiguration::isOther)
                   .<DiscoveryClient>map(ReactiveRegistry::new)
-                  .toList());
+                  .toList(),
+          () -> EurekaRefresh.awaitEnd(beans));
     }
 
     private static boolean isOther(ReactiveDiscoveryClient client) {

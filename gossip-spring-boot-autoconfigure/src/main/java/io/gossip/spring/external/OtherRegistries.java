@@ -42,6 +42,7 @@ public final class OtherRegistries implements DisposableBean {
   }
 
   private final Supplier<List<DiscoveryClient>> lookUp;
+  private final Runnable beforeRequest;
   private final LongSupplier nanoTime;
   private final Map<String, Service> services = new ConcurrentHashMap<>();
   private final Map<DiscoveryClient, RegistryClient> clients = new ConcurrentHashMap<>();
@@ -54,10 +55,17 @@ public final class OtherRegistries implements DisposableBean {
    * time.
    */
   public OtherRegistries(Supplier<List<DiscoveryClient>> lookUp) {
-    this(lookUp, System::nanoTime);
+    this(lookUp, () -> {});
   }
 
-  OtherRegistries(Supplier<List<DiscoveryClient>> lookUp, LongSupplier nanoTime) {
+  /** Creates the list with an action that runs before each request, and may delay it. */
+  public OtherRegistries(Supplier<List<DiscoveryClient>> lookUp, Runnable beforeRequest) {
+    this(lookUp, beforeRequest, System::nanoTime);
+  }
+
+  OtherRegistries(
+      Supplier<List<DiscoveryClient>> lookUp, Runnable beforeRequest, LongSupplier nanoTime) {
+    this.beforeRequest = beforeRequest;
     this.lookUp = lookUp;
     this.nanoTime = nanoTime;
   }
@@ -72,7 +80,8 @@ public final class OtherRegistries implements DisposableBean {
   }
 
   private RegistryClient client(DiscoveryClient registry) {
-    return clients.computeIfAbsent(registry, key -> new RegistryClient(key, nanoTime));
+    return clients.computeIfAbsent(
+        registry, key -> new RegistryClient(key, beforeRequest, nanoTime));
   }
 
   /**

@@ -49,6 +49,7 @@ final class RegistryClient {
   record Answer<T>(List<T> values, @Nullable RuntimeException failure) {}
 
   private final DiscoveryClient registry;
+  private final Runnable beforeRequest;
   private final LongSupplier nanoTime;
   private final ThreadPoolExecutor threads;
   private final Question<String> names;
@@ -58,7 +59,8 @@ final class RegistryClient {
   /** Whether a caller has waited in vain, and no request has ended since. */
   private volatile boolean hangs;
 
-  RegistryClient(DiscoveryClient registry, LongSupplier nanoTime) {
+  RegistryClient(DiscoveryClient registry, Runnable beforeRequest, LongSupplier nanoTime) {
+    this.beforeRequest = beforeRequest;
     this.registry = registry;
     this.nanoTime = nanoTime;
     this.names = new Question<>("its services", registry::getServices);
@@ -191,6 +193,7 @@ final class RegistryClient {
         return; // replaced while it waited for a thread
       }
       try {
+        beforeRequest.run();
         List<T> values = call.get();
         end(request, values == null ? List.of() : List.copyOf(values), null);
       } catch (Throwable e) { // a caller waits for it

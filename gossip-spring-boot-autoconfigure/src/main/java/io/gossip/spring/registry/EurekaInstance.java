@@ -18,11 +18,13 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class EurekaInstance {
 
-  private static final String REGISTRATION =
+  static final String REGISTRATION =
       "org.springframework.cloud.netflix.eureka.serviceregistry.EurekaRegistration";
   private static final String HANDLER = "com.netflix.appinfo.HealthCheckHandler";
 
   private final Registration registration;
+
+  private volatile @Nullable Object client;
 
   private EurekaInstance(Registration registration) {
     this.registration = registration;
@@ -54,7 +56,21 @@ public final class EurekaInstance {
 
   /** Returns the status that the server had for this application when it was asked last. */
   Enum<?> statusAtServer() {
-    return (Enum<?>) get(get(registration, "getEurekaClient"), "getInstanceRemoteStatus");
+    return (Enum<?>) get(client(), "getInstanceRemoteStatus");
+  }
+
+  /**
+   * Returns the client that the registration had when it was first asked. During a refresh, asking
+   * again would create the next client too early: it would register, and the old one would then
+   * remove that entry.
+   */
+  Object client() {
+    Object known = client;
+    if (known == null) {
+      known = get(registration, "getEurekaClient");
+      client = known;
+    }
+    return known;
   }
 
   boolean hasHealthCheck() {

@@ -52,6 +52,7 @@ public final class EurekaStatus {
       checked = System.nanoTime() - properties.healthInterval().toNanos();
       background.repeat(() -> read(false), accepting ? Duration.ZERO : PAUSE, PAUSE);
     }
+    background.soon(followed::client); // before the next refresh begins
   }
 
   /** Returns whether Eureka's health check decides. A health group that is set has priority. */

@@ -17,6 +17,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * The defaults that come from the properties of other registries' clients: whether the application
@@ -26,6 +27,8 @@ import org.springframework.core.env.Environment;
 public final class RegistrySettings implements InitializingBean {
 
   private static final Logger log = LoggerFactory.getLogger(RegistrySettings.class);
+
+  private static final String DISCOVERY = "spring.cloud.discovery.enabled";
 
   private final List<KnownClient> clients;
   private final Environment environment;
@@ -133,8 +136,11 @@ public final class RegistrySettings implements InitializingBean {
   }
 
   private @Nullable String whyNotRegistered() {
-    if (clients.isEmpty() || isSet("gossip.instance.register")) {
+    if (isSet("gossip.instance.register")) {
       return null;
+    }
+    if (clients.isEmpty()) {
+      return isHiddenFromEureka() ? DISCOVERY + " is false" : null;
     }
     if (clients.stream().noneMatch(client -> client.registers(properties()))) {
       return clients.get(0).registerProperty() + " is false";
@@ -144,6 +150,13 @@ public final class RegistrySettings implements InitializingBean {
     return name == null || ServiceRecord.isServiceId(name)
         ? null
         : "its name in the other registry, '" + StatusCause.plain(name) + "', is not a host name";
+  }
+
+  /** Eureka's client does not register without discovery, whereas the starter alone does. */
+  private boolean isHiddenFromEureka() {
+    return !properties().bind(DISCOVERY, Boolean.class).orElse(true)
+        && properties().bind("eureka.client.enabled", Boolean.class).orElse(true)
+        && ClassUtils.isPresent(EurekaInstance.REGISTRATION, null);
   }
 
   /** Returns the inherited name; {@code null} if it is that of the application, or one is set. */

@@ -19,7 +19,7 @@ class RegistryClientTest {
 
   private final AtomicLong now = new AtomicLong();
   private final Registry eureka = new Registry();
-  private final RegistryClient client = new RegistryClient(eureka, now::get);
+  private final RegistryClient client = new RegistryClient(eureka, () -> {}, now::get);
   private final CompletableFuture<Boolean> never = new CompletableFuture<>();
 
   @AfterEach
