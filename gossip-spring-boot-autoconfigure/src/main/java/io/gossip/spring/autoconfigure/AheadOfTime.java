@@ -1,6 +1,8 @@
 package io.gossip.spring.autoconfigure;
 
+import org.slf4j.LoggerFactory;
 import org.springframework.context.aot.AbstractAotProcessor;
+import org.springframework.core.env.Environment;
 
 /**
  * Whether the application is being built ahead of time. The settings of its deployment are not
@@ -10,6 +12,17 @@ import org.springframework.context.aot.AbstractAotProcessor;
 final class AheadOfTime {
 
   private AheadOfTime() {}
+
+  /** Warns if the node exists in spite of its switch, which only the build has read. */
+  static void warnIfSwitchedOffTooLate(Environment environment) {
+    if ("false".equalsIgnoreCase(environment.getProperty("gossip.enabled"))) {
+      LoggerFactory.getLogger(AheadOfTime.class)
+          .warn(
+              "gossip.enabled=false has no effect, because this application was built ahead of time"
+                  + " with a gossip node. Build it with this property, or set"
+                  + " gossip.instance.register=false so that it gets no calls");
+    }
+  }
 
   static boolean isBuilding() {
     return Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING);

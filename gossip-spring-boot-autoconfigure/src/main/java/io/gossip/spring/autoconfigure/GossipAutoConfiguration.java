@@ -139,6 +139,7 @@ public final class GossipAutoConfiguration {
       ObjectProvider<MemberFilter> filter,
       GeneratedIdentity identity,
       ObjectProvider<GossipNodeCustomizer> customizers) {
+    AheadOfTime.warnIfSwitchedOffTooLate(environment);
     SslBundles available = bundles.getIfAvailable();
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
