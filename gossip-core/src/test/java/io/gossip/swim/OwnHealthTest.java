@@ -261,15 +261,17 @@ class OwnHealthTest {
               new Update.Dead(
                   harness.swim.membership().self().identity().handle(), incarnation, List.of()));
     }
-    harness.swim.reportFailure(harness.now(), subject.id);
+    long reported = harness.now();
+    harness.swim.reportFailure(reported, subject.id);
     for (int i = 0; i < 600 && subject.status() != DEAD; i++) {
       harness.advanceTime(Duration.ofMillis(100));
       members.get(6).says(new Ack(1, 0)); // so that this node is not isolated
     }
     assertThat(subject.status()).isEqualTo(DEAD);
-    // A final probe usually takes two seconds at most, with a ping each tenth of a second. Since no
-    // other member accuses the subject, it is repeated until half a minute is over.
-    assertThat(harness.sent(Ping.class, subject)).hasSizeGreaterThan(150);
+    // A final probe usually takes two seconds at most. Since no other member accuses the subject,
+    // it is repeated until half a minute is over. Each takes eight seconds, and has 20 pings.
+    assertThat(Duration.ofNanos(harness.now() - reported)).isGreaterThan(Duration.ofSeconds(30));
+    assertThat(harness.sent(Ping.class, subject)).hasSizeBetween(60, 100);
   }
 
   @Test

@@ -193,7 +193,7 @@ public final class LocalService {
   }
 
   /** Sets the port of the servlet container, or 0 if it is not known, and the context path. */
-  void container(int port, String path) {
+  public void container(int port, String path) {
     change(
         () -> {
           webPort = port;

@@ -270,7 +270,7 @@ class InheritedSettingsTest {
         .run(
             started -> {
               ApplicationContext context = started.getSourceApplicationContext();
-              context.getBean(LocalService.class).container(8080);
+              context.getBean(LocalService.class).container(8080, "");
               if (client.starts) {
                 client.start(context);
               }
