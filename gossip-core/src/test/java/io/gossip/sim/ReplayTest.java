@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the same seed gives the same run, in this process and in any other. */
+@Tag("slow")
 class ReplayTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
 
 @Tag("once") // on the first of two JDKs
+@Tag("slow")
 class FootprintTest {
   private static final int MEMBERS = 10_000;
   private static final ProtocolRange PROTOCOL = new ProtocolRange(1, 1);

@@ -8,12 +8,14 @@ import io.gossip.sim.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests how soon 63 other members remove a killed process; {@link WatchingTest} has smaller
  * clusters.
  */
+@Tag("slow")
 class KilledAmongManyTest {
 
   private static final int MEMBERS = 64;

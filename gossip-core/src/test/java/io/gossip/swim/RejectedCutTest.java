@@ -17,6 +17,7 @@ import io.gossip.sim.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests firewalls that refuse connections between zones, which is no proof that processes have
  * ended.
  */
+@Tag("slow")
 class RejectedCutTest {
   private static final Duration CUT = Duration.ofSeconds(60);
   private static final Duration HEALED = Duration.ofSeconds(30);

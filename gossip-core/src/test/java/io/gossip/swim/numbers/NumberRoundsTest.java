@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Numbers in simulated clusters. */
+@Tag("slow")
 class NumberRoundsTest {
   @ParameterizedTest
   @CsvSource({"64, 1200", "200, 3500"}) // a round, the gathering, and waits for bandwidth

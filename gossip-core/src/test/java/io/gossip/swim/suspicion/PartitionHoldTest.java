@@ -27,11 +27,13 @@ import io.gossip.swim.SwimStats.Counter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the members of a zone that is cut off are not declared dead. */
+@Tag("slow")
 class PartitionHoldTest {
   private static final Duration CUT = Duration.ofSeconds(90);
   private static final Duration HEALED = Duration.ofSeconds(30);

@@ -10,8 +10,10 @@ import io.gossip.swim.Clusters;
 import io.gossip.swim.SwimStats.Counter;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PacketSizeProbesTest {
 
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);

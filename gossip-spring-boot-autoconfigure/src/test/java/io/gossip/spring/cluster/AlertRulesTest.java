@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Checks when the alerts fire, and where they lead an operator. */
+@Tag("slow")
 class AlertRulesTest {
   private static final Path FOLDER = Path.of("..", "docs", "observability");
   private static final Path CASES = Path.of("src", "test", "prometheus", "rules-test.yml");

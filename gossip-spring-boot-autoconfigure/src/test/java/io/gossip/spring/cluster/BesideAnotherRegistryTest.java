@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -29,6 +30,7 @@ import reactor.netty.DisposableServer;
  * Calls a service with one instance that is in the cluster and in the previous registry, and one
  * instance that only the previous registry knows.
  */
+@Tag("slow")
 class BesideAnotherRegistryTest {
 
   private static final int CALLS = 30;

@@ -36,6 +36,7 @@ import reactor.core.Disposable;
 /** Real clients that retry, with instances of another registry, and without the feedback. */
 @Tag("once")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class LeastBusyCallsTest {
 
   private final Cluster cluster = new Cluster();

@@ -18,6 +18,7 @@ import java.time.Instant;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.health.contributor.Health;
@@ -25,6 +26,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Applications that protect their streams with TLS, from one of Spring Boot's SSL bundles. */
+@Tag("slow")
 class TlsApplicationsTest {
 
   private static final String BUNDLE = "spring.ssl.bundle.pem.members.";

@@ -26,6 +26,7 @@ import reactor.core.publisher.Flux;
 /** The application's discovery clients beside a registry that hangs or fails. */
 @Tag("once")
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class TroubledRegistryTest {
 
   private static final Cluster cluster = new Cluster();
