@@ -20,6 +20,10 @@ final class Recovery implements Runnable {
 
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);
 
+  static {
+    EngineClasses.initialize();
+  }
+
   private final NodeId id;
   private final Breakdown breakdown;
   private final @Nullable Failure before;
