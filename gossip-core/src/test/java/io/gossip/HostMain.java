@@ -80,10 +80,13 @@ final class HostMain {
     GossipNode node = builder.build();
     node.subscribe(
         (event, view) -> {
-          String evidence =
-              event instanceof MembershipEvent.Failed failed ? " " + failed.accusations() : "";
-          String kind = event.getClass().getSimpleName();
-          System.out.println(node.id() + " hears " + kind + " " + event.member().id() + evidence);
+          // Without the operator +, whose first use fails for good if the heap is full just then.
+          StringBuilder line = new StringBuilder(node.id().value()).append(" hears ");
+          line.append(event.getClass().getSimpleName()).append(' ').append(event.member().id());
+          if (event instanceof MembershipEvent.Failed failed) {
+            line.append(' ').append(failed.accusations());
+          }
+          System.out.println(line);
         });
     node.start();
     nodes.add(node);
