@@ -315,12 +315,14 @@ public final class LocalService {
         });
   }
 
-  /** Sets the operator's status {@code OUT_OF_SERVICE}, for Spring Cloud's pause. */
+  /** Sets {@code OUT_OF_SERVICE} for Spring Cloud's pause, unless an operator keeps calls away. */
   void pause() {
     change(
         () -> {
-          override = ServiceStatus.OUT_OF_SERVICE;
-          overrideCause = PAUSED;
+          if (override == null || override == ServiceStatus.UP) {
+            override = ServiceStatus.OUT_OF_SERVICE;
+            overrideCause = PAUSED;
+          }
         });
   }
 

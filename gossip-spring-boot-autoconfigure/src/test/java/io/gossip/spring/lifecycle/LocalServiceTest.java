@@ -130,7 +130,7 @@ class LocalServiceTest {
   }
 
   @Test
-  void resumingEndsAPauseButNotALaterStatusOfAnOperator() {
+  void resumingEndsAPauseButNotTheStatusOfAnOperator() {
     LocalService service = up();
     PauseListener listener = new PauseListener(service, "5.0.4");
     listener.pause();
@@ -141,6 +141,10 @@ class LocalServiceTest {
 
     listener.pause();
     service.override("DOWN", "a test");
+    listener.resume();
+    assertThat(status()).isEqualTo("DOWN");
+
+    listener.pause();
     listener.resume();
     assertThat(status()).isEqualTo("DOWN");
   }
