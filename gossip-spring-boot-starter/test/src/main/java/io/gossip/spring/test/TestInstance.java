@@ -2,7 +2,6 @@ package io.gossip.spring.test;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.MemberStatus;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,7 @@ public final class TestInstance {
   private final GossipNode application;
   private final ReceivedEvents seen;
   private final ApplicationInputs inputs;
-  private @Nullable CountDownLatch pause;
+  private @Nullable ThreadPause pause;
   private boolean ended;
 
   TestInstance(
@@ -54,12 +53,12 @@ public final class TestInstance {
   /**
    * Pauses the instance, like a process that is stopped for a while. It comes under suspicion, and
    * stays there until {@link #recover}, {@link #fail} or {@link #leave} is called.
+   *
+   * @throws IllegalStateException if the instance has ended
    */
   public synchronized void suspect() {
     if (pause == null) {
-      CountDownLatch end = new CountDownLatch(1);
-      pause = end;
-      node.report().thenRun(() -> await(end)); // blocks its I/O thread, like a stopped process
+      pause = ThreadPause.begin(running()::report);
     }
     application.reportFailure(node.id());
     seen.awaitStatus(node.id(), MemberStatus.SUSPECT);
@@ -104,16 +103,8 @@ public final class TestInstance {
 
   private void resume() {
     if (pause != null) {
-      pause.countDown();
+      pause.end();
       pause = null;
-    }
-  }
-
-  private static void await(CountDownLatch end) {
-    try {
-      end.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }
