@@ -78,6 +78,7 @@
     <argLine/>
     <!-- Options of the JVM that tests run in. Most start applications, and none runs for long. -->
     <test-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test-jvm>
+    <test-timeout>10m</test-timeout>
   </properties>
 
   <dependencyManagement>
@@ -227,6 +228,12 @@
             <!-- Netty's epoll loads native code; from JDK 24 on that is announced or warned of. -->
             <argLine>@{argLine} -Xmx1g --enable-native-access=ALL-UNNAMED ${test-jvm}</argLine>
             <failIfNoTests>false</failIfNoTests>
+            <!-- A test that hangs fails and prints all threads, instead of holding up the build. -->
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test-timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
