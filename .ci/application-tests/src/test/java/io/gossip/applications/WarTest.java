@@ -86,6 +86,18 @@ class WarTest {
     }
   }
 
+  @Test
+  void aMissingPortIsNamed() throws IOException {
+    Ports ports = Ports.free();
+    try (ApplicationProcess container =
+        start(ports, ports.http(), "-Dgossip.seeds=", "-Dserver.port=")) {
+      container.awaitLine("waits for a listener");
+      container.pressEnter();
+
+      assertThat(container.awaitLine("does not know the port")).contains("WARN", "Set server.port");
+    }
+  }
+
   private static void isCalled(ApplicationProcess container) {
     partner.awaitThat(() -> assertThat(partner.get("/instances/shop")).isNotEmpty());
     assertThat(partner.get("/call/shop?path=/shop")).isEqualTo("shop");
