@@ -37,6 +37,7 @@ import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.lifecycle.ServiceAnnouncer;
 import io.gossip.spring.lifecycle.ServiceDefinition;
 import io.gossip.spring.lifecycle.ServletContainer;
+import io.gossip.spring.lifecycle.SiblingContexts;
 import io.gossip.spring.lifecycle.WebServerListener;
 import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.registry.RegistrySettings;
@@ -132,18 +133,22 @@ public final class GossipAutoConfiguration {
       GossipProperties properties,
       GossipInstanceProperties instance,
       RegistrySettings inherited,
-      Environment environment,
+      ApplicationContext context,
       SwimConfig swim,
       GossipConnectionDetails connection,
       ObjectProvider<SslBundles> bundles,
       ObjectProvider<MemberFilter> filter,
       GeneratedIdentity identity,
       ObjectProvider<GossipNodeCustomizer> customizers) {
+    Environment environment = context.getEnvironment();
     AheadOfTime.warnIfSwitchedOffTooLate(environment);
     SslBundles available = bundles.getIfAvailable();
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
     NodeFactory factory = new NodeFactory(properties, inherited.applyTo(instance), environment);
+    if (SiblingContexts.of(context).addNode(context)) {
+      factory.besideSibling();
+    }
     GossipNode node =
         factory.create(
             swim,

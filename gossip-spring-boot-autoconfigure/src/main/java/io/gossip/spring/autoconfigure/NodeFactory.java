@@ -40,12 +40,18 @@ final class NodeFactory {
   private final GossipInstanceProperties instance;
   private final Environment environment;
   private @Nullable NodeId generated;
+  private boolean hasSibling;
 
   NodeFactory(
       GossipProperties properties, GossipInstanceProperties instance, Environment environment) {
     this.properties = properties;
     this.instance = instance;
     this.environment = environment;
+  }
+
+  /** Notes that another context of the application has a node, which may have the default port. */
+  void besideSibling() {
+    hasSibling = true;
   }
 
   /**
@@ -97,8 +103,8 @@ final class NodeFactory {
   }
 
   /**
-   * Returns how many ports the node tries. Applications that only have seeds on this machine, and
-   * no settings for the port, share a range of ports.
+   * Returns how many ports the node tries. Without settings for the port, a range of ports is
+   * shared by applications that only have seeds on this machine, and by the contexts of one.
    */
   private int portAttempts(List<Seed> seeds) {
     Binder binder = Binder.get(environment);
@@ -106,7 +112,9 @@ final class NodeFactory {
         binder.bind("gossip.bind.port", String.class).isBound()
             || binder.bind("gossip.bind.port-attempts", String.class).isBound();
     boolean isLocal = !seeds.isEmpty() && seeds.stream().allMatch(NodeFactory::isThisMachine);
-    return !isSet && isLocal ? LOCAL_PORT_ATTEMPTS : properties.bind().portAttempts();
+    return !isSet && (isLocal || hasSibling)
+        ? LOCAL_PORT_ATTEMPTS
+        : properties.bind().portAttempts();
   }
 
   private static boolean isThisMachine(Seed seed) {

@@ -16,8 +16,7 @@ final class PortInUseFailureAnalyzer extends AbstractFailureAnalyzer<PortInUseEx
             + " \"gossip.bind.port\" (0 for any free one), or let the node try the next ports with"
             + " \"gossip.bind.port-attempts\". With \"gossip.seeds=localhost\" and neither of these"
             + " properties set, applications on one machine find free ports by themselves."
-            + " If another context of this application has the port, give each context its own,"
-            + " or enable auto-configuration in their parent, whose node they then share.";
+            + " If another context of this application has the port, give each context its own.";
     return new FailureAnalysis(description, action, cause);
   }
 }

@@ -1,6 +1,9 @@
 package io.gossip.spring.lifecycle;
 
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationContext;
@@ -12,6 +15,7 @@ import org.springframework.context.ApplicationListener;
  */
 public final class WebServerListener implements ApplicationListener<WebServerInitializedEvent> {
 
+  private static final Logger log = LoggerFactory.getLogger(WebServerListener.class);
   private static final String MANAGEMENT = "management";
 
   private final LocalService service;
@@ -36,9 +40,30 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
     if (!MANAGEMENT.equals(source.getServerNamespace())) {
       if (isWithin(source)) {
         announcement.webServer(port, source);
+        warnOfSecondServer(source, port);
       }
     } else if (source.getParent() != null && isWithin(source.getParent())) {
       service.managementServer(port);
+    }
+  }
+
+  private void warnOfSecondServer(ApplicationContext source, int port) {
+    if (!service.isOffered() || context.getEnvironment().containsProperty("gossip.instance.port")) {
+      return;
+    }
+    String name = service.record().serviceId();
+    OptionalInt earlier = SiblingContexts.of(source).addServer(source, name, port);
+    if (earlier.isPresent()) {
+      log.warn(
+          "Two contexts of this application offer the service '{}', at the ports {} and {}. {}",
+          name,
+          earlier.getAsInt(),
+          port,
+          source == context
+              ? "Calls alternate between them. Give each its own spring.application.name, or set"
+                  + " gossip.instance.register=false in the one that needs no calls"
+              : "They share a node, so only the second gets calls. Set gossip.instance.port to the"
+                  + " port that callers need");
     }
   }
 
