@@ -21,7 +21,7 @@ final class SimCipher {
   private final SimNode node;
   private final PacketCipher cipher;
   private final Set<SealedDatagramLog.Stamp> delivered = new HashSet<>(); // never iterated
-  private final Set<InetSocketAddress> addresses = new HashSet<>(); // all that the process has had
+  private final Set<InetSocketAddress> addresses = new HashSet<>(); // all that it has sent from
 
   SimCipher(SimWorld world, SimNode node, Keyring ring) {
     this.world = world;
@@ -40,7 +40,6 @@ final class SimCipher {
 
   /** Returns the datagram to send for a packet. */
   ByteBuffer seal(InetSocketAddress to, ByteBuffer packet) {
-    addresses.add(node.address());
     return logged(to, cipher.seal(packet, to, world.now()));
   }
 
@@ -70,6 +69,7 @@ final class SimCipher {
   }
 
   private ByteBuffer logged(InetSocketAddress to, ByteBuffer sealed) {
+    addresses.add(node.address());
     ByteBuffer datagram = copy(sealed);
     world.encryptedDatagrams().sealed(node, to, datagram);
     return datagram;
