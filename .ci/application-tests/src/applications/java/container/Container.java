@@ -1,5 +1,6 @@
 package container;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
@@ -28,13 +29,23 @@ public final class Container {
     tomcat.start();
 
     await("the removal");
+    WeakReference<ClassLoader> loader = remove(tomcat);
+    await("the next deployment");
+    tomcat.getHost().addChild(war(args[0]));
+    // Not earlier: a cache of JDK 17 keeps the class of the last record that was compared.
+    for (int i = 0; i < 5 && loader.get() != null; i++) {
+      System.gc();
+    }
+    System.out.println("classes left: " + (loader.get() != null));
+    await("the end");
+  }
+
+  private static WeakReference<ClassLoader> remove(Tomcat tomcat) throws InterruptedException {
     Context war = (Context) tomcat.getHost().findChild("/shop");
     ClassLoader loader = war.getLoader().getClassLoader();
     tomcat.getHost().removeChild(war);
     System.out.println("threads left: " + threadsOf(loader));
-    await("the next deployment");
-    tomcat.getHost().addChild(war(args[0]));
-    await("the end");
+    return new WeakReference<>(loader);
   }
 
   private static Context war(String folder) {

@@ -7,6 +7,7 @@ import io.gossip.membership.OneLine;
 import io.gossip.netty.AddressPreference;
 import io.gossip.netty.Encryption;
 import io.gossip.netty.MemberFilter;
+import io.gossip.netty.NettyInWar;
 import io.gossip.netty.NettyVersion;
 import io.gossip.netty.Signing;
 import io.gossip.netty.Tls;
@@ -49,7 +50,9 @@ public final class GossipNodeBuilder {
   @Nullable MemberFilter filter;
   final Map<TableName, Authority> authorities = new EnumMap<>(TableName.class);
 
-  GossipNodeBuilder() {}
+  GossipNodeBuilder() {
+    NettyInWar.prepare();
+  }
 
   /**
    * Sets the id of the node, which must be unique in the cluster. Default: {@code node-} and 8

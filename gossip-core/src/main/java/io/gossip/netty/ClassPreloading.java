@@ -26,6 +26,7 @@ public final class ClassPreloading {
 
   /** Creates a node with sockets on loopback, which sends nothing, and closes it. */
   public static void load(TransportType type) {
+    NettyInWar.prepare();
     InetAddress loopback = InetAddress.getLoopbackAddress();
     RunSettings settings =
         new RunSettings(

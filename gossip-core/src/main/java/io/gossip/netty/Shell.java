@@ -11,6 +11,7 @@ import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.engine.Swim;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.FastThreadLocal;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +99,15 @@ public final class Shell {
   public static Shell start(RunSettings settings, NodeParts parts, Consumer<Shell> onFailure)
       throws ShellStartException {
     RunSettings usable = settings.withSeeds(ServiceRecords.usable(settings.seeds()));
-    return start(usable, StreamLimits.DEFAULT, parts, onFailure, null);
+    boolean usesNetty = FastThreadLocal.size() > 0;
+    try {
+      return start(usable, StreamLimits.DEFAULT, parts, onFailure, null);
+    } finally {
+      if (!usesNetty) {
+        // On a thread of a servlet container, Netty's caches would keep all classes of the WAR.
+        FastThreadLocal.removeAll();
+      }
+    }
   }
 
   static Shell start(RunSettings settings, StreamLimits limits, NodeParts parts)

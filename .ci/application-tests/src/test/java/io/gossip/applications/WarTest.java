@@ -34,6 +34,7 @@ class WarTest {
                 "container.Container", Pom.of("org.apache.tomcat.embed:tomcat-embed-core"))
             // Otherwise the log ends before the application does.
             .withJvmOptions("-DlogbackDisableServletContainerInitializer=true")
+            .withJvmOptions("-XX:SoftRefLRUPolicyMSPerMB=0") // caches do not keep its classes
             .withJvmOptions( // as catalina.sh does, for Tomcat's search for leaks
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "--add-opens=java.base/java.io=ALL-UNNAMED",
@@ -71,6 +72,7 @@ class WarTest {
       assertThat(container.output()).containsOnlyOnce(UP);
       container.pressEnter();
       isCalled(container);
+      assertThat(container.awaitLine("classes left")).endsWith("false");
     }
   }
 
