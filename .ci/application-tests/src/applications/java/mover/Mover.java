@@ -1,7 +1,10 @@
 package mover;
 
+import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -44,6 +47,15 @@ public class Mover {
   @Bean
   HealthIndicator database() {
     return () -> Health.status(health).build();
+  }
+
+  @Bean
+  CommandLineRunner consumer() {
+    return arguments -> {
+      if (List.of(arguments).contains("--endless-runner=true")) {
+        new CountDownLatch(1).await();
+      }
+    };
   }
 
   @RestController

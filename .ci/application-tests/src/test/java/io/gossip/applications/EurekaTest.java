@@ -151,6 +151,22 @@ class EurekaTest {
   }
 
   @Test
+  void anApplicationWhoseRunnerNeverReturnsIsCalledUnlessItAsksToWait() {
+    try (ApplicationProcess waiting =
+            movers
+                .start(mover, "waiting", "--endless-runner=true", "--gossip.status.readiness=true")
+                .awaitStarted();
+        ApplicationProcess queue = movers.start(mover, "queue", "--endless-runner=true")) {
+      assertThat(queue.awaitLine("is not ready after"))
+          .contains("WARN", "gossip.status.readiness=false");
+      awaitCalls(desk, "queue", queue);
+
+      assertThat(waiting.output()).doesNotContain("is not ready after");
+      assertThat(desk.get("/instances/waiting")).isEmpty();
+    }
+  }
+
+  @Test
   void aCopyThatIsHiddenFromEurekaByTheSwitchForDiscoveryOffersNoService() {
     try (ApplicationProcess copy =
         movers.start(mover, "hidden", "--spring.cloud.discovery.enabled=false")) {

@@ -13,6 +13,7 @@ import io.gossip.spring.registry.Inheritance;
 import io.gossip.spring.registry.NoAutoServiceRegistration;
 import io.gossip.spring.registry.OtherRegistrations;
 import io.gossip.spring.registry.RegistrySettings;
+import io.gossip.spring.registry.RunnerWait;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -81,11 +82,13 @@ public final class GossipServiceRegistryAutoConfiguration {
       LocalService service,
       RegistrySettings settings,
       GossipProperties properties) {
+    EurekaStatus eureka = new EurekaStatus(service, properties.status());
     return new OtherRegistrations(
         context,
         settings,
         new Inheritance(service, settings, context.getEnvironment()),
-        new EurekaStatus(service, properties.status()));
+        eureka,
+        new RunnerWait(service, settings, eureka));
   }
 
   @Bean

@@ -120,7 +120,8 @@ public final class ApplicationProblems implements SmartLifecycle {
             + service.statusCause(),
         service.awaitsOnlyContainer()
             ? "See in the container's log which listener, servlet or other application it waits for"
-            : "Let it return, and use a separate thread for code that never ends");
+            : "Let it return, and use a separate thread for code that never ends. With"
+                + " gossip.status.readiness=false the service does not wait for runners");
   }
 
   private void logInstances() {

@@ -240,6 +240,20 @@ public final class LocalService {
     change(() -> accepting = accepts);
   }
 
+  /** Returns whether an offered service has yet to hear that the application is ready. */
+  public synchronized boolean awaitsReadiness() {
+    return isOffered && settings.readiness() && accepting == null;
+  }
+
+  /** Counts the application as ready if that is awaited, and returns whether it was. */
+  public synchronized boolean assumeReadiness() {
+    boolean awaits = awaitsReadiness();
+    if (awaits) {
+      readiness(true);
+    }
+    return awaits;
+  }
+
   /** Sets why the service must get no calls, whatever an operator sets; {@code null} ends that. */
   void refuse(@Nullable String cause) {
     change(() -> refusal = cause);

@@ -36,6 +36,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   private final RegistrySettings settings;
   private final Inheritance inheritance;
   private final EurekaStatus eurekaStatus;
+  private final RunnerWait runnerWait;
   private final List<Registered> registered = new CopyOnWriteArrayList<>();
 
   /** The entries to restore, by their registrar. */
@@ -49,11 +50,13 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
       ListableBeanFactory beans,
       RegistrySettings settings,
       Inheritance inheritance,
-      EurekaStatus eurekaStatus) {
+      EurekaStatus eurekaStatus,
+      RunnerWait runnerWait) {
     this.beans = beans;
     this.settings = settings;
     this.inheritance = inheritance;
     this.eurekaStatus = eurekaStatus;
+    this.runnerWait = runnerWait;
   }
 
   @Override
@@ -99,6 +102,9 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
         }
       }
       inheritance.take(all, eurekaStatus.followsHealth());
+      if (registered.stream().anyMatch(each -> !entries(each).isEmpty())) {
+        runnerWait.begin();
+      }
     } catch (RuntimeException e) {
       log.warn(
           "Could not read this application's registration in another registry, so the cluster does"
@@ -109,6 +115,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
 
   /** Deregisters the application while it refuses calls, and then restores what was registered. */
   synchronized void readiness(boolean accepting) {
+    runnerWait.end();
     if (accepting) {
       withdrawn.values().forEach(all -> all.forEach(each -> tryUpdate(each, each::restore)));
       withdrawn.clear();
@@ -134,6 +141,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
    */
   void close() {
     isAnnounced = false;
+    runnerWait.end();
     eurekaStatus.stop();
     beans
         .getBeanProvider(AutoServiceRegistration.class)
@@ -144,6 +152,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
 
   @Override
   public void destroy() {
+    runnerWait.end();
     eurekaStatus.stop();
   }
 
