@@ -27,6 +27,7 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /** Adds the instances of other registries to those of the cluster. */
 @Configuration(proxyBeanMethods = false)
@@ -60,10 +61,13 @@ class OtherRegistriesConfiguration {
 
     @Bean
     OtherRegistries gossipOtherRegistries(
-        ObjectProvider<DiscoveryClient> clients, ConfigurableListableBeanFactory beans) {
+        ObjectProvider<DiscoveryClient> clients,
+        ConfigurableListableBeanFactory beans,
+        Environment environment) {
       return new OtherRegistries(
           () -> clients.orderedStream().filter(BlockingConfiguration::isOther).toList(),
-          () -> EurekaRefresh.awaitEnd(beans));
+          () -> EurekaRefresh.awaitEnd(beans),
+          LoadBalancerCaching.maxAge(environment));
     }
 
     /**
@@ -96,7 +100,9 @@ class OtherRegistriesConfiguration {
         name = "spring.cloud.discovery.blocking.enabled",
         havingValue = false)
     OtherRegistries gossipOtherReactiveRegistries(
-        ObjectProvider<ReactiveDiscoveryClient> clients, ConfigurableListableBeanFactory beans) {
+        ObjectProvider<ReactiveDiscoveryClient> clients,
+        ConfigurableListableBeanFactory beans,
+        Environment environment) {
       return new OtherRegistries(
           () ->
               clients
@@ -104,7 +110,8 @@ class OtherRegistriesConfiguration {
                   .filter(ReactiveConfiguration::isOther)
                   .<DiscoveryClient>map(ReactiveRegistry::new)
                   .toList(),
-          () -> EurekaRefresh.awaitEnd(beans));
+          () -> EurekaRefresh.awaitEnd(beans),
+          LoadBalancerCaching.maxAge(environment));
     }
 
     private static boolean isOther(ReactiveDiscoveryClient client) {

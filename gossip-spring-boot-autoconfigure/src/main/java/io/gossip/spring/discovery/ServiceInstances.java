@@ -153,9 +153,16 @@ public final class ServiceInstances {
    */
   public List<ServiceInstance> askOtherRegistries(String name, boolean avoidSuspects) {
     if (others != null) {
-      others.ask(name);
+      others.ask(name, !preferred(name, avoidSuspects).isEmpty());
     }
     return preferred(name, avoidSuspects);
+  }
+
+  /**
+   * Returns whether a call has to {@linkplain #askOtherRegistries ask} even if it has instances.
+   */
+  public boolean areOthersOutdated(String name) {
+    return others != null && others.isOutdated(name);
   }
 
   /** Returns whether instances of other registries are among those to call. */

@@ -111,8 +111,18 @@ public final class OtherInstances {
 
   /** Asks the registries, waits for their answers, and returns the same as {@link #of}. */
   public Found ask(String serviceId) {
-    registries.ask(serviceId);
+    return ask(serviceId, false);
+  }
+
+  /** Does the same, but waits only briefly if the caller has instances already. */
+  public Found ask(String serviceId, boolean hasOthers) {
+    registries.ask(serviceId, hasOthers);
     return of(serviceId);
+  }
+
+  /** Returns whether the instances found last are older than the application allows. */
+  public boolean isOutdated(String serviceId) {
+    return registries.isOutdated(serviceId);
   }
 
   /**

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +23,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 /**
  * The instances that other registries list for the services that this application calls. A separate
  * thread asks the registries every few seconds and when they report a change; a call reads what was
- * found last. If a registry fails or hangs, its last answer stays in use. Thread-safe.
+ * found last. If the application allows no answer of that age, calls ask instead. If a registry
+ * fails or hangs, its last answer stays in use. Thread-safe.
  */
 public final class OtherRegistries implements DisposableBean {
 
@@ -39,11 +39,15 @@ public final class OtherRegistries implements DisposableBean {
   private static final class Service {
     volatile List<ServiceInstance> found = List.of();
     volatile long called;
+    volatile @Nullable Long asked;
   }
 
   private final Supplier<List<DiscoveryClient>> lookUp;
   private final Runnable beforeRequest;
-  private final LongSupplier nanoTime;
+
+  /** The age at which a call asks again; {@code null} if the separate thread asks often enough. */
+  private final @Nullable Duration maxAge;
+
   private final Map<String, Service> services = new ConcurrentHashMap<>();
   private final Map<DiscoveryClient, RegistryClient> clients = new ConcurrentHashMap<>();
   private final Background background = new Background("gossip-other-registries");
@@ -55,19 +59,20 @@ public final class OtherRegistries implements DisposableBean {
    * time.
    */
   public OtherRegistries(Supplier<List<DiscoveryClient>> lookUp) {
-    this(lookUp, () -> {});
+    this(lookUp, () -> {}, null);
   }
 
-  /** Creates the list with an action that runs before each request, and may delay it. */
-  public OtherRegistries(Supplier<List<DiscoveryClient>> lookUp, Runnable beforeRequest) {
-    this(lookUp, beforeRequest, System::nanoTime);
-  }
-
-  OtherRegistries(
-      Supplier<List<DiscoveryClient>> lookUp, Runnable beforeRequest, LongSupplier nanoTime) {
+  /**
+   * Creates the list of these registries.
+   *
+   * @param beforeRequest runs before each request, and may delay it
+   * @param maxAge how long a call may use an answer; {@code null} if the application does not say
+   */
+  public OtherRegistries(
+      Supplier<List<DiscoveryClient>> lookUp, Runnable beforeRequest, @Nullable Duration maxAge) {
+    this.maxAge = maxAge != null && maxAge.compareTo(PAUSE) < 0 ? maxAge : null;
     this.beforeRequest = beforeRequest;
     this.lookUp = lookUp;
-    this.nanoTime = nanoTime;
   }
 
   private List<DiscoveryClient> registries() {
@@ -81,7 +86,7 @@ public final class OtherRegistries implements DisposableBean {
 
   private RegistryClient client(DiscoveryClient registry) {
     return clients.computeIfAbsent(
-        registry, key -> new RegistryClient(key, beforeRequest, nanoTime));
+        registry, key -> new RegistryClient(key, beforeRequest, System::nanoTime));
   }
 
   /**
@@ -97,7 +102,7 @@ public final class OtherRegistries implements DisposableBean {
       service = add(serviceId);
       refresh();
     }
-    service.called = nanoTime.getAsLong();
+    service.called = System.nanoTime();
     return service.found;
   }
 
@@ -121,7 +126,7 @@ public final class OtherRegistries implements DisposableBean {
   /** Adds a service for which the registries are asked regularly from now on. */
   private Service add(String serviceId) {
     Service added = new Service();
-    added.called = nanoTime.getAsLong();
+    added.called = System.nanoTime();
     Service service = services.putIfAbsent(serviceId, added);
     if (background.start()) {
       background.repeat(this::askForAll, PAUSE, PAUSE);
@@ -129,11 +134,25 @@ public final class OtherRegistries implements DisposableBean {
     return service == null ? added : service;
   }
 
-  /** Asks the registries for a service and waits for the answers. */
-  void ask(String serviceId) {
+  /** Returns whether a call must not use the last answers for a service without asking. */
+  boolean isOutdated(String serviceId) {
+    if (maxAge == null || registries().isEmpty()) {
+      return false;
+    }
+    Service service = services.get(serviceId);
+    Long asked = service == null ? null : service.asked;
+    return asked == null || System.nanoTime() - asked >= maxAge.toNanos();
+  }
+
+  /**
+   * Asks the registries for a service and waits for the answers.
+   *
+   * @param hasOthers whether the caller has instances already, and so waits only briefly
+   */
+  void ask(String serviceId, boolean hasOthers) {
     if (!registries().isEmpty()) {
       Service service = services.get(serviceId);
-      ask(serviceId, service == null ? add(serviceId) : service, false);
+      ask(serviceId, service == null ? add(serviceId) : service, hasOthers);
     }
   }
 
@@ -184,8 +203,11 @@ public final class OtherRegistries implements DisposableBean {
   }
 
   private void askForAll() {
-    long now = nanoTime.getAsLong();
+    long now = System.nanoTime();
     services.values().removeIf(each -> now - each.called > FORGOTTEN_AFTER.toNanos());
+    if (maxAge != null) {
+      return;
+    }
     services.forEach(
         (serviceId, service) -> {
           try {
@@ -202,6 +224,7 @@ public final class OtherRegistries implements DisposableBean {
 
   private void ask(String serviceId, Service service, boolean canDoWithout) {
     List<RegistryClient> all = registries().stream().map(this::client).toList();
+    long began = System.nanoTime();
     boolean hasAny = canDoWithout;
     for (RegistryClient registry : all) {
       hasAny |= !registry.instances(serviceId, hasAny).values().isEmpty();
@@ -212,6 +235,7 @@ public final class OtherRegistries implements DisposableBean {
       if (!visibleData(found).equals(visibleData(service.found))) {
         service.found = found;
       }
+      service.asked = began;
     }
   }
 

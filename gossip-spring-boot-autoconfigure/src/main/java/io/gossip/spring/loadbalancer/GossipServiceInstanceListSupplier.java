@@ -44,7 +44,7 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
         () -> {
           String id = getServiceId();
           List<ServiceInstance> now = instances.preferred(id, avoidSuspects);
-          if (!now.isEmpty()) {
+          if (!now.isEmpty() && !instances.areOthersOutdated(id)) {
             return Flux.just(now);
           }
           return instances.hasOthers()

@@ -242,7 +242,7 @@ class OtherInstancesTest {
     consul.isDown = true;
     OtherRegistries two = new OtherRegistries(() -> List.of(eureka, consul));
     for (int i = 0; i < 3; i++) {
-      two.ask("stock");
+      two.ask("stock", false);
     }
     two.destroy();
     assertThat(output.getAll().split("did not return the instances of stock", -1)).hasSize(2);
