@@ -40,6 +40,7 @@ public final class OtherRegistries implements DisposableBean {
     volatile List<ServiceInstance> found = List.of();
     volatile long called;
     volatile @Nullable Long asked;
+    final AtomicBoolean hasWarned = new AtomicBoolean();
   }
 
   private final Supplier<List<DiscoveryClient>> lookUp;
@@ -150,9 +151,14 @@ public final class OtherRegistries implements DisposableBean {
    * @param hasOthers whether the caller has instances already, and so waits only briefly
    */
   void ask(String serviceId, boolean hasOthers) {
-    if (!registries().isEmpty()) {
-      Service service = services.get(serviceId);
-      ask(serviceId, service == null ? add(serviceId) : service, hasOthers);
+    if (registries().isEmpty()) {
+      return;
+    }
+    Service service = Objects.requireNonNullElseGet(services.get(serviceId), () -> add(serviceId));
+    if (hasOthers) {
+      askOrWarn(serviceId, service);
+    } else {
+      ask(serviceId, service, false);
     }
   }
 
@@ -205,21 +211,24 @@ public final class OtherRegistries implements DisposableBean {
   private void askForAll() {
     long now = System.nanoTime();
     services.values().removeIf(each -> now - each.called > FORGOTTEN_AFTER.toNanos());
-    if (maxAge != null) {
-      return;
+    if (maxAge == null) {
+      services.forEach(this::askOrWarn);
     }
-    services.forEach(
-        (serviceId, service) -> {
-          try {
-            ask(serviceId, service, true);
-          } catch (RuntimeException e) {
-            log.warn(
-                "Could not read the instances of {} in other registries; those found before stay in"
-                    + " use. Correct the entries there, or set gossip.discovery.merge=false",
-                OneLine.of(serviceId),
-                OneLine.trace(e));
-          }
-        });
+  }
+
+  private void askOrWarn(String serviceId, Service service) {
+    try {
+      ask(serviceId, service, true);
+      service.hasWarned.set(false);
+    } catch (RuntimeException e) {
+      if (service.hasWarned.compareAndSet(false, true)) {
+        log.warn(
+            "Could not read the instances of {} in other registries; those found before stay in"
+                + " use. Correct the entries there, or set gossip.discovery.merge=false",
+            OneLine.of(serviceId),
+            OneLine.trace(e));
+      }
+    }
   }
 
   private void ask(String serviceId, Service service, boolean canDoWithout) {

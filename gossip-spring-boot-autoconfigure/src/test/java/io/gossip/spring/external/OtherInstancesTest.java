@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -246,6 +248,24 @@ class OtherInstancesTest {
     }
     two.destroy();
     assertThat(output.getAll().split("did not return the instances of stock", -1)).hasSize(2);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void anEntryWithoutAValidAddressFailsNoCallerThatHasInstances(CapturedOutput output) {
+    eureka.addInstances("no host:81");
+    for (int i = 0; i < 3; i++) {
+      assertThat(others.ask("stock", true).all()).isEmpty();
+    }
+    assertThat(output.getAll()).containsOnlyOnce("Could not read the instances of stock");
+  }
+
+  @Test
+  @Timeout(20) // a caller without instances waits for 30 s
+  void aCallerThatHasInstancesDoesNotWaitForARegistryThatHangs() {
+    eureka.gate = new CompletableFuture<>();
+    assertThat(others.ask("stock", true).all()).isEmpty();
+    eureka.gate.complete(true);
   }
 
   @Test
