@@ -167,6 +167,25 @@ class EurekaTest {
   }
 
   @Test
+  void anOperatorReleasesAndDrainsAnInstanceAtTheServerThoughItFetchesNoRegistry() {
+    try (ApplicationProcess green =
+        movers.start(
+            mover,
+            "green",
+            "--eureka.instance.instance-id=green-1",
+            "--eureka.instance.initial-status=OUT_OF_SERVICE",
+            "--eureka.client.fetch-registry=false")) {
+      green.awaitLine("is announced as OUT_OF_SERVICE");
+
+      setAtServer("GREEN/green-1", "UP");
+      awaitCalls(desk, "green", green);
+      setAtServer("GREEN/green-1", "OUT_OF_SERVICE");
+      awaitNoInstance(desk, "green");
+      assertThat(green.warnings()).noneMatch(line -> line.contains("Could not"));
+    }
+  }
+
+  @Test
   void aCopyThatIsHiddenFromEurekaByTheSwitchForDiscoveryOffersNoService() {
     try (ApplicationProcess copy =
         movers.start(mover, "hidden", "--spring.cloud.discovery.enabled=false")) {

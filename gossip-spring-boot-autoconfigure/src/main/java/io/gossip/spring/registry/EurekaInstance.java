@@ -1,6 +1,7 @@
 package io.gossip.spring.registry;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
@@ -12,8 +13,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The status that Eureka's client holds for this application. No method sends a request. Spring
- * Cloud has no interface for this, and the starter does not depend on Eureka, so it uses
+ * The status that Eureka's client holds for this application. Only one method sends a request.
+ * Spring Cloud has no interface for this, and the starter does not depend on Eureka, so it uses
  * reflection.
  */
 public final class EurekaInstance {
@@ -57,6 +58,26 @@ public final class EurekaInstance {
   /** Returns the status that the server had for this application when it was asked last. */
   Enum<?> statusAtServer() {
     return (Enum<?>) get(client(), "getInstanceRemoteStatus");
+  }
+
+  /** Returns whether the client fetches the registry, without which it learns no such status. */
+  boolean fetchesRegistry() {
+    return (Boolean) get(get(client(), "getEurekaClientConfig"), "shouldFetchRegistry");
+  }
+
+  Duration fetchInterval() {
+    Object config = get(client(), "getEurekaClientConfig");
+    return Duration.ofSeconds((Integer) get(config, "getRegistryFetchIntervalSeconds"));
+  }
+
+  /** Asks the server for this application's status; {@code null} if it has no entry. */
+  @Nullable Enum<?> askServer() {
+    Object own = get(manager(), "getInfo");
+    Method ask =
+        ClassUtils.getMethod(client().getClass(), "getInstanceInfo", String.class, String.class);
+    Object entry =
+        ReflectionUtils.invokeMethod(ask, client(), get(own, "getAppName"), get(own, "getId"));
+    return entry == null ? null : (Enum<?>) get(entry, "getStatus");
   }
 
   /**
@@ -124,6 +145,7 @@ public final class EurekaInstance {
         "com.netflix.appinfo.ApplicationInfoManager",
         "com.netflix.appinfo.InstanceInfo",
         "org.springframework.cloud.netflix.eureka.CloudEurekaClient",
+        "org.springframework.cloud.netflix.eureka.EurekaClientConfigBean",
         "org.springframework.cloud.netflix.eureka.EurekaInstanceConfigBean"
       };
       for (String type : types) {

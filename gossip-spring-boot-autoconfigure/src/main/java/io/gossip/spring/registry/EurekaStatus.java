@@ -23,7 +23,11 @@ public final class EurekaStatus {
   private final GossipProperties.Status properties;
   private final Background background = new Background("gossip-eureka-status");
 
+  /** Asks the server if the client does not. A server that hangs holds up only this thread. */
+  private final Background asker = new Background("gossip-eureka-server");
+
   private volatile @Nullable EurekaInstance instance;
+  private volatile String answered = "UNKNOWN";
 
   /**
    * Until the application is ready, and while it is withdrawn, Eureka's status tells nothing new.
@@ -34,6 +38,7 @@ public final class EurekaStatus {
   private String health = "UP";
   private long checked;
   private boolean hasWarned;
+  private boolean hasLeftInitialStatus;
 
   /** Creates it without reading anything. */
   public EurekaStatus(LocalService service, GossipProperties.Status properties) {
@@ -68,6 +73,7 @@ public final class EurekaStatus {
 
   void stop() {
     background.stop();
+    asker.stop();
   }
 
   /**
@@ -81,10 +87,15 @@ public final class EurekaStatus {
       return;
     }
     try {
-      if (followed.statusAtServer().name().equals("OUT_OF_SERVICE")) {
+      String atServer = statusAtServer(followed);
+      if (atServer.equals("OUT_OF_SERVICE")) {
         service.statusElsewhere(ServiceStatus.OUT_OF_SERVICE, "it is out of service in Eureka");
       } else if (!followed.hasHealthCheck()) {
-        set(ownStatus(followed), "Eureka's client has the status ");
+        String own = ownStatus(followed);
+        hasLeftInitialStatus |= !own.equals(followed.initialStatus().name());
+        // An instance that was started out of service keeps that status when it is set UP there.
+        boolean isReleased = atServer.equals("UP") && !hasLeftInitialStatus;
+        set(isReleased ? "UP" : own, "Eureka's client has the status ");
       } else if (properties.healthGroup() != null) {
         set("UP", "");
       } else if (checkHealth(followed, isEarly)) {
@@ -99,6 +110,30 @@ public final class EurekaStatus {
               "Could not read this application's status from Eureka's client; it counts as UP", e);
         }
       }
+    }
+  }
+
+  private String statusAtServer(EurekaInstance followed) {
+    if (followed.fetchesRegistry()) {
+      return followed.statusAtServer().name();
+    }
+    if (background.isRunning() && asker.start()) {
+      asker.repeat(this::askServer, Duration.ZERO, followed.fetchInterval());
+    }
+    return answered;
+  }
+
+  private void askServer() {
+    EurekaInstance followed = instance;
+    if (followed == null || !background.isRunning() || followed.fetchesRegistry()) {
+      asker.stopAfterCurrentTask();
+      return;
+    }
+    try {
+      Enum<?> status = followed.askServer();
+      answered = status == null ? "UNKNOWN" : status.name();
+    } catch (RuntimeException e) {
+      log.debug("Eureka's server does not answer; its last answer stays in use", e);
     }
   }
 
