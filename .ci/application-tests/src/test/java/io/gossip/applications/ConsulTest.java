@@ -119,6 +119,21 @@ class ConsulTest {
   }
 
   @Test
+  void aCallerThatAsksForATagCallsNoMemberThatConsulListsWithAnother() {
+    try (ApplicationProcess blue = movers.start(mover, "stock", DISCOVERY + "tags=blue");
+        ApplicationProcess green = movers.start(mover, "stock", DISCOVERY + "tags=green");
+        ApplicationProcess shop =
+            movers.start(mover, "shop", DISCOVERY + "default-query-tag=blue")) {
+      desk.awaitStarted();
+      desk.awaitThat(() -> assertThat(desk.get("/instances/stock")).hasLineCount(2));
+      shop.awaitStarted().awaitLine("joined from " + Ports.HOST + ":" + green.ports().gossip());
+
+      awaitCalls(shop, "stock", blue);
+      assertThat(shop.get("/instances/stock")).hasLineCount(1).contains("weight=1"); // a member
+    }
+  }
+
+  @Test
   void aConfigServerThatOnlyConsulListsIsFoundInBootstrapMode() {
     Pom pom = Movers.pom(Pom.cloud("consul-discovery"));
     Application configServer =

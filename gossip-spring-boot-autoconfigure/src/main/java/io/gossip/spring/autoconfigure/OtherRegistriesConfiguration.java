@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.damping.FlapScores;
+import io.gossip.spring.discovery.GatewayPaths;
 import io.gossip.spring.discovery.GossipDiscoveryClient;
 import io.gossip.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossip.spring.discovery.MergedDiscoveryClients;
@@ -14,6 +15,8 @@ import io.gossip.spring.external.MemberAddresses;
 import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.OtherRegistries;
 import io.gossip.spring.external.ReactiveRegistry;
+import io.gossip.spring.external.RegistryFilter;
+import io.gossip.spring.registry.RegistrySettings;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -44,9 +47,18 @@ class OtherRegistriesConfiguration {
 
   @Bean
   OtherInstances gossipOtherInstances(
-      GossipNode node, OtherRegistries registries, ClosedAddresses closed) {
+      GossipNode node,
+      OtherRegistries registries,
+      ClosedAddresses closed,
+      ObjectProvider<RegistrySettings> settings) {
+    RegistrySettings inherited = settings.getIfAvailable();
     return new OtherInstances(
-        new MemberAddresses(node::members, node.revocations()::list), registries, closed);
+        new MemberAddresses(node::members, node.revocations()::list),
+        registries,
+        closed,
+        inherited == null
+            ? RegistryFilter.NONE
+            : new RegistryFilter(inherited.selectingRegistry()));
   }
 
   @Bean
@@ -122,8 +134,11 @@ class OtherRegistriesConfiguration {
 
     @Bean
     static MergedReactiveDiscoveryClients gossipMergedReactiveDiscoveryClients(
-        ConfigurableListableBeanFactory beans, ObjectProvider<OtherInstances> others) {
-      return new MergedReactiveDiscoveryClients(new Declarations(beans), others);
+        ConfigurableListableBeanFactory beans,
+        ObjectProvider<OtherInstances> others,
+        Environment environment) {
+      return new MergedReactiveDiscoveryClients(
+          new Declarations(beans), others, new GatewayPaths(environment));
     }
   }
 }

@@ -18,11 +18,17 @@ import org.springframework.cloud.client.ServiceInstance;
 public final class GossipServiceInstance implements ServiceInstance {
 
   private final GossipInstance instance;
+  private final String serviceId;
   private final URI uri;
   private final Map<String, String> metadata;
 
   /** Creates the Spring Cloud form of an instance. */
   public GossipServiceInstance(GossipInstance instance) {
+    this(instance, instance.service().serviceId());
+  }
+
+  private GossipServiceInstance(GossipInstance instance, String serviceId) {
+    this.serviceId = serviceId;
     this.instance = instance;
     this.uri = instance.service().uri();
     this.metadata = Collections.unmodifiableMap(metadata(instance));
@@ -65,6 +71,11 @@ public final class GossipServiceInstance implements ServiceInstance {
     return instance;
   }
 
+  /** Returns this instance with another spelling of its service id. */
+  GossipServiceInstance withServiceId(String spelling) {
+    return new GossipServiceInstance(instance, spelling);
+  }
+
   NodeId memberId() {
     return instance.member().id();
   }
@@ -76,7 +87,7 @@ public final class GossipServiceInstance implements ServiceInstance {
 
   @Override
   public String getServiceId() {
-    return instance.service().serviceId();
+    return serviceId;
   }
 
   @Override

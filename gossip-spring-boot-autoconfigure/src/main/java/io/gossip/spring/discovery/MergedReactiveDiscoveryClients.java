@@ -14,6 +14,7 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
 
   private final Declarations declarations;
   private final ObjectProvider<OtherInstances> others;
+  private final GatewayPaths paths;
 
   /**
    * Creates the post-processor.
@@ -22,9 +23,10 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
    *     needed
    */
   public MergedReactiveDiscoveryClients(
-      Declarations declarations, ObjectProvider<OtherInstances> others) {
+      Declarations declarations, ObjectProvider<OtherInstances> others, GatewayPaths paths) {
     this.declarations = declarations;
     this.others = others;
+    this.paths = paths;
   }
 
   @Override
@@ -32,7 +34,9 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
     return bean.getClass() == ReactiveCompositeDiscoveryClient.class
             && declarations.isSpringClouds(beanName)
         ? new MergingReactiveDiscoveryClient(
-            ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(), others::getObject)
+            ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(),
+            others::getObject,
+            paths)
         : bean;
   }
 }

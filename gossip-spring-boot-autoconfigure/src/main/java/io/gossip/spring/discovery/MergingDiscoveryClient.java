@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.cloud.client.ServiceInstance;
@@ -31,7 +32,7 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
   public List<ServiceInstance> getInstances(String serviceId) {
     List<ServiceInstance> local =
         localClients().flatMap(client -> client.getInstances(serviceId).stream()).toList();
-    return instances(serviceId, local, registries(), others.get());
+    return instances(serviceId, local, registries(), others.get(), (members, listed) -> members);
   }
 
   @Override
@@ -57,20 +58,25 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
    * Returns the cluster's instances and those that only the properties or other registries know.
    *
    * @param local the instances of the cluster and of the properties
+   * @param adapt gets the members and the instances that are listed elsewhere; returns the members
    */
   static List<ServiceInstance> instances(
       String serviceId,
       List<ServiceInstance> local,
       List<DiscoveryClient> registries,
-      OtherInstances others) {
+      OtherInstances others,
+      BinaryOperator<List<ServiceInstance>> adapt) {
     List<ServiceInstance> members = new ArrayList<>();
     List<ServiceInstance> listed = new ArrayList<>();
     local.forEach(each -> (each instanceof GossipServiceInstance ? members : listed).add(each));
-    listed.addAll(others.askInstances(registries, serviceId, !local.isEmpty()));
+    boolean hasAny = !listed.isEmpty() || !others.selected(members, listed).isEmpty();
+    listed.addAll(others.askInstances(registries, serviceId, hasAny));
+    List<ServiceInstance> all =
+        new ArrayList<>(adapt.apply(others.selected(members, listed), listed));
     if (!listed.isEmpty()) {
-      members.addAll(others.unknownToMembers(serviceId, listed));
+      all.addAll(others.unknownToMembers(serviceId, listed));
     }
-    return members;
+    return all;
   }
 
   /**

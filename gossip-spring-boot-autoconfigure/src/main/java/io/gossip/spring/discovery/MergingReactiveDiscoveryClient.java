@@ -18,11 +18,13 @@ import reactor.core.scheduler.Schedulers;
 final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
 
   private final Supplier<OtherInstances> others;
+  private final GatewayPaths paths;
 
   MergingReactiveDiscoveryClient(
-      List<ReactiveDiscoveryClient> clients, Supplier<OtherInstances> others) {
+      List<ReactiveDiscoveryClient> clients, Supplier<OtherInstances> others, GatewayPaths paths) {
     super(clients);
     this.others = others;
+    this.paths = paths;
   }
 
   @Override
@@ -30,7 +32,8 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
     return merge(
         client -> client.getInstances(serviceId),
         (local, registries) ->
-            MergingDiscoveryClient.instances(serviceId, local, registries, others.get()));
+            MergingDiscoveryClient.instances(
+                serviceId, local, registries, others.get(), paths::keep));
   }
 
   @Override

@@ -171,14 +171,15 @@ public final class ServiceInstances {
   }
 
   private InstanceChoice choice(String name, OtherInstances.Found found, boolean avoidSuspects) {
+    String serviceId = name.toLowerCase(Locale.ROOT);
+    List<ServiceInstance> ours = of(name).all;
     InstanceChoice.Inputs inputs =
         new InstanceChoice.Inputs(
-            of(name).all,
+            others == null ? ours : others.selected(serviceId, ours),
             found,
             quarantine == null ? NO_QUARANTINE : quarantine.current(),
             scores == null ? NO_DAMPING : scores.damped(),
             avoidSuspects);
-    String serviceId = name.toLowerCase(Locale.ROOT);
     InstanceChoice choice = chosen.get(serviceId);
     if (choice == null || !choice.isFor(inputs)) {
       choice = new InstanceChoice(inputs);

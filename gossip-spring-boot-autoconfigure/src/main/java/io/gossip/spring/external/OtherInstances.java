@@ -46,11 +46,16 @@ public final class OtherInstances {
   private final MemberAddresses members;
   private final OtherRegistries registries;
   private final ClosedAddresses closed;
+  private final RegistryFilter filter;
   private final Map<String, CachedResult> made = new ConcurrentHashMap<>();
 
   /** Creates the instances from the answers of these registries and from these members. */
   public OtherInstances(
-      MemberAddresses members, OtherRegistries registries, ClosedAddresses closed) {
+      MemberAddresses members,
+      OtherRegistries registries,
+      ClosedAddresses closed,
+      RegistryFilter filter) {
+    this.filter = filter;
     this.members = members;
     this.registries = registries;
     this.closed = closed;
@@ -67,6 +72,16 @@ public final class OtherInstances {
   /** Returns the same as {@link #of(String)}, but the registries are not asked because of it. */
   public Found peek(String serviceId) {
     return of(serviceId, registries.answer(serviceId));
+  }
+
+  /** Returns those of the members that pass the {@link RegistryFilter}, by the last answers. */
+  public List<ServiceInstance> selected(String serviceId, List<ServiceInstance> ours) {
+    return filter.isActive() ? filter.cached(serviceId, ours, registries.answer(serviceId)) : ours;
+  }
+
+  /** Returns those of the members that pass the {@link RegistryFilter}, by this answer. */
+  public List<ServiceInstance> selected(List<ServiceInstance> ours, List<ServiceInstance> listed) {
+    return filter.apply(ours, listed);
   }
 
   /** Returns all that the registries list and no member offers, for each service that is called. */

@@ -31,7 +31,8 @@ public final class Inheritance {
   private static final String GROUP = "gossip.instance.";
 
   /** Metadata that clients add by themselves, and that is not needed without them. */
-  private static final Set<String> AUTOMATIC = Set.of("management.port", "jmx.port", "secure");
+  private static final Set<String> AUTOMATIC =
+      Set.of("management.port", "jmx.port", "secure", ServiceRecord.REGISTERED_IN);
 
   private final LocalService service;
   private final RegistrySettings settings;
@@ -160,6 +161,10 @@ public final class Inheritance {
     }
     metadata.remove("instance_status"); // ZooKeeper's; the member has a status of its own
     metadata.remove(ServiceRecord.REGISTERED_AT);
+    String registry = settings.selectableIn();
+    if (registry != null) {
+      metadata.put(ServiceRecord.REGISTERED_IN, registry);
+    }
     return metadata;
   }
 

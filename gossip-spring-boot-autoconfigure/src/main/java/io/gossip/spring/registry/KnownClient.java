@@ -1,6 +1,7 @@
 package io.gossip.spring.registry;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -111,6 +112,16 @@ enum KnownClient {
       String name = text(properties, "service");
       return name == null ? application : name;
     }
+
+    @Override
+    @Nullable String filterProperty(Binder properties) {
+      for (String name : List.of("namespace", "group")) {
+        if (text(properties, name) != null) {
+          return prefix + name;
+        }
+      }
+      return null;
+    }
   };
 
   /** The properties with which one of the clients is given a host. */
@@ -161,6 +172,11 @@ enum KnownClient {
   /** Returns a property that is set and hides instances of a service from this caller. */
   @Nullable String filterProperty(Binder properties) {
     return null;
+  }
+
+  /** Returns the value of {@code registered-in}; {@code null} if callers have no filters. */
+  final @Nullable String selectableAs() {
+    return this == CONSUL || this == NACOS ? name().toLowerCase(Locale.ROOT) : null;
   }
 
   /** Returns whether a property gives the client this host. */

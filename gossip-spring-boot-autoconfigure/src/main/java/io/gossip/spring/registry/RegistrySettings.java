@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -51,12 +52,26 @@ public final class RegistrySettings implements InitializingBean {
     }
     String filter = first(client -> client.filterProperty(properties()));
     if (filter != null) {
-      log.warn(
-          "{} does not select among members of the cluster: this application calls all that have"
-              + " the name of a service. Give those that it must not call another"
-              + " gossip.instance.service-id or gossip.cluster-name",
-          filter);
+      boolean merges = properties().bind("gossip.discovery.merge", Boolean.class).orElse(true);
+      log.atLevel(isSet("gossip.cluster-name") ? Level.INFO : Level.WARN)
+          .log(
+              "{} does not select among members of the cluster{}: this application calls all of"
+                  + " them that have the name of a service. Those that it must not call need"
+                  + " another gossip.instance.service-id, or a cluster of their own",
+              filter,
+              merges ? " that have left that registry" : "");
     }
+  }
+
+  /** Returns the registry from which this application wants only some instances, if any. */
+  public @Nullable String selectingRegistry() {
+    return first(
+        client -> client.filterProperty(properties()) == null ? null : client.selectableAs());
+  }
+
+  /** Returns the registry in which callers can select this application's instance, if any. */
+  @Nullable String selectableIn() {
+    return first(client -> client.registers(properties()) ? client.selectableAs() : null);
   }
 
   /** Returns these properties with the inherited values in place of those that are not set. */

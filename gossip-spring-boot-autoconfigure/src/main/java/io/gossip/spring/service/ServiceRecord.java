@@ -52,6 +52,12 @@ public record ServiceRecord(
    */
   public static final String REGISTERED_AT = "registered-at";
 
+  /**
+   * Metadata entry with the name of the instance's other registry, if callers can ask that one for
+   * a part of a service: {@code consul} or {@code nacos}.
+   */
+  public static final String REGISTERED_IN = "registered-in";
+
   private static final String PREFIX = "service.";
   private static final String ID = PREFIX + "id";
   private static final String INSTANCE = PREFIX + "instance";

@@ -47,7 +47,8 @@ class OtherInstancesTest {
   private final ClosedAddresses closed =
       new ClosedAddresses(registries::isListed, reopened::add, listening::contains);
   private final OtherInstances others =
-      new OtherInstances(new MemberAddresses(view::get, () -> revoked), registries, closed);
+      new OtherInstances(
+          new MemberAddresses(view::get, () -> revoked), registries, closed, RegistryFilter.NONE);
 
   @AfterEach
   void stop() {
