@@ -6,9 +6,11 @@ import io.gossip.sim.Link;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.Simulation;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class LossTest {
 
   @ParameterizedTest

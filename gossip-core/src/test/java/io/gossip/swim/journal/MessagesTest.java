@@ -20,11 +20,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Messages in simulated clusters. The simulator checks their order, and that none arrives twice.
  */
+@Tag("slow")
 class MessagesTest {
 
   private static final int SEEDS = 4;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.spring.Cluster;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import reactor.core.publisher.Flux;
 
 /** A gateway makes the path of a route from the service id of an instance. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class GatewayPathsTest {
 
   private static final String LOCATOR = "spring.cloud.gateway.server.webflux.discovery.locator.";

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Uses the endpoints over HTTP as operators do, in a cluster of two members. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class OperationsTest {
 
   private static final Cluster CLUSTER = new Cluster();

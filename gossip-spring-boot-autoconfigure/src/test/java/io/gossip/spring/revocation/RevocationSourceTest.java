@@ -41,6 +41,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
+@Tag("slow")
 class RevocationSourceTest {
 
   private static final Instant LATER = Instant.parse("2100-01-01T00:00:00Z");
