@@ -19,6 +19,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.http.client.ReactorResourceFactory;
 
 /**
  * Applications that find each other on loopback. The first one that runs is the seed of all others.
@@ -71,7 +73,6 @@ public final class Cluster implements AutoCloseable {
     properties.put("gossip.bind.host", "127.0.0.1");
     properties.put("gossip.bind.port", "0");
     properties.put("gossip.shutdown.drain-delay", "0s");
-    properties.put("spring.reactor.netty.shutdown-quiet-period", "0s"); // else 2 s each
     properties.put("spring.cloud.loadbalancer.retry.enabled", "false");
     properties.put("logging.level.root", "warn");
     applications.stream()
@@ -92,12 +93,25 @@ public final class Cluster implements AutoCloseable {
         new SpringApplicationBuilder(Application.class, own)
             .web(type)
             .registerShutdownHook(false)
+            .initializers(Cluster::addOwnReactorResources)
             .run(
                 properties.entrySet().stream()
                     .map(property -> "--" + property.getKey() + "=" + property.getValue())
                     .toArray(String[]::new));
     applications.add(context);
     return context;
+  }
+
+  /**
+   * By default, all applications of a process share Reactor's connections and loops. One that
+   * closes then ends the loops of the others, whose own close may wait forever.
+   */
+  private static void addOwnReactorResources(ConfigurableApplicationContext context) {
+    ReactorResourceFactory resources = new ReactorResourceFactory();
+    resources.setUseGlobalResources(false);
+    resources.setShutdownQuietPeriod(Duration.ZERO); // else 2 s each
+    ((GenericApplicationContext) context)
+        .registerBean(ReactorResourceFactory.class, () -> resources);
   }
 
   /** Returns the port on which an application's node listens. */
