@@ -13,9 +13,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The status that Eureka's client holds for this application. Only one method sends a request.
- * Spring Cloud has no interface for this, and the starter does not depend on Eureka, so it uses
- * reflection.
+ * The status that Eureka's client holds for this application. Only {@link #askServer} sends a
+ * request. Spring Cloud has no interface for this, and the starter does not depend on Eureka, so it
+ * uses reflection.
  */
 public final class EurekaInstance {
 
@@ -60,7 +60,9 @@ public final class EurekaInstance {
     return (Enum<?>) get(client(), "getInstanceRemoteStatus");
   }
 
-  /** Returns whether the client fetches the registry, without which it learns no such status. */
+  /**
+   * Returns whether the client fetches the registry. If not, {@link #statusAtServer} is UNKNOWN.
+   */
   boolean fetchesRegistry() {
     return (Boolean) get(get(client(), "getEurekaClientConfig"), "shouldFetchRegistry");
   }

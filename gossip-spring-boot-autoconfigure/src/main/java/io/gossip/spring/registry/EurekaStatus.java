@@ -93,7 +93,7 @@ public final class EurekaStatus {
       } else if (!followed.hasHealthCheck()) {
         String own = ownStatus(followed);
         hasLeftInitialStatus |= !own.equals(followed.initialStatus().name());
-        // An instance that was started out of service keeps that status when it is set UP there.
+        // If an operator sets the instance UP at the server, the client keeps its initial status.
         boolean isReleased = atServer.equals("UP") && !hasLeftInitialStatus;
         set(isReleased ? "UP" : own, "Eureka's client has the status ");
       } else if (properties.healthGroup() != null) {

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunnerWait {
 
-  /** About the time that callers need to find a new instance in Eureka; a warm-up keeps it. */
+  /** Callers need about this long to find a new instance in Eureka, so a warm-up had this time. */
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private static final Logger log = LoggerFactory.getLogger(RunnerWait.class);
