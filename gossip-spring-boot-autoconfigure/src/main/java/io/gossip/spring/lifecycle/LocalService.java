@@ -511,7 +511,9 @@ public final class LocalService {
           wanted.hasPort() || wanted.status() != ServiceStatus.UP
               ? ""
               : ", without a port, so no client can call it (gossip.instance.port)");
-      warnIfUnnamed();
+      if (wanted.hasPort()) {
+        warnIfUnnamed();
+      }
     }
     int bytes = StateBudget.metadataBytes(record(InheritedValues.NONE));
     if (bytes > MUCH_METADATA && !metadataChecked) {
@@ -527,8 +529,8 @@ public final class LocalService {
   }
 
   /**
-   * Logs a warning if the application has no name: only once, and not before the service is
-   * announced.
+   * Logs a warning if the application has no name: only once, and not before the service can be
+   * called.
    */
   private void warnIfUnnamed() {
     if (!nameChecked

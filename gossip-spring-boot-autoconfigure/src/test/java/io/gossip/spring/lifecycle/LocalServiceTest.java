@@ -14,9 +14,12 @@ import io.gossip.wire.Limits;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
 class LocalServiceTest {
@@ -424,6 +427,21 @@ class LocalServiceTest {
     assertThat(node.state()).isEmpty();
     up("gossip.instance.service-id", "orders");
     assertThat(node.state()).containsEntry("service.id", "orders");
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void anApplicationWithoutANameIsWarnedOnlyIfItCanBeCalled(CapturedOutput output) {
+    LocalService service =
+        new LocalService(
+            node, new MockEnvironment(), definition(), new LocalServiceSettings(true, true, false));
+    service.announce();
+    assertThat(output).doesNotContain("has no name");
+
+    service.webServer(8080);
+    service.serving();
+    service.readiness(true);
+    assertThat(output).contains("has no name");
   }
 
   @Test
