@@ -1,6 +1,7 @@
 package mover;
 
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -106,6 +107,16 @@ public class Mover {
     @GetMapping("/readiness/{state}")
     void readiness(@PathVariable ReadinessState state) {
       AvailabilityChangeEvent.publish(context, state);
+    }
+
+    /** Changes an entry in the way that Eureka's client offers for this. */
+    @GetMapping("/eureka-metadata/{key}/{value}")
+    void metadata(@PathVariable String key, @PathVariable String value) throws Exception {
+      Object manager = context.getBean("eurekaApplicationInfoManager");
+      manager
+          .getClass()
+          .getMethod("registerAppMetadata", Map.class)
+          .invoke(manager, Map.of(key, value));
     }
 
     @GetMapping("/refresh")

@@ -133,10 +133,12 @@ class EurekaTest {
       books.get("/health/UP");
       awaitCalls(desk, "books", books);
 
-      setAtServer("BOOKS/books-1", "OUT_OF_SERVICE");
-      awaitNoInstance(desk, "books");
-      setAtServer("BOOKS/books-1", "UP");
-      awaitCalls(desk, "books", books);
+      for (String status : List.of("OUT_OF_SERVICE", "DOWN")) {
+        setAtServer("BOOKS/books-1", status);
+        awaitNoInstance(desk, "books");
+        setAtServer("BOOKS/books-1", "UP");
+        awaitCalls(desk, "books", books);
+      }
 
       books.get("/refresh");
       // A new client that registers earlier is removed by the old one, which has the same id.
@@ -148,6 +150,33 @@ class EurekaTest {
       awaitCalls(desk, "books", books);
       assertThat(books.warnings()).noneMatch(line -> line.contains("Could not"));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void metadataThatAnOperatorOrTheApplicationChangesInEurekaReachCallers(boolean fetches) {
+    String name = "canary-" + fetches;
+    try (ApplicationProcess canary =
+        movers.start(
+            mover,
+            name,
+            "--eureka.client.fetch-registry=" + fetches,
+            "--eureka.instance.instance-id=" + name,
+            "--eureka.instance.metadata-map.track=old")) {
+      awaitMember(name, "track=old");
+
+      put(name + "/" + name + "/metadata?track=operator&weight=5");
+      awaitMember(name, "track=operator", "weight=5");
+      canary.get("/eureka-metadata/track/code");
+      awaitMember(name, "track=code", "weight=1"); // the client has replaced the server's entry
+      assertThat(canary.warnings()).noneMatch(line -> line.contains("Could not"));
+    }
+  }
+
+  /** Eureka's own instances have no weight, unless one is set. */
+  private static void awaitMember(String service, String... metadata) {
+    desk.awaitThat(
+        () -> assertThat(desk.get("/instances/" + service)).contains("weight=").contains(metadata));
   }
 
   @Test
@@ -267,7 +296,11 @@ class EurekaTest {
   }
 
   private static void setAtServer(String instance, String status) {
-    URI uri = URI.create(eureka.url("/eureka/apps/" + instance + "/status?value=" + status));
+    put(instance + "/status?value=" + status);
+  }
+
+  private static void put(String path) {
+    URI uri = URI.create(eureka.url("/eureka/apps/" + path));
     HttpRequest.Builder request =
         HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.noBody());
     eureka.awaitThat(() -> assertThat(eureka.send(request).statusCode()).isEqualTo(200));

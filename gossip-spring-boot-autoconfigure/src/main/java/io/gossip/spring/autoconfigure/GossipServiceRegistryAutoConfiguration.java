@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.registry.EurekaInstance;
+import io.gossip.spring.registry.EurekaServerView;
 import io.gossip.spring.registry.EurekaStatus;
 import io.gossip.spring.registry.EveryRegistryEndpoints;
 import io.gossip.spring.registry.GossipAutoServiceRegistration;
@@ -82,11 +83,12 @@ public final class GossipServiceRegistryAutoConfiguration {
       LocalService service,
       RegistrySettings settings,
       GossipProperties properties) {
-    EurekaStatus eureka = new EurekaStatus(service, properties.status());
+    EurekaServerView server = new EurekaServerView();
+    EurekaStatus eureka = new EurekaStatus(service, properties.status(), server);
     return new OtherRegistrations(
         context,
         settings,
-        new Inheritance(service, settings, context.getEnvironment()),
+        new Inheritance(service, settings, context.getEnvironment(), server),
         eureka,
         new RunnerWait(service, settings, eureka));
   }

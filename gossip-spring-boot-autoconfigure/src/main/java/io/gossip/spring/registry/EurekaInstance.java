@@ -2,6 +2,9 @@ package io.gossip.spring.registry;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
@@ -13,7 +16,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The status that Eureka's client holds for this application. Only {@link #askServer} sends a
+ * The entry that Eureka's client holds for this application. Only {@link #askServer} sends a
  * request. Spring Cloud has no interface for this, and the starter does not depend on Eureka, so it
  * uses reflection.
  */
@@ -55,16 +58,25 @@ public final class EurekaInstance {
     return (Enum<?>) get(get(registration, "getInstanceConfig"), "getInitialStatus");
   }
 
-  /** Returns the status that the server had for this application when it was asked last. */
-  Enum<?> statusAtServer() {
-    return (Enum<?>) get(client(), "getInstanceRemoteStatus");
+  /** Returns the entry that the client has sent to the server, or is about to send. */
+  EurekaEntry ownEntry() {
+    return entry(get(manager(), "getInfo"));
   }
 
-  /**
-   * Returns whether the client fetches the registry. If not, {@link #statusAtServer} is UNKNOWN.
-   */
-  boolean fetchesRegistry() {
-    return (Boolean) get(get(client(), "getEurekaClientConfig"), "shouldFetchRegistry");
+  /** Returns whether the client fetches the whole registry, and so its own entry. */
+  boolean fetchesOwnEntry() {
+    Object config = get(client(), "getEurekaClientConfig");
+    return (Boolean) get(config, "shouldFetchRegistry")
+        && call(config, config.getClass(), "getRegistryRefreshSingleVipAddress", null) == null;
+  }
+
+  /** Returns this application's entry in the fetched registry; {@code null} if it has none. */
+  @Nullable EurekaEntry fetchedEntry() {
+    Object own = get(manager(), "getInfo");
+    Object application = find(client(), "getApplication", get(own, "getAppName"));
+    Object found =
+        application == null ? null : find(application, "getByInstanceId", get(own, "getId"));
+    return found == null ? null : entry(found);
   }
 
   Duration fetchInterval() {
@@ -72,14 +84,27 @@ public final class EurekaInstance {
     return Duration.ofSeconds((Integer) get(config, "getRegistryFetchIntervalSeconds"));
   }
 
-  /** Asks the server for this application's status; {@code null} if it has no entry. */
-  @Nullable Enum<?> askServer() {
+  /** Asks the server for this application's entry; {@code null} if it has none. */
+  @Nullable EurekaEntry askServer() {
     Object own = get(manager(), "getInfo");
-    Method ask =
-        ClassUtils.getMethod(client().getClass(), "getInstanceInfo", String.class, String.class);
-    Object entry =
-        ReflectionUtils.invokeMethod(ask, client(), get(own, "getAppName"), get(own, "getId"));
-    return entry == null ? null : (Enum<?>) get(entry, "getStatus");
+    Object found = find(client(), "getInstanceInfo", get(own, "getAppName"), get(own, "getId"));
+    return found == null ? null : entry(found);
+  }
+
+  @SuppressWarnings("unchecked") // so InstanceInfo declares its metadata
+  private static EurekaEntry entry(Object info) {
+    Object metadata = call(info, info.getClass(), "getMetadata", null);
+    return new EurekaEntry(
+        name(info, "getStatus"),
+        name(info, "getOverriddenStatus"),
+        call(info, info.getClass(), "getLastDirtyTimestamp", null) instanceof Long time ? time : 0,
+        metadata == null ? Map.of() : new HashMap<>((Map<String, String>) metadata));
+  }
+
+  private static String name(Object info, String getter) {
+    return call(info, info.getClass(), getter, null) instanceof Enum<?> status
+        ? status.name()
+        : "UNKNOWN";
   }
 
   /**
@@ -124,6 +149,14 @@ public final class EurekaInstance {
     return Objects.requireNonNull(call(target, target.getClass(), getter, null), getter);
   }
 
+  /** Calls a method whose parameters are texts. */
+  private static @Nullable Object find(Object target, String name, Object... texts) {
+    Class<?>[] types = new Class<?>[texts.length];
+    Arrays.fill(types, String.class);
+    return ReflectionUtils.invokeMethod(
+        ClassUtils.getMethod(target.getClass(), name, types), target, texts);
+  }
+
   private static @Nullable Object call(
       Object target, Class<?> type, String name, @Nullable Enum<?> status) {
     Method method =
@@ -146,6 +179,7 @@ public final class EurekaInstance {
         HANDLER,
         "com.netflix.appinfo.ApplicationInfoManager",
         "com.netflix.appinfo.InstanceInfo",
+        "com.netflix.discovery.shared.Application",
         "org.springframework.cloud.netflix.eureka.CloudEurekaClient",
         "org.springframework.cloud.netflix.eureka.EurekaClientConfigBean",
         "org.springframework.cloud.netflix.eureka.EurekaInstanceConfigBean"

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps calls away from the application while Eureka does: its health check fails, its own code has
- * set a status, or an operator has set it out of service at the server. Thread-safe.
+ * set a status, or an operator has set one at the server. Thread-safe.
  */
 public final class EurekaStatus {
 
@@ -21,13 +21,10 @@ public final class EurekaStatus {
 
   private final LocalService service;
   private final GossipProperties.Status properties;
+  private final EurekaServerView server;
   private final Background background = new Background("gossip-eureka-status");
 
-  /** Asks the server if the client does not. A server that hangs holds up only this thread. */
-  private final Background asker = new Background("gossip-eureka-server");
-
   private volatile @Nullable EurekaInstance instance;
-  private volatile String answered = "UNKNOWN";
 
   /**
    * Until the application is ready, and while it is withdrawn, Eureka's status tells nothing new.
@@ -41,7 +38,9 @@ public final class EurekaStatus {
   private boolean hasLeftInitialStatus;
 
   /** Creates it without reading anything. */
-  public EurekaStatus(LocalService service, GossipProperties.Status properties) {
+  public EurekaStatus(
+      LocalService service, GossipProperties.Status properties, EurekaServerView server) {
+    this.server = server;
     this.service = service;
     this.properties = properties;
     this.accepting = !properties.readiness();
@@ -73,7 +72,7 @@ public final class EurekaStatus {
 
   void stop() {
     background.stop();
-    asker.stop();
+    server.stop();
   }
 
   /**
@@ -87,14 +86,15 @@ public final class EurekaStatus {
       return;
     }
     try {
-      String atServer = statusAtServer(followed);
-      if (atServer.equals("OUT_OF_SERVICE")) {
-        service.statusElsewhere(ServiceStatus.OUT_OF_SERVICE, "it is out of service in Eureka");
+      EurekaEntry atServer = server.update(followed);
+      if (atServer != null && atServer.isHeldBack()) {
+        set(atServer.status(), "at Eureka's server it has the status ");
       } else if (!followed.hasHealthCheck()) {
         String own = ownStatus(followed);
         hasLeftInitialStatus |= !own.equals(followed.initialStatus().name());
         // If an operator sets the instance UP at the server, the client keeps its initial status.
-        boolean isReleased = atServer.equals("UP") && !hasLeftInitialStatus;
+        boolean isReleased =
+            atServer != null && atServer.status().equals("UP") && !hasLeftInitialStatus;
         set(isReleased ? "UP" : own, "Eureka's client has the status ");
       } else if (properties.healthGroup() != null) {
         set("UP", "");
@@ -110,30 +110,10 @@ public final class EurekaStatus {
               "Could not read this application's status from Eureka's client; it counts as UP", e);
         }
       }
-    }
-  }
-
-  private String statusAtServer(EurekaInstance followed) {
-    if (followed.fetchesRegistry()) {
-      return followed.statusAtServer().name();
-    }
-    if (background.isRunning() && asker.start()) {
-      asker.repeat(this::askServer, Duration.ZERO, followed.fetchInterval());
-    }
-    return answered;
-  }
-
-  private void askServer() {
-    EurekaInstance followed = instance;
-    if (followed == null || !background.isRunning() || followed.fetchesRegistry()) {
-      asker.stopAfterCurrentTask();
-      return;
-    }
-    try {
-      Enum<?> status = followed.askServer();
-      answered = status == null ? "UNKNOWN" : status.name();
-    } catch (RuntimeException e) {
-      log.debug("Eureka's server does not answer; its last answer stays in use", e);
+    } finally {
+      if (!background.isRunning()) {
+        server.stop(); // this task may have started it again during the stop
+      }
     }
   }
 

@@ -1,13 +1,17 @@
 package io.gossip.spring.registry;
 
 import io.gossip.membership.AddressText;
+import io.gossip.spring.batch.Background;
 import io.gossip.spring.lifecycle.InheritedValues;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.StatusCause;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -22,7 +26,8 @@ import org.springframework.core.env.Environment;
 /**
  * Gives the application's service the address and the metadata that it has in another registry, so
  * that callers see the same with and without the starter. Properties below {@code gossip} have
- * priority. Warns once about all that would be lost without the other registry's client.
+ * priority. Metadata are followed while the application runs. Warns once about all that would be
+ * lost without the other registry's client. Thread-safe.
  */
 public final class Inheritance {
 
@@ -34,14 +39,25 @@ public final class Inheritance {
   private static final Set<String> AUTOMATIC =
       Set.of("management.port", "jmx.port", "secure", ServiceRecord.REGISTERED_IN);
 
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
   private final LocalService service;
   private final RegistrySettings settings;
   private final Environment environment;
+  private final EurekaServerView eureka;
+  private final Background background = new Background("gossip-registry-metadata");
+  private List<Registration> followed = List.of();
+  private Map<String, String> takenMetadata = Map.of();
   private boolean hasWarned;
   private List<String> tooLarge = List.of();
 
   /** Creates it without changing the service. */
-  public Inheritance(LocalService service, RegistrySettings settings, Environment environment) {
+  public Inheritance(
+      LocalService service,
+      RegistrySettings settings,
+      Environment environment,
+      EurekaServerView eureka) {
+    this.eureka = eureka;
     this.service = service;
     this.settings = settings;
     this.environment = environment;
@@ -55,10 +71,11 @@ public final class Inheritance {
   synchronized void take(List<Registration> registrations, boolean followsHealth) {
     List<String> replacements = new ArrayList<>(settings.replacements());
     if (service.isOffered() && !registrations.isEmpty()) {
-      ServiceRecord own = service.recordWithoutInherited();
-      InheritedValues values = values(registrations, own);
-      warnIfTooLarge(service.inherit(values));
-      replacements.addAll(replacements(values));
+      followed = registrations;
+      replacements.addAll(replacements(inherit(currentMetadata(registrations.get(0)))));
+      if (background.start()) {
+        background.repeat(this::followMetadata, PAUSE, PAUSE);
+      }
       if (followsHealth) {
         replacements.add("gossip.status.health-group");
       }
@@ -72,11 +89,46 @@ public final class Inheritance {
     }
   }
 
-  private InheritedValues values(List<Registration> registrations, ServiceRecord own) {
+  /** Keeps the values that were taken last. */
+  void stop() {
+    background.stop();
+  }
+
+  /** No client publishes an event when its metadata change. */
+  private synchronized void followMetadata() {
+    try {
+      Map<String, String> now = currentMetadata(followed.get(0));
+      if (!now.equals(takenMetadata)) {
+        inherit(now);
+      }
+    } catch (RuntimeException e) {
+      log.debug("Could not read the metadata in another registry; the last ones stay in use", e);
+    }
+  }
+
+  private Map<String, String> currentMetadata(Registration other) {
+    Map<String, String> metadata =
+        new HashMap<>(Objects.requireNonNullElse(other.getMetadata(), Map.of()));
+    EurekaInstance instance = EurekaInstance.of(other);
+    if (instance != null) {
+      metadata.putAll(eureka.metadata(instance));
+    }
+    return metadata;
+  }
+
+  private InheritedValues inherit(Map<String, String> metadata) {
+    InheritedValues values = values(followed, metadata, service.recordWithoutInherited());
+    warnIfTooLarge(service.inherit(values));
+    takenMetadata = metadata;
+    return values;
+  }
+
+  private InheritedValues values(
+      List<Registration> registrations, Map<String, String> allMetadata, ServiceRecord own) {
     Registration first = registrations.get(0);
     Integer port = port(first, own);
     String scheme = scheme(first, own, port != null);
-    Map<String, String> metadata = metadata(first, own);
+    Map<String, String> metadata = metadata(allMetadata, own);
     String version = // the version of the build would hide the entry
         own.version() == null ? null : metadata.remove("version");
     List<String> addresses = new ArrayList<>();
@@ -137,17 +189,14 @@ public final class Inheritance {
         : null;
   }
 
-  private Map<String, String> metadata(Registration other, ServiceRecord own) {
+  private Map<String, String> metadata(Map<String, String> all, ServiceRecord own) {
     Map<String, String> metadata = new TreeMap<>();
-    Map<String, String> all = other.getMetadata();
-    if (all != null) {
-      all.forEach(
-          (key, value) -> {
-            if (value != null && !value.isEmpty() && !value.equals(own.metadata().get(key))) {
-              metadata.put(key, value);
-            }
-          });
-    }
+    all.forEach(
+        (key, value) -> {
+          if (value != null && !value.isEmpty() && !value.equals(own.metadata().get(key))) {
+            metadata.put(key, value);
+          }
+        });
     Binder.get(environment)
         .bind(GROUP + "metadata", Bindable.mapOf(String.class, String.class))
         .ifBound(set -> metadata.keySet().removeAll(set.keySet()));

@@ -141,8 +141,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
    */
   void close() {
     isAnnounced = false;
-    runnerWait.end();
-    eurekaStatus.stop();
+    destroy();
     beans
         .getBeanProvider(AutoServiceRegistration.class)
         .orderedStream()
@@ -154,6 +153,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   public void destroy() {
     runnerWait.end();
     eurekaStatus.stop();
+    inheritance.stop();
   }
 
   /** Clients publish their events even if a property keeps them from registering. */

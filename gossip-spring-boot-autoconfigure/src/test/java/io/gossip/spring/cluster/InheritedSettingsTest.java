@@ -71,6 +71,22 @@ class InheritedSettingsTest {
   }
 
   @Test
+  void metadataThatTheApplicationChangesLaterAreTakenToo() {
+    client.entry = new Entry("127.0.0.1", 8080, false, Map.of("track", "old", "warm", "no"));
+    run(
+        CONSUL,
+        context -> {
+          client.entry.getMetadata().remove("warm");
+          client.entry.getMetadata().put("track", "new");
+
+          await()
+              .untilAsserted(
+                  () -> assertThat(seen(context).getMetadata()).containsEntry("track", "new"));
+          assertThat(seen(context).getMetadata()).doesNotContainKey("warm");
+        });
+  }
+
+  @Test
   void propertiesOfTheStarterHavePriorityAndEndTheWarning(CapturedOutput output) {
     client.entry =
         new Entry("books.internal", 8443, true, Map.of("track", "a", "zone", "n", "weight", "9"));

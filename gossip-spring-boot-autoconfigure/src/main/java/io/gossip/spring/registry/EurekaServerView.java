@@ -1,0 +1,64 @@
+package io.gossip.spring.registry;
+
+import io.gossip.spring.batch.Background;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What Eureka's server has said last about this application. It is in the registry that the client
+ * fetches; if not, the server is asked for the one entry at the same interval. Thread-safe.
+ */
+public final class EurekaServerView {
+
+  private static final Logger log = LoggerFactory.getLogger(EurekaServerView.class);
+
+  /** A server that hangs holds up only this thread. */
+  private final Background asker = new Background("gossip-eureka-server");
+
+  private volatile @Nullable EurekaInstance instance;
+  private volatile @Nullable EurekaEntry last;
+
+  /** Creates the view without asking. */
+  public EurekaServerView() {}
+
+  /** Returns the newest entry that is known, without waiting; {@code null} if there is none. */
+  @Nullable EurekaEntry update(EurekaInstance followed) {
+    instance = followed;
+    if (followed.fetchesOwnEntry()) {
+      last = followed.fetchedEntry();
+    } else if (asker.start()) {
+      asker.repeat(this::ask, Duration.ZERO, followed.fetchInterval());
+    }
+    return last;
+  }
+
+  /**
+   * Returns the metadata that Eureka's callers have or will get. An operator's changes count until
+   * the client sends a newer entry, which replaces them.
+   */
+  Map<String, String> metadata(EurekaInstance of) {
+    EurekaEntry own = of.ownEntry();
+    EurekaEntry atServer = last;
+    return (atServer == null || atServer.changed() < own.changed() ? own : atServer).metadata();
+  }
+
+  void stop() {
+    asker.stop();
+  }
+
+  private void ask() {
+    EurekaInstance followed = instance;
+    try {
+      if (followed == null || followed.fetchesOwnEntry()) {
+        asker.stopAfterCurrentTask();
+      } else {
+        last = followed.askServer();
+      }
+    } catch (RuntimeException e) {
+      log.debug("Eureka's server does not answer; its last answer stays in use", e);
+    }
+  }
+}
