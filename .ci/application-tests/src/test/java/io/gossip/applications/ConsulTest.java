@@ -107,14 +107,49 @@ class ConsulTest {
       books.get("/health/UP");
       awaitCalls(desk, "books-svc", books);
 
-      URI maintenance = URI.create(agent.url("/v1/agent/service/maintenance/books-1?enable=true"));
-      agent.send(HttpRequest.newBuilder(maintenance).PUT(HttpRequest.BodyPublishers.noBody()));
-      agent.awaitThat(
-          () -> assertThat(agent.get("/v1/health/checks/books-svc")).contains("Maintenance"));
+      put("maintenance/books-1?enable=true");
+      awaitNoInstance(desk, "books-svc");
       books.get("/readiness/REFUSING_TRAFFIC");
       assertThat(agent.get("/v1/agent/services")).doesNotContain("books-1");
       books.get("/readiness/ACCEPTING_TRAFFIC");
       assertThat(agent.get("/v1/agent/checks")).contains("_service_maintenance:books-1");
+    }
+  }
+
+  @Test
+  void eachCallerCallsTheMembersThatConsulListsForIt() {
+    String anyHealth = DISCOVERY + "query-passing=false";
+    try (ApplicationProcess well = movers.start(mover, "prices", anyHealth);
+        ApplicationProcess ill =
+            movers.start(mover, "prices", anyHealth, DISCOVERY + "instance-id=prices-2")) {
+      well.awaitStarted();
+      ill.awaitStarted();
+      desk.awaitStarted();
+      desk.awaitThat(() -> assertThat(desk.get("/instances/prices")).hasLineCount(2));
+      assertThat(List.of(desk.get("/call/prices"), desk.get("/call/prices")))
+          .doesNotHaveDuplicates();
+
+      ill.get("/health/DOWN");
+      desk.awaitLine("(prices) is not called because its other registry does not list it");
+      awaitCalls(desk, "prices", well);
+      assertThat(well.get("/instances/prices")).hasLineCount(2);
+
+      put("deregister/prices-2");
+      well.awaitThat(() -> assertThat(well.get("/instances/prices")).hasLineCount(1));
+      awaitCalls(well, "prices", well);
+    }
+  }
+
+  @Test
+  void aCallerThatCannotReachConsulCallsTheMembers() {
+    try (ApplicationProcess cutOff =
+        movers.start(
+            mover,
+            "cut-off",
+            "--spring.cloud.consul.port=" + Ports.next(),
+            DISCOVERY + "fail-fast=false")) {
+      awaitCalls(cutOff.awaitStarted(), "desk", desk.awaitStarted());
+      assertThat(cutOff.get("/instances/desk")).hasLineCount(1);
     }
   }
 
@@ -162,5 +197,12 @@ class ConsulTest {
       worker.awaitLine("Service worker is announced as UP");
       assertThat(worker.output()).doesNotContain("Exception");
     }
+  }
+
+  private static void put(String path) {
+    URI uri = URI.create(agent.url("/v1/agent/service/" + path));
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.noBody());
+    assertThat(agent.send(request).statusCode()).isEqualTo(200);
   }
 }

@@ -58,7 +58,7 @@ class OtherRegistriesConfiguration {
         closed,
         inherited == null
             ? RegistryFilter.NONE
-            : new RegistryFilter(inherited.selectingRegistry()));
+            : new RegistryFilter(inherited.selectingRegistry(), inherited.wantsPartOfServices()));
   }
 
   @Bean

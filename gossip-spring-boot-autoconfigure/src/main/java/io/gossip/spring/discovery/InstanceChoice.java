@@ -26,10 +26,12 @@ final class InstanceChoice {
   /**
    * What a choice depends on.
    *
-   * @param ours the instances of members that can be called
+   * @param members the instances of members that can be called
+   * @param ours those of them that no other registry withholds from this caller
    * @param others the instances that only other registries know
    */
   record Inputs(
+      List<ServiceInstance> members,
       List<ServiceInstance> ours,
       OtherInstances.Found others,
       AvoidedMembers<Identity> quarantined,
@@ -42,6 +44,10 @@ final class InstanceChoice {
 
   InstanceChoice(Inputs inputs) {
     this.inputs = inputs;
+    if (inputs.ours.size() < inputs.members.size()) {
+      inputs.members.forEach(each -> reasons.put(identity(each), Avoidance.UNLISTED));
+      inputs.ours.forEach(each -> reasons.remove(identity(each)));
+    }
     Set<ServiceInstance> closed = Collections.newSetFromMap(new IdentityHashMap<>());
     closed.addAll(inputs.others.all());
     inputs.others.open().forEach(closed::remove);
@@ -71,7 +77,8 @@ final class InstanceChoice {
   /** Returns whether this is also the choice for these inputs. */
   @SuppressWarnings("ReferenceEquality") // each change creates new objects
   boolean isFor(Inputs now) {
-    return inputs.ours == now.ours
+    return inputs.members == now.members
+        && inputs.ours == now.ours
         && inputs.others == now.others
         && inputs.quarantined == now.quarantined
         && inputs.damped == now.damped

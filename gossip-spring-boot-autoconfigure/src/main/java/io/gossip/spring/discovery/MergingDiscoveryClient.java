@@ -69,10 +69,11 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     List<ServiceInstance> members = new ArrayList<>();
     List<ServiceInstance> listed = new ArrayList<>();
     local.forEach(each -> (each instanceof GossipServiceInstance ? members : listed).add(each));
-    boolean hasAny = !listed.isEmpty() || !others.selected(members, listed).isEmpty();
+    boolean hasAny =
+        !listed.isEmpty() || !others.selected(serviceId, members, listed, List.of()).isEmpty();
     listed.addAll(others.askInstances(registries, serviceId, hasAny));
-    List<ServiceInstance> all =
-        new ArrayList<>(adapt.apply(others.selected(members, listed), listed));
+    List<ServiceInstance> selected = others.selected(serviceId, members, listed, registries);
+    List<ServiceInstance> all = new ArrayList<>(adapt.apply(selected, listed));
     if (!listed.isEmpty()) {
       all.addAll(others.unknownToMembers(serviceId, listed));
     }

@@ -133,6 +133,19 @@ public final class ServiceInstances {
     return avoided;
   }
 
+  /** Returns whether a member is not called because its other registry does not list it. */
+  public boolean hasUnlistedMembers() {
+    if (others != null) {
+      for (String name : others.filteredServices()) {
+        List<ServiceInstance> ours = of(name).all;
+        if (others.selected(name.toLowerCase(Locale.ROOT), ours).size() < ours.size()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   /** Returns whether another registry lists the address that this id stands for. */
   public boolean isListedElsewhere(NodeId id) {
     return others != null
@@ -142,9 +155,11 @@ public final class ServiceInstances {
   }
 
   private @Nullable Avoidance whyLeftOut(String name, Identity instance, boolean avoidSuspects) {
-    return choice(
-            name, others == null ? OtherInstances.Found.NONE : others.peek(name), avoidSuspects)
-        .reason(instance);
+    if (others == null) {
+      return choice(name, OtherInstances.Found.NONE, avoidSuspects).reason(instance);
+    }
+    Avoidance reason = choice(name, others.peek(name), avoidSuspects).reason(instance);
+    return reason == Avoidance.UNLISTED && !others.wasAsked(name) ? null : reason;
   }
 
   /**
@@ -175,6 +190,7 @@ public final class ServiceInstances {
     List<ServiceInstance> ours = of(name).all;
     InstanceChoice.Inputs inputs =
         new InstanceChoice.Inputs(
+            ours,
             others == null ? ours : others.selected(serviceId, ours),
             found,
             quarantine == null ? NO_QUARANTINE : quarantine.current(),

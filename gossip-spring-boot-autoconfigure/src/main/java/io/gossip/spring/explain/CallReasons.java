@@ -101,6 +101,7 @@ public final class CallReasons {
     return !errors().isEmpty()
         || !services.revocations().entries().isEmpty()
         || (scores != null && !scores.damped().isEmpty())
+        || choice.hasUnlistedMembers()
         || !choice.avoidedOthers().isEmpty();
   }
 
@@ -185,6 +186,9 @@ public final class CallReasons {
           case NO_PORT -> "it announces no port: it needs a web server, or gossip.instance.port";
           case NO_WEIGHT -> "its weight is 0 (gossip.instance.weight)";
           case SELF -> "it is this application itself (gossip.discovery.include-self)";
+          case UNLISTED ->
+              "its other registry does not list it for this application: look at its entry and its"
+                  + " checks there";
           case QUARANTINED, CLOSED -> failedCall(member.identity());
           case SUSPECTED -> suspicion(report, unreachableZones);
           case FLAPPING -> flapping(member.id());

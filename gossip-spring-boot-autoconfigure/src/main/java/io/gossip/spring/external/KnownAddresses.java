@@ -6,7 +6,6 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.revocation.RevocationList;
 import io.gossip.spring.service.ServiceRecord;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -103,13 +102,6 @@ final class KnownAddresses {
    * registries know it.
    */
   private static List<WebAddress> addresses(Member member) {
-    List<WebAddress> addresses = new ArrayList<>(2);
-    for (String each : ServiceRecord.addresses(member)) {
-      WebAddress address = WebAddress.parse(each);
-      if (address != null) {
-        addresses.add(address);
-      }
-    }
-    return addresses;
+    return WebAddress.parseAll(ServiceRecord.addresses(member));
   }
 }

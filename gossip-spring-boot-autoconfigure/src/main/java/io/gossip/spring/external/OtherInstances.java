@@ -76,12 +76,34 @@ public final class OtherInstances {
 
   /** Returns those of the members that pass the {@link RegistryFilter}, by the last answers. */
   public List<ServiceInstance> selected(String serviceId, List<ServiceInstance> ours) {
-    return filter.isActive() ? filter.cached(serviceId, ours, registries.answer(serviceId)) : ours;
+    return filter.isActive() && filter.selectsBy(registries.isRecent(serviceId))
+        ? filter.cached(serviceId, ours, registries.answer(serviceId))
+        : ours;
   }
 
-  /** Returns those of the members that pass the {@link RegistryFilter}, by this answer. */
-  public List<ServiceInstance> selected(List<ServiceInstance> ours, List<ServiceInstance> listed) {
-    return filter.apply(ours, listed);
+  /**
+   * Returns those of the members that pass the {@link RegistryFilter}.
+   *
+   * @param listed has the answers of the registries that were {@code asked}
+   */
+  public List<ServiceInstance> selected(
+      String serviceId,
+      List<ServiceInstance> ours,
+      List<ServiceInstance> listed,
+      List<DiscoveryClient> asked) {
+    return filter.isActive() && filter.selectsBy(registries.haveAnswered(asked, serviceId))
+        ? filter.apply(ours, listed)
+        : ours;
+  }
+
+  /** Returns the services that are called, if a registry selects among members. */
+  public Set<String> filteredServices() {
+    return filter.isActive() ? registries.answers().keySet() : Set.of();
+  }
+
+  /** Returns whether a service is called, and the registries were asked for it. */
+  public boolean wasAsked(String serviceId) {
+    return registries.wasAsked(serviceId);
   }
 
   /** Returns all that the registries list and no member offers, for each service that is called. */
@@ -135,9 +157,10 @@ public final class OtherInstances {
     return of(serviceId);
   }
 
-  /** Returns whether the instances found last are older than the application allows. */
+  /** Returns whether the last answers are too old, or the filter has none to select by. */
   public boolean isOutdated(String serviceId) {
-    return registries.isOutdated(serviceId);
+    return registries.isOutdated(serviceId)
+        || (filter.isActive() && registries.exist() && !wasAsked(serviceId));
   }
 
   /**

@@ -38,6 +38,7 @@ public final class OtherRegistries implements DisposableBean {
   /** What the registries list for one service, in the order of the registries. */
   private static final class Service {
     volatile List<ServiceInstance> found = List.of();
+    volatile boolean isRecent;
     volatile long called;
     volatile @Nullable Long asked;
     final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -76,6 +77,11 @@ public final class OtherRegistries implements DisposableBean {
     this.lookUp = lookUp;
   }
 
+  /** Returns whether the application has any other registry. */
+  boolean exist() {
+    return !registries().isEmpty();
+  }
+
   private List<DiscoveryClient> registries() {
     List<DiscoveryClient> known = registries;
     if (known == null) {
@@ -95,7 +101,7 @@ public final class OtherRegistries implements DisposableBean {
    * answers arrive. It is the same object as long as the instances do not change.
    */
   List<ServiceInstance> instances(String serviceId) {
-    if (registries().isEmpty()) {
+    if (!exist()) {
       return List.of();
     }
     Service service = services.get(serviceId);
@@ -116,12 +122,39 @@ public final class OtherRegistries implements DisposableBean {
 
   /** Returns the same for one service, in upper or lower case. */
   List<ServiceInstance> answer(String serviceId) {
+    Service service = find(serviceId);
+    return service == null ? List.of() : service.found;
+  }
+
+  /** Returns whether the registries were asked for a service that is called. */
+  boolean wasAsked(String serviceId) {
+    Service service = find(serviceId);
+    return service != null && service.asked != null;
+  }
+
+  /** Returns whether all registries have given their part of the {@link #answer} lately. */
+  boolean isRecent(String serviceId) {
+    Service service = find(serviceId);
+    return service != null && service.isRecent;
+  }
+
+  /** Returns whether there are such registries, and all have answered for a service lately. */
+  boolean haveAnswered(List<DiscoveryClient> asked, String serviceId) {
+    return !asked.isEmpty()
+        && asked.stream().allMatch(registry -> client(registry).hasRecentAnswer(serviceId));
+  }
+
+  private @Nullable Service find(String serviceId) {
+    Service same = services.get(serviceId);
+    if (same != null) {
+      return same;
+    }
     for (Map.Entry<String, Service> each : services.entrySet()) {
       if (each.getKey().equalsIgnoreCase(serviceId)) {
-        return each.getValue().found;
+        return each.getValue();
       }
     }
-    return List.of();
+    return null;
   }
 
   /** Adds a service for which the registries are asked regularly from now on. */
@@ -137,7 +170,7 @@ public final class OtherRegistries implements DisposableBean {
 
   /** Returns whether a call must not use the last answers for a service without asking. */
   boolean isOutdated(String serviceId) {
-    if (maxAge == null || registries().isEmpty()) {
+    if (maxAge == null || !exist()) {
       return false;
     }
     Service service = services.get(serviceId);
@@ -151,7 +184,7 @@ public final class OtherRegistries implements DisposableBean {
    * @param hasOthers whether the caller has instances already, and so waits only briefly
    */
   void ask(String serviceId, boolean hasOthers) {
-    if (registries().isEmpty()) {
+    if (!exist()) {
       return;
     }
     Service service = Objects.requireNonNullElseGet(services.get(serviceId), () -> add(serviceId));
@@ -244,6 +277,7 @@ public final class OtherRegistries implements DisposableBean {
       if (!visibleData(found).equals(visibleData(service.found))) {
         service.found = found;
       }
+      service.isRecent = haveAnswered(registries(), serviceId);
       service.asked = began;
     }
   }

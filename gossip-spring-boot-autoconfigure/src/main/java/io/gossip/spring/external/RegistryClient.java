@@ -34,6 +34,9 @@ final class RegistryClient {
   /** A shorter delay is no trouble: Eureka's client pauses for seconds at each refresh. */
   private static final Duration WARN_AFTER = Duration.ofSeconds(10);
 
+  /** How long an answer is recent. Spring Cloud's load balancer uses one for this time. */
+  private static final Duration RECENT = Duration.ofSeconds(35);
+
   /** Callers can ask for any name. Beyond this number, the one asked longest ago is forgotten. */
   private static final int MAX_SERVICES = 10_000;
 
@@ -96,6 +99,12 @@ final class RegistryClient {
     return question(serviceId).answer.values();
   }
 
+  /** Returns whether the registry has answered for this service lately. */
+  boolean hasRecentAnswer(String serviceId) {
+    Question<ServiceInstance> question = question(serviceId);
+    return question.wasAnswered && nanoTime.getAsLong() - question.answered < RECENT.toNanos();
+  }
+
   /** Returns the last answers for all services that were asked for within this time. */
   synchronized List<ServiceInstance> instancesAskedWithin(Duration time) {
     long now = nanoTime.getAsLong();
@@ -131,6 +140,7 @@ final class RegistryClient {
 
     private volatile Answer<T> answer = new Answer<>(List.of(), null);
     private volatile boolean wasAnswered;
+    private volatile long answered;
     private volatile long asked;
     private volatile @Nullable Request underWay;
     private boolean wasLogged;
@@ -207,7 +217,10 @@ final class RegistryClient {
         underWay = null;
         hangs = false;
         answer = new Answer<>(values == null ? answer.values() : values, failure);
-        wasAnswered |= values != null;
+        if (values != null) {
+          answered = nanoTime.getAsLong();
+          wasAnswered = true;
+        }
         if (failure != null) {
           log(failure.toString(), failure);
         } else if (nanoTime.getAsLong() - request.began < WARN_AFTER.toNanos()) {

@@ -1,7 +1,6 @@
 package io.gossip.spring.external;
 
 import io.gossip.spring.service.ServiceRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The selection that this application has asked of another registry, such as a tag or a namespace.
- * A member that is in that registry counts only while the registry lists it for this application.
+ * Lets a registry that answers each caller differently, such as Consul, select among its members. A
+ * member that is in that registry counts only while the registry lists it for this application.
  * Thread-safe.
  */
 public final class RegistryFilter {
 
   /** Lets all members pass. */
-  public static final RegistryFilter NONE = new RegistryFilter(null);
+  public static final RegistryFilter NONE = new RegistryFilter(null, false);
 
   private record Result(
       List<ServiceInstance> members, List<ServiceInstance> listed, List<ServiceInstance> passed) {
@@ -31,19 +30,30 @@ public final class RegistryFilter {
   }
 
   private final @Nullable String registry;
+  private final boolean wantsPart;
   private final Map<String, Result> results = new ConcurrentHashMap<>();
 
   /**
    * Creates the filter.
    *
    * @param registry as in {@link ServiceRecord#REGISTERED_IN}; {@code null} if none selects
+   * @param wantsPart whether this application asks for a part of a service, such as a tag
    */
-  public RegistryFilter(@Nullable String registry) {
+  public RegistryFilter(@Nullable String registry, boolean wantsPart) {
     this.registry = registry;
+    this.wantsPart = wantsPart;
   }
 
   boolean isActive() {
     return registry != null;
+  }
+
+  /**
+   * Returns whether an answer selects. While the registry is down, members are better than no
+   * instances, unless they may belong to a part that must not be called.
+   */
+  boolean selectsBy(boolean isRecentAnswer) {
+    return isActive() && (isRecentAnswer || wantsPart);
   }
 
   /** Does the same as {@link #apply}, and returns the same object for the same two lists. */
@@ -63,31 +73,28 @@ public final class RegistryFilter {
 
   /** Returns the members that are not in the registry, or are among the instances that it lists. */
   List<ServiceInstance> apply(List<ServiceInstance> members, List<ServiceInstance> listed) {
-    if (registry == null) {
-      return members;
-    }
-    Set<WebAddress> selected = listed.stream().map(WebAddress::of).collect(Collectors.toSet());
+    Set<WebAddress> addresses = listed.stream().map(WebAddress::of).collect(Collectors.toSet());
+    Set<String> ids =
+        listed.stream()
+            .map(ServiceInstance::getInstanceId)
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet());
     return members.stream()
         .filter(
             each ->
-                !Objects.equals(registry, metadata(each).get(ServiceRecord.REGISTERED_IN))
-                    || addresses(each).stream().anyMatch(selected::contains))
+                !metadata(each, ServiceRecord.REGISTERED_IN).equals(registry)
+                    || ids.contains(each.getInstanceId())
+                    || addresses.contains(WebAddress.of(each))
+                    || otherAddresses(each).stream().anyMatch(addresses::contains))
         .toList();
   }
 
-  private static List<WebAddress> addresses(ServiceInstance member) {
-    List<WebAddress> addresses = new ArrayList<>(List.of(WebAddress.of(member)));
-    for (String each :
-        metadata(member).getOrDefault(ServiceRecord.REGISTERED_AT, "").split(",", -1)) {
-      WebAddress address = WebAddress.parse(each);
-      if (address != null) {
-        addresses.add(address);
-      }
-    }
-    return addresses;
+  private static List<WebAddress> otherAddresses(ServiceInstance member) {
+    return WebAddress.parseAll(List.of(metadata(member, ServiceRecord.REGISTERED_AT).split(",")));
   }
 
-  private static Map<String, String> metadata(ServiceInstance member) {
-    return Objects.requireNonNullElse(member.getMetadata(), Map.of());
+  private static String metadata(ServiceInstance member, String key) {
+    Map<String, String> metadata = member.getMetadata();
+    return metadata == null ? "" : metadata.getOrDefault(key, "");
   }
 }

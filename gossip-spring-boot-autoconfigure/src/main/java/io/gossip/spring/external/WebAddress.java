@@ -4,7 +4,9 @@ import io.gossip.membership.AddressText;
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
 import io.netty.util.NetUtil;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -51,6 +53,11 @@ public record WebAddress(String host, int port) {
     } catch (NumberFormatException e) {
       return null;
     }
+  }
+
+  /** Returns the addresses among these texts. */
+  static List<WebAddress> parseAll(List<String> texts) {
+    return texts.stream().map(WebAddress::parse).filter(Objects::nonNull).toList();
   }
 
   /** Returns an identity that stands for the instance at this address, because it has no member. */

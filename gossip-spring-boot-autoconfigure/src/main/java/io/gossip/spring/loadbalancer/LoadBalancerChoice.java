@@ -23,6 +23,11 @@ public record LoadBalancerChoice(ServiceInstances instances, boolean avoidSuspec
   }
 
   @Override
+  public boolean hasUnlistedMembers() {
+    return instances.hasUnlistedMembers();
+  }
+
+  @Override
   public boolean isListedElsewhere(NodeId id) {
     return instances.isListedElsewhere(id);
   }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 
@@ -92,6 +93,11 @@ enum KnownClient {
       }
       return null;
     }
+
+    @Override
+    @Nullable String healthFilterProperty(Binder properties) {
+      return flag(properties, "query-passing", false) ? prefix + "query-passing" : null;
+    }
   },
 
   ZOOKEEPER("zookeeperServiceRegistry", "spring.cloud.zookeeper.discovery.") {
@@ -121,6 +127,12 @@ enum KnownClient {
         }
       }
       return null;
+    }
+
+    /** The default namespace and group are a part as well. */
+    @Override
+    boolean wantsPart(Binder properties) {
+      return true;
     }
   };
 
@@ -174,7 +186,24 @@ enum KnownClient {
     return null;
   }
 
-  /** Returns the value of {@code registered-in}; {@code null} if callers have no filters. */
+  /** Returns a property that is set and hides instances whose health check fails. */
+  @Nullable String healthFilterProperty(Binder properties) {
+    return null;
+  }
+
+  /** Returns whether a service may have healthy instances that this caller must not call. */
+  boolean wantsPart(Binder properties) {
+    return filterProperty(properties) != null;
+  }
+
+  /** Returns whether the application looks services up through this client. */
+  final boolean looksUp(BeanFactory beans) {
+    String name = name().toLowerCase(Locale.ROOT);
+    return beans.containsBean(name + "DiscoveryClient")
+        || beans.containsBean(name + "ReactiveDiscoveryClient");
+  }
+
+  /** Returns the value of {@code registered-in}; {@code null} if all callers see the same. */
   final @Nullable String selectableAs() {
     return this == CONSUL || this == NACOS ? name().toLowerCase(Locale.ROOT) : null;
   }

@@ -32,12 +32,18 @@ public final class RegistrySettings implements InitializingBean {
   private static final String DISCOVERY = "spring.cloud.discovery.enabled";
 
   private final List<KnownClient> clients;
+  private final @Nullable KnownClient selecting;
   private final Environment environment;
 
   /** Reads the properties of the clients that are enabled among these beans. */
   public RegistrySettings(BeanFactory beans, Environment environment) {
     this.clients =
         Arrays.stream(KnownClient.values()).filter(each -> beans.containsBean(each.bean)).toList();
+    this.selecting =
+        Arrays.stream(KnownClient.values())
+            .filter(each -> each.selectableAs() != null && each.looksUp(beans))
+            .findFirst()
+            .orElse(null);
     this.environment = environment;
   }
 
@@ -61,12 +67,24 @@ public final class RegistrySettings implements InitializingBean {
               filter,
               merges ? " that have left that registry" : "");
     }
+    String healthFilter = first(client -> client.healthFilterProperty(properties()));
+    if (healthFilter != null) {
+      log.info(
+          "{} keeps calls away from an unhealthy instance only while caller and instance use that"
+              + " registry. Before either leaves it, set gossip.status.health-group in the services"
+              + " that this application calls",
+          healthFilter);
+    }
   }
 
-  /** Returns the registry from which this application wants only some instances, if any. */
+  /** Returns the registry that selects instances for this application, if any. */
   public @Nullable String selectingRegistry() {
-    return first(
-        client -> client.filterProperty(properties()) == null ? null : client.selectableAs());
+    return selecting == null ? null : selecting.selectableAs();
+  }
+
+  /** Returns whether this application asks that registry for a part, such as a tag. */
+  public boolean wantsPartOfServices() {
+    return selecting != null && selecting.wantsPart(properties());
   }
 
   /** Returns the registry in which callers can select this application's instance, if any. */

@@ -16,6 +16,8 @@ public enum Avoidance {
   NO_WEIGHT,
   /** It is the caller itself, which does not want to call itself. */
   SELF,
+  /** It is registered in Consul or Nacos, which does not list it for this caller. */
+  UNLISTED,
   /** Calls of this application could not reach it lately. */
   QUARANTINED,
   /** Only another registry knows it, and its address accepts no connections. */

@@ -24,6 +24,11 @@ public interface CallerChoice {
     return List.of();
   }
 
+  /** Returns whether a member is {@link Avoidance#UNLISTED}. */
+  default boolean hasUnlistedMembers() {
+    return false;
+  }
+
   /** Returns whether another registry lists the address that this id stands for. */
   default boolean isListedElsewhere(NodeId id) {
     return false;

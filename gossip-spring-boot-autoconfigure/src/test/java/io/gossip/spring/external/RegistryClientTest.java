@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** A request to another registry that never ends. */
+/** Requests to another registry that fail or never end. */
 @ExtendWith(OutputCaptureExtension.class)
 class RegistryClientTest {
 
@@ -29,7 +29,21 @@ class RegistryClientTest {
   }
 
   @Test
-  void isLoggedOnceAndThenReplacedByAnother(CapturedOutput output) {
+  void anAnswerStaysRecentThroughAShortFailure() {
+    assertThat(client.hasRecentAnswer("stock")).isFalse();
+    client.instances("stock", false);
+    eureka.isDown = true;
+
+    now.addAndGet(Duration.ofSeconds(34).toNanos());
+    assertThat(client.instances("stock", false).failure()).isNotNull();
+    assertThat(client.hasRecentAnswer("stock")).isTrue();
+
+    now.addAndGet(Duration.ofSeconds(1).toNanos());
+    assertThat(client.hasRecentAnswer("stock")).isFalse();
+  }
+
+  @Test
+  void aRequestThatHangsIsLoggedOnceAndThenReplacedByAnother(CapturedOutput output) {
     eureka.addInstances("10.0.0.1:81");
     assertThat(client.instances("stock", false).values()).hasSize(1);
     eureka.gate = never;

@@ -12,7 +12,7 @@ class RegistryFilterTest {
 
   private static final Map<String, String> IN_CONSUL = Map.of("registered-in", "consul");
 
-  private final RegistryFilter filter = new RegistryFilter("consul");
+  private final RegistryFilter filter = new RegistryFilter("consul", false);
 
   @Test
   void aMemberOfTheRegistryCountsOnlyIfItIsListedUnderOneOfItsAddresses() {
@@ -23,6 +23,21 @@ class RegistryFilterTest {
 
     assertThat(filter.apply(members, List.of(instance("10.0.0.1"), instance("two"))))
         .containsExactly(listed, byName);
+  }
+
+  @Test
+  void aMemberThatIsListedUnderItsInstanceIdCountsAtAnyAddress() {
+    ServiceInstance member = instance("10.0.0.1", IN_CONSUL);
+    ServiceInstance atAgent = new DefaultServiceInstance("10.0.0.1", "stock", "agent", 80, false);
+
+    assertThat(filter.apply(List.of(member), List.of(atAgent))).containsExactly(member);
+  }
+
+  @Test
+  void anOldAnswerSelectsOnlyForACallerThatWantsAPart() {
+    assertThat(filter.selectsBy(true)).isTrue();
+    assertThat(filter.selectsBy(false)).isFalse();
+    assertThat(new RegistryFilter("consul", true).selectsBy(false)).isTrue();
   }
 
   @Test
