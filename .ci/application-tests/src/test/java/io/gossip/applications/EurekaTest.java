@@ -152,6 +152,27 @@ class EurekaTest {
     }
   }
 
+  @Test
+  void anOperatorSetsAnInstanceUpThoughItsHealthCheckFails() {
+    try (ApplicationProcess mail =
+        movers.start(
+            mover,
+            "mail",
+            "--eureka.client.healthcheck.enabled=true",
+            "--eureka.client.initial-instance-info-replication-interval-seconds=1",
+            "--eureka.client.instance-info-replication-interval-seconds=1",
+            "--eureka.instance.instance-id=mail-1")) {
+      awaitCalls(desk, "mail", mail.awaitStarted());
+      mail.get("/health/DOWN");
+      awaitNoInstance(desk, "mail");
+      eureka.awaitThat(() -> assertThat(eureka.get("/eureka/apps/MAIL/mail-1")).contains("DOWN"));
+
+      setAtServer("MAIL/mail-1", "UP");
+
+      awaitCalls(desk, "mail", mail);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void metadataThatAnOperatorOrTheApplicationChangesInEurekaReachCallers(boolean fetches) {
@@ -211,6 +232,21 @@ class EurekaTest {
       setAtServer("GREEN/green-1", "OUT_OF_SERVICE");
       awaitNoInstance(desk, "green");
       assertThat(green.warnings()).noneMatch(line -> line.contains("Could not"));
+    }
+  }
+
+  @Test
+  void anInstanceThatWasSetDownIsNeverUpAfterACrashThoughItFetchesNoRegistry() {
+    String[] settings = {
+      "--eureka.instance.instance-id=old-1", "--eureka.client.fetch-registry=false"
+    };
+    try (ApplicationProcess old = movers.start(mover, "old", settings)) {
+      old.awaitLine("is announced as UP");
+      setAtServer("OLD/old-1", "DOWN");
+    }
+    try (ApplicationProcess again = movers.start(mover, "old", settings)) {
+      again.awaitLine("is announced as DOWN");
+      assertThat(again.output()).doesNotContain("is announced as UP");
     }
   }
 

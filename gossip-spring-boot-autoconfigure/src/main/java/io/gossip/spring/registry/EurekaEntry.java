@@ -18,4 +18,15 @@ record EurekaEntry(String status, String override, long changed, Map<String, Str
     return status.equals("OUT_OF_SERVICE")
         || (!status.equals("UP") && !status.equals("UNKNOWN") && status.equals(override));
   }
+
+  /**
+   * Returns whether an operator has set UP after the client reported this other status. An earlier
+   * override does not count: the server lets the next DOWN of the client replace it.
+   */
+  boolean isForcedUpAgainst(EurekaEntry own) {
+    return status.equals("UP")
+        && override.equals("UP")
+        && !own.status.equals("UP")
+        && changed >= own.changed;
+  }
 }

@@ -13,6 +13,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class EurekaServerView {
 
+  /** How long the service waits for the first answer, which may keep calls away from it. */
+  private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
+
   private static final Logger log = LoggerFactory.getLogger(EurekaServerView.class);
 
   /** A server that hangs holds up only this thread. */
@@ -20,6 +23,9 @@ public final class EurekaServerView {
 
   private volatile @Nullable EurekaInstance instance;
   private volatile @Nullable EurekaEntry last;
+
+  /** When the first request began; {@code null} if it is not under way. */
+  private volatile @Nullable Long firstAsked;
 
   /** Creates the view without asking. */
   public EurekaServerView() {}
@@ -30,9 +36,15 @@ public final class EurekaServerView {
     if (followed.fetchesOwnEntry()) {
       last = followed.fetchedEntry();
     } else if (asker.start()) {
+      firstAsked = System.nanoTime();
       asker.repeat(this::ask, Duration.ZERO, followed.fetchInterval());
     }
     return last;
+  }
+
+  boolean awaitsFirstAnswer() {
+    Long began = firstAsked;
+    return began != null && System.nanoTime() - began < FIRST_WAIT.toNanos();
   }
 
   /**
@@ -59,6 +71,8 @@ public final class EurekaServerView {
       }
     } catch (RuntimeException e) {
       log.debug("Eureka's server does not answer; its last answer stays in use", e);
+    } finally {
+      firstAsked = null;
     }
   }
 }

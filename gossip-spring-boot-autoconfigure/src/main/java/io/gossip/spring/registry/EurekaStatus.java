@@ -87,7 +87,12 @@ public final class EurekaStatus {
     }
     try {
       EurekaEntry atServer = server.update(followed);
-      if (atServer != null && atServer.isHeldBack()) {
+      if (server.awaitsFirstAnswer()) {
+        return;
+      }
+      if (atServer != null && atServer.isForcedUpAgainst(followed.ownEntry())) {
+        set("UP", "");
+      } else if (atServer != null && atServer.isHeldBack()) {
         set(atServer.status(), "at Eureka's server it has the status ");
       } else if (!followed.hasHealthCheck()) {
         String own = ownStatus(followed);
