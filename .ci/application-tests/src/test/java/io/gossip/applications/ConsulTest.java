@@ -121,7 +121,7 @@ class ConsulTest {
     String anyHealth = DISCOVERY + "query-passing=false";
     try (ApplicationProcess well = movers.start(mover, "prices", anyHealth);
         ApplicationProcess ill =
-            movers.start(mover, "prices", anyHealth, DISCOVERY + "instance-id=prices-2")) {
+            movers.start(mover, "prices", DISCOVERY + "instance-id=prices-2")) {
       well.awaitStarted();
       ill.awaitStarted();
       desk.awaitStarted();
@@ -130,7 +130,7 @@ class ConsulTest {
           .doesNotHaveDuplicates();
 
       ill.get("/health/DOWN");
-      desk.awaitLine("(prices) is not called because its other registry does not list it");
+      desk.awaitLine("(prices) is not called because it is not among the instances");
       awaitCalls(desk, "prices", well);
       assertThat(well.get("/instances/prices")).hasLineCount(2);
 

@@ -4,9 +4,8 @@ import io.gossip.spring.batch.Background;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.ServiceStatus;
 import java.time.Duration;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
@@ -23,25 +22,13 @@ public final class HealthGroupPoller implements SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(HealthGroupPoller.class);
 
-  /**
-   * Parts of the whole health that do not count: readiness is followed without delay, and an outage
-   * of a registry must not take all instances out of the cluster.
-   */
-  private static final Set<String> IGNORED =
-      Set.of(
-          "readinessState", "gossip", "consul", "discoveryComposite", "reactiveDiscoveryClients");
-
   private final HealthEndpoint endpoint;
   private final LocalService service;
   private final String group;
   private final Duration interval;
   private final Background background = new Background("gossip-health");
 
-  /**
-   * Reads nothing before it is started.
-   *
-   * @param group name of the group; empty for the whole health
-   */
+  /** Reads nothing before it is started. */
   public HealthGroupPoller(
       HealthEndpoint endpoint, LocalService service, String group, Duration interval) {
     this.endpoint = endpoint;
@@ -59,13 +46,11 @@ public final class HealthGroupPoller implements SmartLifecycle {
 
   private void poll() {
     try {
-      boolean wasStarting = service.isStarting();
-      HealthDescriptor health = group.isEmpty() ? endpoint.health() : endpoint.healthForPath(group);
+      HealthDescriptor health = endpoint.healthForPath(group);
       if (health == null) {
         throw new IllegalStateException("there is no health group '" + group + "'");
       }
-      Map<String, ServiceStatus> failing = failingParts(health, wasStarting);
-      service.health(group.isEmpty() ? worst(failing) : status(health), cause(failing));
+      service.health(status(health), cause(health));
     } catch (OutOfMemoryError e) {
       throw e; // says nothing about the group; the next poll reads it
     } catch (Throwable e) { // indicators are code of the application
@@ -78,37 +63,19 @@ public final class HealthGroupPoller implements SmartLifecycle {
     }
   }
 
-  private Map<String, ServiceStatus> failingParts(HealthDescriptor health, boolean wasStarting) {
+  private String cause(HealthDescriptor health) {
     Map<String, HealthDescriptor> parts =
         health instanceof CompositeHealthDescriptor composite ? composite.getComponents() : null;
-    Map<String, ServiceStatus> failing = new LinkedHashMap<>();
-    if (parts != null) {
-      parts.forEach((name, part) -> failing.put(name, status(part)));
-    }
-    failing.values().removeIf(ServiceStatus.UP::equals);
-    if (group.isEmpty()) {
-      failing.keySet().removeAll(IGNORED);
-      if (wasStarting) {
-        failing.remove("livenessState"); // DOWN until the application has started
-      }
-    }
-    return failing;
-  }
-
-  private static ServiceStatus worst(Map<String, ServiceStatus> failing) {
-    if (failing.isEmpty()) {
-      return ServiceStatus.UP;
-    }
-    return failing.containsValue(ServiceStatus.DOWN)
-        ? ServiceStatus.DOWN
-        : ServiceStatus.OUT_OF_SERVICE;
-  }
-
-  private String cause(Map<String, ServiceStatus> failing) {
-    return (group.isEmpty() ? "set by its health" : "set by its health group " + group)
-        + (failing.isEmpty()
-            ? ""
-            : ", in which " + String.join(" and ", failing.keySet()) + " failed");
+    List<String> failing =
+        parts == null
+            ? List.of()
+            : parts.entrySet().stream()
+                .filter(part -> status(part.getValue()) != ServiceStatus.UP)
+                .map(Map.Entry::getKey)
+                .toList();
+    return "set by its health group "
+        + group
+        + (failing.isEmpty() ? "" : ", in which " + String.join(" and ", failing) + " failed");
   }
 
   private static ServiceStatus status(HealthDescriptor health) {

@@ -5,7 +5,6 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.HealthGroupPoller;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.LocalService;
-import io.gossip.spring.registry.RegistrySettings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -16,7 +15,7 @@ import org.springframework.context.annotation.Conditional;
 
 /**
  * Lets a health group decide whether the service is called, if {@code gossip.status.health-group}
- * names one, or if another registry checks one.
+ * names one.
  */
 @AutoConfiguration(
     after = GossipAutoConfiguration.class,
@@ -27,22 +26,18 @@ import org.springframework.context.annotation.Conditional;
 @Conditional(OnHealthGroup.class)
 public final class GossipStatusAutoConfiguration {
 
-  /** Null if the application turns out to have no health group when it starts. */
+  /** Null if an application that was built ahead of time has no health group when it starts. */
   @Bean
   @Nullable HealthGroupPoller gossipHealthGroupPoller(
-      HealthEndpoint endpoint,
-      LocalService service,
-      GossipProperties properties,
-      RegistrySettings inherited) {
+      HealthEndpoint endpoint, LocalService service, GossipProperties properties) {
     GossipProperties.Status status = properties.status();
-    String group = status.healthGroup() == null ? inherited.healthGroup() : status.healthGroup();
-    if (group == null) {
+    if (status.healthGroup() == null) {
       return null;
     }
     if (status.healthInterval().isNegative() || status.healthInterval().isZero()) {
       throw new InvalidGossipPropertyException(
           "gossip.status.health-interval", status.healthInterval(), "must be longer than 0");
     }
-    return new HealthGroupPoller(endpoint, service, group, status.healthInterval());
+    return new HealthGroupPoller(endpoint, service, status.healthGroup(), status.healthInterval());
   }
 }

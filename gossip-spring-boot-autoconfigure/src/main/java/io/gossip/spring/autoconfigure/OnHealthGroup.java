@@ -8,20 +8,17 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Matches if {@code gossip.status.health-group} names a health group, or may name one when the
- * application starts, or if the health that Consul checks may be inherited.
+ * application starts.
  */
 final class OnHealthGroup extends SpringBootCondition {
 
   private static final String PROPERTY = "gossip.status.health-group";
-  private static final String OF_CONSUL = "spring.cloud.consul.discovery.query-passing";
 
   @Override
   public ConditionOutcome getMatchOutcome(
       ConditionContext context, AnnotatedTypeMetadata metadata) {
     ConditionMessage.Builder message = ConditionMessage.forCondition("gossip health group");
-    return context.getEnvironment().containsProperty(PROPERTY)
-            || context.getEnvironment().containsProperty(OF_CONSUL)
-            || AheadOfTime.isBuilding()
+    return context.getEnvironment().containsProperty(PROPERTY) || AheadOfTime.isBuilding()
         ? ConditionOutcome.match(message.because(PROPERTY + " may name one"))
         : ConditionOutcome.noMatch(message.because("none is named in " + PROPERTY));
   }

@@ -1,20 +1,19 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.GossipProperties;
 import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.discovery.GatewayPaths;
-import io.gossip.spring.discovery.GossipDiscoveryClient;
-import io.gossip.spring.discovery.GossipReactiveDiscoveryClient;
 import io.gossip.spring.discovery.MergedDiscoveryClients;
 import io.gossip.spring.discovery.MergedReactiveDiscoveryClients;
 import io.gossip.spring.discovery.OtherHeartbeats;
 import io.gossip.spring.external.ClosedAddresses;
 import io.gossip.spring.external.EurekaRefresh;
 import io.gossip.spring.external.MemberAddresses;
+import io.gossip.spring.external.OtherClients;
 import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.OtherRegistries;
-import io.gossip.spring.external.ReactiveRegistry;
 import io.gossip.spring.external.RegistryFilter;
 import io.gossip.spring.registry.RegistrySettings;
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,12 +21,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
-import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -66,6 +59,11 @@ class OtherRegistriesConfiguration {
     return new OtherHeartbeats(registries);
   }
 
+  private static OtherClients clients(
+      ConfigurableListableBeanFactory beans, GossipProperties properties) {
+    return new OtherClients(() -> EurekaRefresh.awaitEnd(beans), properties.discovery().order());
+  }
+
   /** Reads the other registries through their blocking clients, which they usually have. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnBlockingDiscoveryEnabled
@@ -73,23 +71,13 @@ class OtherRegistriesConfiguration {
 
     @Bean
     OtherRegistries gossipOtherRegistries(
-        ObjectProvider<DiscoveryClient> clients,
         ConfigurableListableBeanFactory beans,
+        GossipProperties properties,
         Environment environment) {
       return new OtherRegistries(
-          () -> clients.orderedStream().filter(BlockingConfiguration::isOther).toList(),
-          () -> EurekaRefresh.awaitEnd(beans),
+          () -> OtherClientBeans.blocking(beans),
+          clients(beans, properties),
           LoadBalancerCaching.maxAge(environment));
-    }
-
-    /**
-     * Returns whether the client reads another registry: it is neither ours nor composed of others.
-     * The client for the list in the properties counts only if the list has any services.
-     */
-    private static boolean isOther(DiscoveryClient client) {
-      return !(client instanceof GossipDiscoveryClient
-          || client instanceof CompositeDiscoveryClient
-          || (client instanceof SimpleDiscoveryClient && client.getServices().isEmpty()));
     }
 
     @Bean
@@ -112,24 +100,13 @@ class OtherRegistriesConfiguration {
         name = "spring.cloud.discovery.blocking.enabled",
         havingValue = false)
     OtherRegistries gossipOtherReactiveRegistries(
-        ObjectProvider<ReactiveDiscoveryClient> clients,
         ConfigurableListableBeanFactory beans,
+        GossipProperties properties,
         Environment environment) {
       return new OtherRegistries(
-          () ->
-              clients
-                  .orderedStream()
-                  .filter(ReactiveConfiguration::isOther)
-                  .<DiscoveryClient>map(ReactiveRegistry::new)
-                  .toList(),
-          () -> EurekaRefresh.awaitEnd(beans),
+          () -> OtherClientBeans.Reactive.clients(beans),
+          clients(beans, properties),
           LoadBalancerCaching.maxAge(environment));
-    }
-
-    private static boolean isOther(ReactiveDiscoveryClient client) {
-      return !(client instanceof GossipReactiveDiscoveryClient
-          || client instanceof ReactiveCompositeDiscoveryClient
-          || client instanceof SimpleReactiveDiscoveryClient);
     }
 
     @Bean

@@ -7,8 +7,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 
 /**
- * Replaces Spring Cloud's composite discovery client by a subclass that shows the instances of all
- * registries, each once. A composite that the application declares stays.
+ * Replaces Spring Cloud's composite discovery client by a subclass that shows the members and the
+ * instances of other registries, each once. A composite that the application declares stays.
  */
 public final class MergedDiscoveryClients implements BeanPostProcessor {
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.discovery;
 
+import io.gossip.spring.external.Listing;
 import io.gossip.spring.external.OtherInstances;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +13,11 @@ import java.util.stream.Stream;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 
 /**
- * A discovery client that returns the instances of all registries, each once. Spring Cloud's own
- * composite returns only those of the first client that has any, so that one of two registries
- * would get all calls. A registry that hangs or fails is represented by its last answer.
+ * A discovery client that returns the members together with the instances that the application
+ * would find without them, each once. Spring Cloud's own composite would give all calls to one of
+ * the two. A registry that hangs or fails is represented by its last answer.
  */
 final class MergingDiscoveryClient extends CompositeDiscoveryClient {
 
@@ -42,38 +42,31 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
   }
 
   private Stream<DiscoveryClient> localClients() {
-    return getDiscoveryClients().stream().filter(MergingDiscoveryClient::isLocal);
+    return getDiscoveryClients().stream().filter(GossipDiscoveryClient.class::isInstance);
   }
 
   private List<DiscoveryClient> registries() {
-    return getDiscoveryClients().stream().filter(client -> !isLocal(client)).toList();
-  }
-
-  /** Returns whether the client answers from memory: that of the cluster, or of the properties. */
-  private static boolean isLocal(DiscoveryClient client) {
-    return client instanceof GossipDiscoveryClient || client instanceof SimpleDiscoveryClient;
+    return getDiscoveryClients().stream()
+        .filter(client -> !(client instanceof GossipDiscoveryClient))
+        .toList();
   }
 
   /**
-   * Returns the cluster's instances and those that only the properties or other registries know.
+   * Returns the cluster's instances and those that only another client knows.
    *
-   * @param local the instances of the cluster and of the properties
    * @param adapt gets the members and the instances that are listed elsewhere; returns the members
    */
   static List<ServiceInstance> instances(
       String serviceId,
-      List<ServiceInstance> local,
+      List<ServiceInstance> members,
       List<DiscoveryClient> registries,
       OtherInstances others,
       BinaryOperator<List<ServiceInstance>> adapt) {
-    List<ServiceInstance> members = new ArrayList<>();
-    List<ServiceInstance> listed = new ArrayList<>();
-    local.forEach(each -> (each instanceof GossipServiceInstance ? members : listed).add(each));
-    boolean hasAny =
-        !listed.isEmpty() || !others.selected(serviceId, members, listed, List.of()).isEmpty();
-    listed.addAll(others.askInstances(registries, serviceId, hasAny));
-    List<ServiceInstance> selected = others.selected(serviceId, members, listed, registries);
-    List<ServiceInstance> all = new ArrayList<>(adapt.apply(selected, listed));
+    boolean hasAny = !others.selected(members, Listing.NONE).isEmpty();
+    Listing listing = others.askInstances(registries, serviceId, hasAny);
+    List<ServiceInstance> listed = listing.instances();
+    List<ServiceInstance> all =
+        new ArrayList<>(adapt.apply(others.selected(members, listing), listed));
     if (!listed.isEmpty()) {
       all.addAll(others.unknownToMembers(serviceId, listed));
     }

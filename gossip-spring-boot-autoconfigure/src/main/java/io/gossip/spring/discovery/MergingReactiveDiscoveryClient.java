@@ -1,5 +1,6 @@
 package io.gossip.spring.discovery;
 
+import io.gossip.spring.external.OtherClients;
 import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.ReactiveRegistry;
 import java.util.List;
@@ -10,7 +11,6 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
-import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
@@ -52,16 +52,16 @@ final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryCli
             .filter(client -> !isLocal(client))
             .<DiscoveryClient>map(ReactiveRegistry::new)
             .toList();
+    boolean mayWait = !registries.stream().allMatch(OtherClients::isStaticList);
     return Flux.fromIterable(getDiscoveryClients())
         .filter(MergingReactiveDiscoveryClient::isLocal)
         .concatMap(question)
         .collectList()
-        .publishOn(registries.isEmpty() ? Schedulers.immediate() : Schedulers.boundedElastic())
+        .publishOn(mayWait ? Schedulers.boundedElastic() : Schedulers.immediate())
         .flatMapIterable(local -> addRegistries.apply(local, registries));
   }
 
   private static boolean isLocal(ReactiveDiscoveryClient client) {
-    return client instanceof GossipReactiveDiscoveryClient
-        || client instanceof SimpleReactiveDiscoveryClient;
+    return client instanceof GossipReactiveDiscoveryClient;
   }
 }

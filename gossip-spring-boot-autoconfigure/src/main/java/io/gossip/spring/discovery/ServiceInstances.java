@@ -133,10 +133,10 @@ public final class ServiceInstances {
     return avoided;
   }
 
-  /** Returns whether a member is not called because its other registry does not list it. */
+  /** Returns whether a member is not called because another discovery client does not list it. */
   public boolean hasUnlistedMembers() {
     if (others != null) {
-      for (String name : others.filteredServices()) {
+      for (String name : others.calledServices()) {
         List<ServiceInstance> ours = of(name).all;
         if (others.selected(name.toLowerCase(Locale.ROOT), ours).size() < ours.size()) {
           return true;

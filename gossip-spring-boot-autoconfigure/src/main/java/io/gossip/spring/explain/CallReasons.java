@@ -187,8 +187,8 @@ public final class CallReasons {
           case NO_WEIGHT -> "its weight is 0 (gossip.instance.weight)";
           case SELF -> "it is this application itself (gossip.discovery.include-self)";
           case UNLISTED ->
-              "its other registry does not list it for this application: look at its entry and its"
-                  + " checks there";
+              "it is not among the instances that another registry, a static list or another"
+                  + " discovery client selects for this application";
           case QUARANTINED, CLOSED -> failedCall(member.identity());
           case SUSPECTED -> suspicion(report, unreachableZones);
           case FLAPPING -> flapping(member.id());

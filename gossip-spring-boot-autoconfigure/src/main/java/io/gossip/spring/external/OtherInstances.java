@@ -71,34 +71,22 @@ public final class OtherInstances {
 
   /** Returns the same as {@link #of(String)}, but the registries are not asked because of it. */
   public Found peek(String serviceId) {
-    return of(serviceId, registries.answer(serviceId));
+    return of(serviceId, registries.answer(serviceId).instances());
   }
 
   /** Returns those of the members that pass the {@link RegistryFilter}, by the last answers. */
   public List<ServiceInstance> selected(String serviceId, List<ServiceInstance> ours) {
-    return filter.isActive() && filter.selectsBy(registries.isRecent(serviceId))
-        ? filter.cached(serviceId, ours, registries.answer(serviceId))
-        : ours;
+    return filter.cached(serviceId, ours, registries.answer(serviceId));
   }
 
-  /**
-   * Returns those of the members that pass the {@link RegistryFilter}.
-   *
-   * @param listed has the answers of the registries that were {@code asked}
-   */
-  public List<ServiceInstance> selected(
-      String serviceId,
-      List<ServiceInstance> ours,
-      List<ServiceInstance> listed,
-      List<DiscoveryClient> asked) {
-    return filter.isActive() && filter.selectsBy(registries.haveAnswered(asked, serviceId))
-        ? filter.apply(ours, listed)
-        : ours;
+  /** Returns those of the members that pass the {@link RegistryFilter}, by this answer. */
+  public List<ServiceInstance> selected(List<ServiceInstance> ours, Listing listing) {
+    return filter.apply(ours, listing);
   }
 
-  /** Returns the services that are called, if a registry selects among members. */
-  public Set<String> filteredServices() {
-    return filter.isActive() ? registries.answers().keySet() : Set.of();
+  /** Returns the names of the services that are called. */
+  public Set<String> calledServices() {
+    return registries.answers().keySet();
   }
 
   /** Returns whether a service is called, and the registries were asked for it. */
@@ -157,10 +145,9 @@ public final class OtherInstances {
     return of(serviceId);
   }
 
-  /** Returns whether the last answers are too old, or the filter has none to select by. */
+  /** Returns whether there is no answer yet, or an older one than the application allows. */
   public boolean isOutdated(String serviceId) {
-    return registries.isOutdated(serviceId)
-        || (filter.isActive() && registries.exist() && !wasAsked(serviceId));
+    return registries.isOutdated(serviceId);
   }
 
   /**
@@ -169,15 +156,13 @@ public final class OtherInstances {
    *
    * @param hasOthers whether the caller has instances from elsewhere
    */
-  public List<ServiceInstance> askInstances(
-      List<DiscoveryClient> clients, String serviceId, boolean hasOthers) {
-    return registries.ask(
-        clients, hasOthers, (registry, hasAny) -> registry.instances(serviceId, hasAny));
+  public Listing askInstances(List<DiscoveryClient> clients, String serviceId, boolean hasOthers) {
+    return registries.askInstances(clients, serviceId, hasOthers);
   }
 
   /** Asks these registries for the names of their services, as {@link #askInstances} does. */
   public List<String> askServices(List<DiscoveryClient> clients, boolean hasOthers) {
-    return registries.ask(clients, hasOthers, RegistryClient::services);
+    return registries.askServices(clients, hasOthers);
   }
 
   /**

@@ -2,7 +2,6 @@ package io.gossip.spring.external;
 
 import io.gossip.membership.OneLine;
 import io.gossip.spring.batch.Background;
-import io.gossip.spring.external.RegistryClient.Answer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +10,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,23 +34,21 @@ public final class OtherRegistries implements DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(OtherRegistries.class);
 
-  /** What the registries list for one service, in the order of the registries. */
+  /** What the registries list for one service. */
   private static final class Service {
-    volatile List<ServiceInstance> found = List.of();
-    volatile boolean isRecent;
+    volatile Listing found = Listing.NONE;
     volatile long called;
     volatile @Nullable Long asked;
     final AtomicBoolean hasWarned = new AtomicBoolean();
   }
 
   private final Supplier<List<DiscoveryClient>> lookUp;
-  private final Runnable beforeRequest;
+  private final OtherClients clients;
 
   /** The age at which a call asks again; {@code null} if the separate thread asks often enough. */
   private final @Nullable Duration maxAge;
 
   private final Map<String, Service> services = new ConcurrentHashMap<>();
-  private final Map<DiscoveryClient, RegistryClient> clients = new ConcurrentHashMap<>();
   private final Background background = new Background("gossip-other-registries");
   private final AtomicBoolean refreshing = new AtomicBoolean();
   private volatile @Nullable List<DiscoveryClient> registries;
@@ -61,24 +58,22 @@ public final class OtherRegistries implements DisposableBean {
    * time.
    */
   public OtherRegistries(Supplier<List<DiscoveryClient>> lookUp) {
-    this(lookUp, () -> {}, null);
+    this(lookUp, new OtherClients(() -> {}, 0), null);
   }
 
   /**
    * Creates the list of these registries.
    *
-   * @param beforeRequest runs before each request, and may delay it
    * @param maxAge how long a call may use an answer; {@code null} if the application does not say
    */
   public OtherRegistries(
-      Supplier<List<DiscoveryClient>> lookUp, Runnable beforeRequest, @Nullable Duration maxAge) {
+      Supplier<List<DiscoveryClient>> lookUp, OtherClients clients, @Nullable Duration maxAge) {
     this.maxAge = maxAge != null && maxAge.compareTo(PAUSE) < 0 ? maxAge : null;
-    this.beforeRequest = beforeRequest;
+    this.clients = clients;
     this.lookUp = lookUp;
   }
 
-  /** Returns whether the application has any other registry. */
-  boolean exist() {
+  private boolean exist() {
     return !registries().isEmpty();
   }
 
@@ -89,11 +84,6 @@ public final class OtherRegistries implements DisposableBean {
       registries = known;
     }
     return known;
-  }
-
-  private RegistryClient client(DiscoveryClient registry) {
-    return clients.computeIfAbsent(
-        registry, key -> new RegistryClient(key, beforeRequest, System::nanoTime));
   }
 
   /**
@@ -110,38 +100,26 @@ public final class OtherRegistries implements DisposableBean {
       refresh();
     }
     service.called = System.nanoTime();
-    return service.found;
+    return service.found.instances();
   }
 
   /** Returns the last answers for the services that are called. It does not count as a call. */
   Map<String, List<ServiceInstance>> answers() {
     Map<String, List<ServiceInstance>> answers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    services.forEach((name, service) -> answers.put(name, service.found));
+    services.forEach((name, service) -> answers.put(name, service.found.instances()));
     return answers;
   }
 
   /** Returns the same for one service, in upper or lower case. */
-  List<ServiceInstance> answer(String serviceId) {
+  Listing answer(String serviceId) {
     Service service = find(serviceId);
-    return service == null ? List.of() : service.found;
+    return service == null ? Listing.NONE : service.found;
   }
 
   /** Returns whether the registries were asked for a service that is called. */
   boolean wasAsked(String serviceId) {
     Service service = find(serviceId);
     return service != null && service.asked != null;
-  }
-
-  /** Returns whether all registries have given their part of the {@link #answer} lately. */
-  boolean isRecent(String serviceId) {
-    Service service = find(serviceId);
-    return service != null && service.isRecent;
-  }
-
-  /** Returns whether there are such registries, and all have answered for a service lately. */
-  boolean haveAnswered(List<DiscoveryClient> asked, String serviceId) {
-    return !asked.isEmpty()
-        && asked.stream().allMatch(registry -> client(registry).hasRecentAnswer(serviceId));
   }
 
   private @Nullable Service find(String serviceId) {
@@ -168,14 +146,14 @@ public final class OtherRegistries implements DisposableBean {
     return service == null ? added : service;
   }
 
-  /** Returns whether a call must not use the last answers for a service without asking. */
+  /** Returns whether a call has to ask: there is no answer yet, or it is too old. */
   boolean isOutdated(String serviceId) {
-    if (maxAge == null || !exist()) {
+    if (!exist()) {
       return false;
     }
     Service service = services.get(serviceId);
     Long asked = service == null ? null : service.asked;
-    return asked == null || System.nanoTime() - asked >= maxAge.toNanos();
+    return asked == null || (maxAge != null && System.nanoTime() - asked >= maxAge.toNanos());
   }
 
   /**
@@ -196,26 +174,30 @@ public final class OtherRegistries implements DisposableBean {
   }
 
   /**
-   * Asks each of these registries one question, and returns their answers as one list.
+   * Asks these clients for the instances of a service.
    *
    * @param hasOthers whether the caller has found something elsewhere; if not, and the answers are
    *     empty, the first failure is thrown
    */
-  <T> List<T> ask(
-      List<DiscoveryClient> asked,
-      boolean hasOthers,
-      BiFunction<RegistryClient, Boolean, Answer<T>> question) {
-    List<T> found = new ArrayList<>();
-    RuntimeException failure = null;
-    for (DiscoveryClient registry : asked) {
-      Answer<T> answer = question.apply(client(registry), hasOthers || !found.isEmpty());
-      found.addAll(answer.values());
-      failure = failure == null ? answer.failure() : failure;
-    }
-    if (failure != null && !hasOthers && found.isEmpty()) {
-      throw failure;
-    }
+  Listing askInstances(List<DiscoveryClient> asked, String serviceId, boolean hasOthers) {
+    List<RuntimeException> failures = new ArrayList<>();
+    Listing found = clients.instances(asked, serviceId, hasOthers, failures);
+    throwFirst(failures, hasOthers || !found.instances().isEmpty());
     return found;
+  }
+
+  /** Asks these clients for the names of their services, in the same way. */
+  List<String> askServices(List<DiscoveryClient> asked, boolean hasOthers) {
+    List<RuntimeException> failures = new ArrayList<>();
+    List<String> found = clients.services(asked, hasOthers, failures);
+    throwFirst(failures, hasOthers || !found.isEmpty());
+    return found;
+  }
+
+  private static void throwFirst(List<RuntimeException> failures, boolean hasAny) {
+    if (!hasAny && !failures.isEmpty()) {
+      throw failures.get(0);
+    }
   }
 
   /** Asks the registries again soon, because one of them has reported a change. */
@@ -236,8 +218,9 @@ public final class OtherRegistries implements DisposableBean {
 
   /** Returns whether a registry lists an instance at this address. */
   boolean isListed(WebAddress address) {
-    return clients.values().stream()
-        .flatMap(client -> client.instancesAskedWithin(FORGOTTEN_AFTER).stream())
+    return Stream.concat(
+            clients.instancesAskedWithin(FORGOTTEN_AFTER),
+            services.values().stream().flatMap(each -> each.found.instances().stream()))
         .anyMatch(instance -> WebAddress.of(instance).equals(address));
   }
 
@@ -265,20 +248,20 @@ public final class OtherRegistries implements DisposableBean {
   }
 
   private void ask(String serviceId, Service service, boolean canDoWithout) {
-    List<RegistryClient> all = registries().stream().map(this::client).toList();
     long began = System.nanoTime();
-    boolean hasAny = canDoWithout;
-    for (RegistryClient registry : all) {
-      hasAny |= !registry.instances(serviceId, hasAny).values().isEmpty();
-    }
+    clients.instances(registries(), serviceId, canDoWithout, new ArrayList<>());
     synchronized (service) {
-      List<ServiceInstance> found =
-          all.stream().flatMap(registry -> registry.lastInstances(serviceId).stream()).toList();
-      if (!visibleData(found).equals(visibleData(service.found))) {
-        service.found = found;
+      try {
+        Listing now = clients.lastInstances(registries(), serviceId);
+        Listing former = service.found;
+        if (!visibleData(now.instances()).equals(visibleData(former.instances()))) {
+          service.found = now;
+        } else if (now.selects() != former.selects() || now.isRecent() != former.isRecent()) {
+          service.found = new Listing(former.instances(), now.selects(), now.isRecent());
+        }
+      } finally {
+        service.asked = began;
       }
-      service.isRecent = haveAnswered(registries(), serviceId);
-      service.asked = began;
     }
   }
 
@@ -300,6 +283,6 @@ public final class OtherRegistries implements DisposableBean {
   @Override
   public void destroy() {
     background.stop();
-    clients.values().forEach(RegistryClient::close);
+    clients.close();
   }
 }

@@ -6,6 +6,9 @@ import java.util.Objects;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClient;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 /** A blocking discovery client for a registry that has only a reactive one. */
 public record ReactiveRegistry(ReactiveDiscoveryClient client) implements DiscoveryClient {
@@ -19,11 +22,26 @@ public record ReactiveRegistry(ReactiveDiscoveryClient client) implements Discov
 
   @Override
   public List<ServiceInstance> getInstances(String serviceId) {
-    return Objects.requireNonNull(client.getInstances(serviceId).collectList().block(LONGEST));
+    return await(client.getInstances(serviceId));
   }
 
   @Override
   public List<String> getServices() {
-    return Objects.requireNonNull(client.getServices().collectList().block(LONGEST));
+    return await(client.getServices());
+  }
+
+  @Override
+  public int getOrder() {
+    return client.getOrder();
+  }
+
+  boolean isStaticList() {
+    return client instanceof SimpleReactiveDiscoveryClient;
+  }
+
+  /** A static list has its answer at once, so it may be read where Reactor allows no blocking. */
+  private <T> List<T> await(Flux<T> answer) {
+    Mono<List<T>> all = answer.collectList();
+    return Objects.requireNonNull(isStaticList() ? all.toFuture().join() : all.block(LONGEST));
   }
 }

@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Lets a registry that answers each caller differently, such as Consul, select among its members. A
- * member that is in that registry counts only while the registry lists it for this application.
- * Thread-safe.
+ * Leaves out the members that the application's other discovery clients keep away from it. These
+ * are a static list, a client of its own, and a registry that answers each caller differently, such
+ * as Consul. Thread-safe.
  */
 public final class RegistryFilter {
 
-  /** Lets all members pass. */
+  /** The filter of an application in which no registry selects. */
   public static final RegistryFilter NONE = new RegistryFilter(null, false);
 
   private record Result(
-      List<ServiceInstance> members, List<ServiceInstance> listed, List<ServiceInstance> passed) {
+      List<ServiceInstance> members, Listing listing, List<ServiceInstance> passed) {
 
-    @SuppressWarnings("ReferenceEquality") // each change creates new lists
-    boolean isOf(List<ServiceInstance> membersNow, List<ServiceInstance> listedNow) {
-      return members == membersNow && listed == listedNow;
+    @SuppressWarnings("ReferenceEquality") // each change creates new objects
+    boolean isOf(List<ServiceInstance> membersNow, Listing listingNow) {
+      return members == membersNow && listing == listingNow;
     }
   }
 
@@ -44,35 +44,28 @@ public final class RegistryFilter {
     this.wantsPart = wantsPart;
   }
 
-  boolean isActive() {
-    return registry != null;
-  }
-
-  /**
-   * Returns whether an answer selects. While the registry is down, members are better than no
-   * instances, unless they may belong to a part that must not be called.
-   */
-  boolean selectsBy(boolean isRecentAnswer) {
-    return isActive() && (isRecentAnswer || wantsPart);
-  }
-
-  /** Does the same as {@link #apply}, and returns the same object for the same two lists. */
-  List<ServiceInstance> cached(
-      String serviceId, List<ServiceInstance> members, List<ServiceInstance> listed) {
+  /** Does the same as {@link #apply}, and returns the same object for the same arguments. */
+  List<ServiceInstance> cached(String serviceId, List<ServiceInstance> members, Listing listing) {
     if (members.isEmpty()) {
       results.remove(serviceId);
+    }
+    if (members.isEmpty() || !selects(listing)) {
       return members;
     }
     Result last = results.get(serviceId);
-    if (last == null || !last.isOf(members, listed)) {
-      last = new Result(members, listed, apply(members, listed));
+    if (last == null || !last.isOf(members, listing)) {
+      last = new Result(members, listing, apply(members, listing));
       results.put(serviceId, last);
     }
     return last.passed;
   }
 
-  /** Returns the members that are not in the registry, or are among the instances that it lists. */
-  List<ServiceInstance> apply(List<ServiceInstance> members, List<ServiceInstance> listed) {
+  /** Returns the members that are listed, or do not have to be. */
+  List<ServiceInstance> apply(List<ServiceInstance> members, Listing listing) {
+    if (!selects(listing)) {
+      return members;
+    }
+    List<ServiceInstance> listed = listing.instances();
     Set<WebAddress> addresses = listed.stream().map(WebAddress::of).collect(Collectors.toSet());
     Set<String> ids =
         listed.stream()
@@ -82,11 +75,32 @@ public final class RegistryFilter {
     return members.stream()
         .filter(
             each ->
-                !metadata(each, ServiceRecord.REGISTERED_IN).equals(registry)
+                !mustBeListed(each, listing)
                     || ids.contains(each.getInstanceId())
                     || addresses.contains(WebAddress.of(each))
                     || otherAddresses(each).stream().anyMatch(addresses::contains))
         .toList();
+  }
+
+  private boolean selects(Listing listing) {
+    return listing.selects() != Listing.Selects.NO_MEMBER || registrySelects(listing);
+  }
+
+  /**
+   * While the registry is down, members are better than no instances, unless they may belong to a
+   * part that must not be called.
+   */
+  private boolean registrySelects(Listing listing) {
+    return registry != null && (listing.isRecent() || wantsPart);
+  }
+
+  private boolean mustBeListed(ServiceInstance member, Listing listing) {
+    String registeredIn = metadata(member, ServiceRecord.REGISTERED_IN);
+    return switch (listing.selects()) {
+      case ALL_MEMBERS -> true;
+      case REGISTERED_MEMBERS -> !registeredIn.isEmpty();
+      case NO_MEMBER -> registeredIn.equals(registry);
+    };
   }
 
   private static List<WebAddress> otherAddresses(ServiceInstance member) {

@@ -3,9 +3,6 @@ package io.gossip.spring.registry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -52,33 +49,6 @@ enum KnownClient {
     @Nullable String zone(Binder properties) {
       String zone = text(properties, "instance-zone");
       return zone == null ? super.zone(properties) : zone;
-    }
-
-    /** Consul also lists instances whose check fails, unless callers ask for the passing ones. */
-    @Override
-    @Nullable String healthGroup(Binder properties) {
-      if (!flag(properties, "query-passing", false)
-          || !flag(properties, "register-health-check", true)) {
-        return null;
-      }
-      if (flag(properties, "heartbeat.enabled", false)) {
-        String group = text(properties, "heartbeat.actuator-health-group");
-        return flag(properties, "heartbeat.use-actuator-health", true)
-            ? (group == null ? "" : group)
-            : null;
-      }
-      String path = text(properties, "health-check-url");
-      path = path == null ? text(properties, "health-check-path") : path;
-      if (path == null) {
-        return "";
-      }
-      String base =
-          properties.bind("management.endpoints.web.base-path", String.class).orElse("/actuator");
-      Matcher health =
-          Pattern.compile(
-                  ".*" + Pattern.quote(base.replaceAll("/$", "")) + "/health(?:/([\\w-]+))?")
-              .matcher(path);
-      return health.matches() ? Objects.requireNonNullElse(health.group(1), "") : null;
     }
 
     @Override
@@ -173,14 +143,6 @@ enum KnownClient {
     return map(properties, "metadata").get("zone");
   }
 
-  /**
-   * Returns the health group that the registry checks before it lists the application: an empty
-   * text for the whole health, and {@code null} for none.
-   */
-  @Nullable String healthGroup(Binder properties) {
-    return null;
-  }
-
   /** Returns a property that is set and hides instances of a service from this caller. */
   @Nullable String filterProperty(Binder properties) {
     return null;
@@ -198,14 +160,20 @@ enum KnownClient {
 
   /** Returns whether the application looks services up through this client. */
   final boolean looksUp(BeanFactory beans) {
-    String name = name().toLowerCase(Locale.ROOT);
-    return beans.containsBean(name + "DiscoveryClient")
-        || beans.containsBean(name + "ReactiveDiscoveryClient");
+    return beans.containsBean(id() + "DiscoveryClient")
+        || beans.containsBean(id() + "ReactiveDiscoveryClient");
   }
 
-  /** Returns the value of {@code registered-in}; {@code null} if all callers see the same. */
-  final @Nullable String selectableAs() {
-    return this == CONSUL || this == NACOS ? name().toLowerCase(Locale.ROOT) : null;
+  /** Returns whether the registry answers each caller differently. */
+  final boolean selects() {
+    return this == CONSUL || this == NACOS;
+  }
+
+  /**
+   * Returns the value of {@code registered-in}, with which the names of the client's beans begin.
+   */
+  final String id() {
+    return name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns whether a property gives the client this host. */

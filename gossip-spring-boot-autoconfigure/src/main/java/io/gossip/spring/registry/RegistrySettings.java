@@ -22,8 +22,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * The defaults that come from the properties of other registries' clients: whether the application
- * is registered, under which name, in which zone, and which health decides whether it is called.
- * Properties below {@code gossip} have priority. Needs no class of Spring Cloud.
+ * is registered, under which name, and in which zone. Properties below {@code gossip} have
+ * priority. Needs no class of Spring Cloud.
  */
 public final class RegistrySettings implements InitializingBean {
 
@@ -41,7 +41,7 @@ public final class RegistrySettings implements InitializingBean {
         Arrays.stream(KnownClient.values()).filter(each -> beans.containsBean(each.bean)).toList();
     this.selecting =
         Arrays.stream(KnownClient.values())
-            .filter(each -> each.selectableAs() != null && each.looksUp(beans))
+            .filter(each -> each.selects() && each.looksUp(beans))
             .findFirst()
             .orElse(null);
     this.environment = environment;
@@ -69,17 +69,18 @@ public final class RegistrySettings implements InitializingBean {
     }
     String healthFilter = first(client -> client.healthFilterProperty(properties()));
     if (healthFilter != null) {
-      log.info(
-          "{} keeps calls away from an unhealthy instance only while caller and instance use that"
-              + " registry. Before either leaves it, set gossip.status.health-group in the services"
-              + " that this application calls",
-          healthFilter);
+      log.atLevel(isSet("gossip.status.health-group") ? Level.INFO : Level.WARN)
+          .log(
+              "{} keeps calls away from an unhealthy instance only while caller and instance use that"
+                  + " registry. Before either leaves it, set gossip.status.health-group in the services"
+                  + " that this application calls",
+              healthFilter);
     }
   }
 
   /** Returns the registry that selects instances for this application, if any. */
   public @Nullable String selectingRegistry() {
-    return selecting == null ? null : selecting.selectableAs();
+    return selecting == null ? null : selecting.id();
   }
 
   /** Returns whether this application asks that registry for a part, such as a tag. */
@@ -87,9 +88,9 @@ public final class RegistrySettings implements InitializingBean {
     return selecting != null && selecting.wantsPart(properties());
   }
 
-  /** Returns the registry in which callers can select this application's instance, if any. */
-  @Nullable String selectableIn() {
-    return first(client -> client.registers(properties()) ? client.selectableAs() : null);
+  /** Returns the registry in which this application is registered, if any. */
+  @Nullable String registeredIn() {
+    return first(client -> client.registers(properties()) ? client.id() : null);
   }
 
   /** Returns these properties with the inherited values in place of those that are not set. */
@@ -114,13 +115,6 @@ public final class RegistrySettings implements InitializingBean {
         own.initialStatus());
   }
 
-  /** Returns the inherited health group: an empty text for the whole health, or {@code null}. */
-  public @Nullable String healthGroup() {
-    return isSet("gossip.status.health-group")
-        ? null
-        : first(client -> client.healthGroup(properties()));
-  }
-
   /** Returns the properties to set so that nothing of this depends on the other clients. */
   List<String> replacements() {
     List<String> properties = new ArrayList<>();
@@ -134,9 +128,6 @@ public final class RegistrySettings implements InitializingBean {
     }
     if (zone != null) {
       properties.add("gossip.instance.zone=" + zone);
-    }
-    if (healthGroup() != null) {
-      properties.add("gossip.status.health-group");
     }
     return properties;
   }

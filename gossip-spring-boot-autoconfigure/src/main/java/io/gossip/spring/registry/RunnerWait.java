@@ -31,9 +31,7 @@ public final class RunnerWait {
 
   /** Begins the wait, because another registry lists the application now. */
   synchronized void begin() {
-    // Consul's health check includes the readiness, so with that check Consul waits as well.
-    boolean isLimited =
-        !settings.isSet("gossip.status.readiness") && settings.healthGroup() == null;
+    boolean isLimited = !settings.isSet("gossip.status.readiness");
     if (isLimited && service.awaitsReadiness() && timer.start()) {
       timer.after(this::giveUp, LIMIT);
     }

@@ -16,7 +16,7 @@ public enum Avoidance {
   NO_WEIGHT,
   /** It is the caller itself, which does not want to call itself. */
   SELF,
-  /** It is registered in Consul or Nacos, which does not list it for this caller. */
+  /** Another registry or discovery client selects for this caller, and does not list it. */
   UNLISTED,
   /** Calls of this application could not reach it lately. */
   QUARANTINED,

@@ -8,7 +8,6 @@ import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipServiceRegistryAutoConfiguration;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.lifecycle.LocalService;
-import io.gossip.spring.registry.RegistrySettings;
 import io.gossip.spring.service.GossipInstance;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -245,21 +244,11 @@ class InheritedSettingsTest {
         });
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "true, /actuator/health, ''",
-    "true, /shop/actuator/health/readiness, readiness",
-    "true, /own/health/live, ",
-    "false, /actuator/health, "
-  })
-  void theHealthThatConsulChecksCountsIfCallersAskForPassingInstances(
-      boolean passing, String path, @Nullable String group) {
-    run(
-        CONSUL,
-        context ->
-            assertThat(context.getBean(RegistrySettings.class).healthGroup()).isEqualTo(group),
-        "spring.cloud.consul.discovery.query-passing=" + passing,
-        "spring.cloud.consul.discovery.health-check-path=" + path);
+  @Test
+  void aCallerThatAsksConsulForPassingInstancesIsToldWhatReplacesThat(CapturedOutput output) {
+    run(CONSUL, context -> {}, "spring.cloud.consul.discovery.query-passing=true");
+
+    assertThat(output).contains("set gossip.status.health-group in the services that this");
   }
 
   @Test

@@ -137,7 +137,7 @@ class OtherInstancesTest {
   void theAddressOfADepartedMemberIsAlsoTriedIfOnlyTheDiscoveryClientAsks() {
     eureka.addInstances("10.0.0.1:81");
     view.set(departed(A));
-    List<ServiceInstance> listed = others.askInstances(List.of(eureka), "stock", false);
+    List<ServiceInstance> listed = others.askInstances(List.of(eureka), "stock", false).instances();
     assertThat(others.unknownToMembers("stock", listed)).isEmpty();
 
     listening.add(new WebAddress("10.0.0.1", 81));

@@ -21,7 +21,7 @@ class RegistryFilterTest {
         instance("10.0.0.2", Map.of("registered-in", "consul", "registered-at", "two:80"));
     List<ServiceInstance> members = List.of(listed, byName, instance("10.0.0.3", IN_CONSUL));
 
-    assertThat(filter.apply(members, List.of(instance("10.0.0.1"), instance("two"))))
+    assertThat(filter.apply(members, recent(instance("10.0.0.1"), instance("two"))))
         .containsExactly(listed, byName);
   }
 
@@ -30,14 +30,15 @@ class RegistryFilterTest {
     ServiceInstance member = instance("10.0.0.1", IN_CONSUL);
     ServiceInstance atAgent = new DefaultServiceInstance("10.0.0.1", "stock", "agent", 80, false);
 
-    assertThat(filter.apply(List.of(member), List.of(atAgent))).containsExactly(member);
+    assertThat(filter.apply(List.of(member), recent(atAgent))).containsExactly(member);
   }
 
   @Test
   void anOldAnswerSelectsOnlyForACallerThatWantsAPart() {
-    assertThat(filter.selectsBy(true)).isTrue();
-    assertThat(filter.selectsBy(false)).isFalse();
-    assertThat(new RegistryFilter("consul", true).selectsBy(false)).isTrue();
+    List<ServiceInstance> members = List.of(instance("10.0.0.1", IN_CONSUL));
+
+    assertThat(filter.apply(members, Listing.NONE)).isEqualTo(members);
+    assertThat(new RegistryFilter("consul", true).apply(members, Listing.NONE)).isEmpty();
   }
 
   @Test
@@ -45,18 +46,22 @@ class RegistryFilterTest {
     List<ServiceInstance> members =
         List.of(instance("10.0.0.1"), instance("10.0.0.2", Map.of("registered-in", "nacos")));
 
-    assertThat(filter.apply(members, List.of())).isEqualTo(members);
+    assertThat(filter.apply(members, recent())).isEqualTo(members);
   }
 
   @Test
   void theResultIsMadeAgainOnlyWhenAListChanges() {
     List<ServiceInstance> members = List.of(instance("10.0.0.1", IN_CONSUL));
-    List<ServiceInstance> listed = List.of(instance("10.0.0.1"));
+    Listing listed = recent(instance("10.0.0.1"));
 
     List<ServiceInstance> first = filter.cached("stock", members, listed);
 
     assertThat(filter.cached("stock", members, listed)).isSameAs(first).hasSize(1);
-    assertThat(filter.cached("stock", members, List.of())).isEmpty();
+    assertThat(filter.cached("stock", members, recent())).isEmpty();
+  }
+
+  private static Listing recent(ServiceInstance... instances) {
+    return new Listing(List.of(instances), Listing.Selects.NO_MEMBER, true);
   }
 
   private static ServiceInstance instance(String host) {

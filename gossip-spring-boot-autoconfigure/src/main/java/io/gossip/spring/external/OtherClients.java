@@ -1,0 +1,135 @@
+package io.gossip.spring.external;
+
+import io.gossip.spring.external.Listing.Selects;
+import io.gossip.spring.external.RegistryClient.Answer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Asks the application's other discovery clients in their order, as Spring Cloud does, but with a
+ * limit on the wait. Thread-safe.
+ */
+public final class OtherClients {
+
+  /** The packages of the clients that come with registries. */
+  private static final List<String> LIBRARIES =
+      List.of("org.springframework.cloud.", "com.alibaba.cloud.");
+
+  private final Runnable beforeRequest;
+  private final int clusterOrder;
+  private final Map<DiscoveryClient, RegistryClient> clients = new ConcurrentHashMap<>();
+
+  /**
+   * Creates it without asking.
+   *
+   * @param beforeRequest runs before each request, and may delay it
+   * @param clusterOrder the order of the cluster's own client
+   */
+  public OtherClients(Runnable beforeRequest, int clusterOrder) {
+    this.clusterOrder = clusterOrder;
+    this.beforeRequest = beforeRequest;
+  }
+
+  /** Returns whether a client answers from the properties, and so at once. */
+  public static boolean isStaticList(DiscoveryClient client) {
+    return client instanceof SimpleDiscoveryClient
+        || (client instanceof ReactiveRegistry reactive && reactive.isStaticList());
+  }
+
+  /** Returns whether a blocking or reactive client is not one of Spring Cloud's. */
+  public static boolean isOwn(Object client) {
+    Object target = client instanceof ReactiveRegistry reactive ? reactive.client() : client;
+    return LIBRARIES.stream().noneMatch(ClassUtils.getUserClass(target).getName()::startsWith);
+  }
+
+  /**
+   * Asks for the instances of a service. A client that hangs or fails gives its last answer.
+   *
+   * @param hasOthers whether the caller has instances from elsewhere, and so waits only briefly
+   * @param failures gets the failures of the clients
+   */
+  Listing instances(
+      List<DiscoveryClient> asked,
+      String serviceId,
+      boolean hasOthers,
+      List<RuntimeException> failures) {
+    return first(asked, serviceId, each -> values(each.instances(serviceId, hasOthers), failures));
+  }
+
+  /** Returns the same from the last answers, without asking. */
+  Listing lastInstances(List<DiscoveryClient> asked, String serviceId) {
+    return first(asked, serviceId, each -> each.lastInstances(serviceId));
+  }
+
+  /** Asks all of these clients for the names of their services, as {@link #instances} does. */
+  List<String> services(
+      List<DiscoveryClient> asked, boolean hasOthers, List<RuntimeException> failures) {
+    List<String> names = new ArrayList<>();
+    for (DiscoveryClient each : asked) {
+      names.addAll(
+          isStaticList(each)
+              ? each.getServices()
+              : values(client(each).services(hasOthers || !names.isEmpty()), failures));
+    }
+    return names;
+  }
+
+  /** Returns the last answers for all services that were asked for within this time. */
+  Stream<ServiceInstance> instancesAskedWithin(Duration time) {
+    return clients.values().stream().flatMap(each -> each.instancesAskedWithin(time).stream());
+  }
+
+  void close() {
+    clients.values().forEach(RegistryClient::close);
+  }
+
+  private Listing first(
+      List<DiscoveryClient> asked,
+      String serviceId,
+      Function<RegistryClient, List<ServiceInstance>> read) {
+    int registries = 0;
+    int recent = 0;
+    for (DiscoveryClient each : asked) {
+      List<ServiceInstance> found;
+      if (isStaticList(each)) {
+        found = List.copyOf(each.getInstances(serviceId));
+      } else {
+        found = read.apply(client(each));
+        registries++;
+        recent += client(each).hasRecentAnswer(serviceId) ? 1 : 0;
+      }
+      if (!found.isEmpty()) {
+        return new Listing(found, selects(each), recent > 0 && recent == registries);
+      }
+    }
+    return new Listing(List.of(), Selects.NO_MEMBER, recent > 0 && recent == registries);
+  }
+
+  private Selects selects(DiscoveryClient client) {
+    if (!isStaticList(client) && !isOwn(client)) {
+      return Selects.NO_MEMBER;
+    }
+    return client.getOrder() < clusterOrder ? Selects.ALL_MEMBERS : Selects.REGISTERED_MEMBERS;
+  }
+
+  private static <T> List<T> values(Answer<T> answer, List<RuntimeException> failures) {
+    if (answer.failure() != null) {
+      failures.add(answer.failure());
+    }
+    return answer.values();
+  }
+
+  private RegistryClient client(DiscoveryClient registry) {
+    return clients.computeIfAbsent(
+        registry, key -> new RegistryClient(key, beforeRequest, System::nanoTime));
+  }
+}
