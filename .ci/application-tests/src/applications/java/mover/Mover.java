@@ -1,5 +1,6 @@
 package mover;
 
+import io.gossip.spring.service.GossipServices;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,6 +90,16 @@ public class Mover {
     String instances(@PathVariable String service) {
       return discovery.getInstances(service).stream()
           .map(instance -> instance.getUri() + " " + new TreeMap<>(instance.getMetadata()))
+          .collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the addresses of the members that are UP, whatever other registries say. */
+    @GetMapping("/up-members")
+    String upMembers() {
+      GossipServices services = context.getBean(GossipServices.class);
+      return services.names().stream()
+          .flatMap(name -> services.instances(name).stream())
+          .map(instance -> instance.service().uri().toString())
           .collect(Collectors.joining("\n"));
     }
 

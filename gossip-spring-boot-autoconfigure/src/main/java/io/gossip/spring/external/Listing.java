@@ -1,6 +1,7 @@
 package io.gossip.spring.external;
 
 import java.util.List;
+import java.util.Map;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
@@ -14,6 +15,13 @@ public record Listing(List<ServiceInstance> instances, Selects selects, boolean 
 
   /** No client has answered. */
   public static final Listing NONE = new Listing(List.of(), Selects.NO_MEMBER, false);
+
+  /** Returns whether the metadata say so. ZooKeeper lists such instances as well. */
+  static boolean isOutOfService(ServiceInstance instance) {
+    Map<String, String> metadata = instance.getMetadata();
+    String status = metadata == null ? null : metadata.get("instance_status");
+    return status != null && !status.equalsIgnoreCase("UP");
+  }
 
   /** The members among which a client selects. */
   public enum Selects {

@@ -185,21 +185,11 @@ public final class OtherInstances {
     if (members.isRevoked(instance)) {
       return Avoidance.REVOKED;
     }
-    if (isOutOfService(instance)) {
+    if (Listing.isOutOfService(instance)) {
       return Avoidance.NOT_UP;
     }
     WebAddress address = WebAddress.of(instance);
     Identity departed = members.current().departed(address);
     return departed != null && closed.isClosedSince(address, departed) ? Avoidance.DEPARTED : null;
-  }
-
-  /**
-   * Returns whether the metadata say that an instance is out of service. ZooKeeper lists such
-   * instances as well.
-   */
-  private static boolean isOutOfService(ServiceInstance instance) {
-    Map<String, String> metadata = instance.getMetadata();
-    String status = metadata == null ? null : metadata.get("instance_status");
-    return status != null && !status.equalsIgnoreCase("UP");
   }
 }

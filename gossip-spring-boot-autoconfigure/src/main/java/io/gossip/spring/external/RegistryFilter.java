@@ -65,7 +65,8 @@ public final class RegistryFilter {
     if (!selects(listing)) {
       return members;
     }
-    List<ServiceInstance> listed = listing.instances();
+    List<ServiceInstance> listed =
+        listing.instances().stream().filter(each -> !Listing.isOutOfService(each)).toList();
     Set<WebAddress> addresses = listed.stream().map(WebAddress::of).collect(Collectors.toSet());
     Set<String> ids =
         listed.stream()

@@ -75,6 +75,17 @@ enum KnownClient {
     int port(Binder properties, int registered) {
       return properties.bind(prefix + "instance-ssl-port", Integer.class).orElse(registered);
     }
+
+    @Override
+    @Nullable String filterProperty(Binder properties) {
+      if (text(properties, "root") != null) {
+        return prefix + "root";
+      }
+      String aliases = "spring.cloud.zookeeper.dependencies";
+      return properties.bind(aliases, Bindable.mapOf(String.class, Object.class)).isBound()
+          ? aliases
+          : null;
+    }
   },
 
   NACOS("nacosServiceRegistry", "spring.cloud.nacos.discovery.") {
@@ -166,7 +177,7 @@ enum KnownClient {
 
   /** Returns whether the registry answers each caller differently. */
   final boolean selects() {
-    return this == CONSUL || this == NACOS;
+    return this != EUREKA;
   }
 
   /**
