@@ -210,7 +210,7 @@ public final class Inheritance {
     }
     metadata.remove("instance_status"); // ZooKeeper's; the member has a status of its own
     metadata.remove(ServiceRecord.REGISTERED_AT);
-    String registry = settings.registeredIn();
+    String registry = settings.registeredIn(own.serviceId());
     if (registry != null) {
       metadata.put(ServiceRecord.REGISTERED_IN, registry);
     }

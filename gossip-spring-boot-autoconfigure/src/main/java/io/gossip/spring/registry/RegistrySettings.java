@@ -88,9 +88,14 @@ public final class RegistrySettings implements InitializingBean {
     return selecting != null && selecting.wantsPart(properties());
   }
 
-  /** Returns the registry in which this application is registered, if any. */
-  @Nullable String registeredIn() {
-    return first(client -> client.registers(properties()) ? client.id() : null);
+  /** Returns the registry in which this application is registered under this name, if any. */
+  @Nullable String registeredIn(String serviceId) {
+    return first(
+        client ->
+            client.registers(properties())
+                    && serviceId.equalsIgnoreCase(client.serviceName(properties(), application()))
+                ? client.id()
+                : null);
   }
 
   /** Returns these properties with the inherited values in place of those that are not set. */
@@ -188,9 +193,13 @@ public final class RegistrySettings implements InitializingBean {
     if (clients.isEmpty() || isSet("gossip.instance.service-id")) {
       return null;
     }
-    String application = environment.getProperty("spring.application.name", "application");
+    String application = application();
     String name = first(client -> client.serviceName(properties(), application));
     return application.equalsIgnoreCase(name) ? null : name;
+  }
+
+  private String application() {
+    return environment.getProperty("spring.application.name", "application");
   }
 
   /** Returns the inherited zone. One that a member cannot have stays among the metadata. */

@@ -53,8 +53,8 @@ public record ServiceRecord(
   public static final String REGISTERED_AT = "registered-at";
 
   /**
-   * Metadata entry with the name of the instance's other registry: {@code eureka}, {@code consul},
-   * {@code zookeeper} or {@code nacos}.
+   * Metadata entry with the other registry that has the instance under the same name: {@code
+   * eureka}, {@code consul}, {@code zookeeper} or {@code nacos}.
    */
   public static final String REGISTERED_IN = "registered-in";
 

@@ -85,6 +85,18 @@ class InheritedSettingsTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"Books-Svc, true", "books, false"})
+  void callersLookForAMemberInConsulOnlyUnderTheNameThatItHasThere(String name, boolean isThere) {
+    run(
+        CONSUL,
+        context ->
+            assertThat(seen(context).getMetadata())
+                .satisfies(all -> assertThat(all.containsKey("registered-in")).isEqualTo(isThere)),
+        "spring.cloud.consul.discovery.service-name=books-svc",
+        "gossip.instance.service-id=" + name);
+  }
+
   @Test
   void propertiesOfTheStarterHavePriorityAndEndTheWarning(CapturedOutput output) {
     client.entry =
