@@ -24,6 +24,22 @@ final class NodeLoop extends SingleThreadIoEventLoop {
   private static final long LOOK_MILLIS = 100;
   private static final int MAX_TURNS = 10;
 
+  /**
+   * The engine reads the system's random source, which BlockHound would fail as a blocking call.
+   * The thread serves no request of the application.
+   */
+  private static final class LoopThread extends FastThreadLocalThread {
+
+    LoopThread(Runnable work, String name) {
+      super(work, name);
+    }
+
+    @Override
+    public boolean permitBlockingCalls() {
+      return true;
+    }
+  }
+
   private final EngineFaults faults;
 
   /**
@@ -49,7 +65,7 @@ final class NodeLoop extends SingleThreadIoEventLoop {
             }
             afterwards.run();
           };
-      Thread thread = new FastThreadLocalThread(work, name);
+      Thread thread = new LoopThread(work, name);
       thread.setDaemon(true);
       return thread;
     };

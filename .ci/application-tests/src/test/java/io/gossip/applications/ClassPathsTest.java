@@ -70,6 +70,26 @@ class ClassPathsTest {
   }
 
   @Test
+  void webFluxWithBlockHound() {
+    Pom pom =
+        ALONE.with(
+            boot("webflux"),
+            boot("webclient"),
+            "io.projectreactor.tools:blockhound:1.0.15.RELEASE");
+    Application watched =
+        Application.compile("watched.Watched", pom)
+            .withJvmOptions("-XX:+AllowRedefinitionToAddDeleteMethods");
+    // Otherwise Spring Cloud reads jars at the first call, also without the starter.
+    String eager = "--spring.cloud.loadbalancer.eager-load.clients=partner";
+    try (ApplicationProcess process = join(watched, "watched", eager)) {
+      process.awaitThat(() -> assertThat(partner.get("/call/watched")).isEqualTo("watched"));
+      process.awaitThat(() -> assertThat(process.get("/call/partner")).isEqualTo("partner"));
+      process.stop();
+      assertThat(process.output()).doesNotContain("at io.gossip.");
+    }
+  }
+
+  @Test
   void gatewayWithWebFlux() {
     routes("webflux");
   }
