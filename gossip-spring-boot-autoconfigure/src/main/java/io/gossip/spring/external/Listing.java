@@ -25,11 +25,11 @@ public record Listing(List<ServiceInstance> instances, Selects selects, boolean 
 
   /** The members among which a client selects. */
   public enum Selects {
-    /** The client of a registry only reports what is registered. */
+    /** None, unless the {@link RegistryFilter} says so: the client belongs to a registry. */
     NO_MEMBER,
-    /** A static list or the application's own client has hidden other registries' instances. */
+    /** Those that are in another registry: the client is a static list or the application's own. */
     REGISTERED_MEMBERS,
-    /** Such a client that is ordered before the cluster replaces whatever else is found. */
+    /** All: such a client is ordered before the cluster's. */
     ALL_MEMBERS
   }
 }

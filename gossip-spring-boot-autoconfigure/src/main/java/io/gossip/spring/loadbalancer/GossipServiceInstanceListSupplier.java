@@ -43,8 +43,10 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
         instances,
         () -> {
           String id = getServiceId();
+          // In this order, or an answer that arrives in between would be missing from the list.
+          boolean isOutdated = instances.areOthersOutdated(id);
           List<ServiceInstance> now = instances.preferred(id, avoidSuspects);
-          if (!now.isEmpty() && !instances.areOthersOutdated(id)) {
+          if (!now.isEmpty() && !isOutdated) {
             return Flux.just(now);
           }
           return instances.hasOthers()
