@@ -1,5 +1,6 @@
 package container;
 
+import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,23 +30,25 @@ public final class Container {
     tomcat.start();
 
     await("the removal");
-    WeakReference<ClassLoader> loader = remove(tomcat);
+    ReferenceQueue<ClassLoader> collected = new ReferenceQueue<>();
+    WeakReference<ClassLoader> loader = new WeakReference<>(remove(tomcat), collected);
     await("the next deployment");
     tomcat.getHost().addChild(war(args[0]));
     // Not earlier: a cache of JDK 17 keeps the class of the last record that was compared.
-    for (int i = 0; i < 5 && loader.get() != null; i++) {
+    for (int i = 0; i < 30 && !loader.refersTo(null); i++) {
       System.gc();
+      collected.remove(1_000); // meanwhile another thread finalizes Netty's allocator
     }
-    System.out.println("classes left: " + (loader.get() != null));
+    System.out.println("classes left: " + !loader.refersTo(null));
     await("the end");
   }
 
-  private static WeakReference<ClassLoader> remove(Tomcat tomcat) throws InterruptedException {
+  private static ClassLoader remove(Tomcat tomcat) throws InterruptedException {
     Context war = (Context) tomcat.getHost().findChild("/shop");
     ClassLoader loader = war.getLoader().getClassLoader();
     tomcat.getHost().removeChild(war);
     System.out.println("threads left: " + threadsOf(loader));
-    return new WeakReference<>(loader);
+    return loader;
   }
 
   private static Context war(String folder) {
