@@ -26,6 +26,9 @@ final class ApplicationProcess implements AutoCloseable {
   /** Only a test that fails waits so long, or one on a machine that is very busy. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+  /** Characters of the log in a failure's message. A larger one can fill the heap of the tests. */
+  private static final int MAX_SHOWN = 200_000;
+
   private static final Pattern WARNING = Pattern.compile("^\\S+ +(WARN|ERROR) ");
 
   private static final HttpClient HTTP =
@@ -166,7 +169,9 @@ final class ApplicationProcess implements AutoCloseable {
                 }
               });
     } catch (ConditionTimeoutException | TerminalFailureException e) {
-      throw new AssertionError("%s\n%s printed:\n%s".formatted(e.getMessage(), name, output()), e);
+      String all = output();
+      String end = all.substring(Math.max(0, all.length() - MAX_SHOWN));
+      throw new AssertionError("%s\n%s printed:\n%s".formatted(e.getMessage(), this, end), e);
     }
   }
 

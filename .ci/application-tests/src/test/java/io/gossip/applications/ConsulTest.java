@@ -169,6 +169,31 @@ class ConsulTest {
   }
 
   @Test
+  void aGatewayMakesRoutesForTheMembersThatHaveATagInConsul() {
+    String locator = "--spring.cloud.gateway.server.webflux.discovery.locator.";
+    Pom pom =
+        Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux"), Pom.cloud("consul-discovery"));
+    try (ApplicationProcess menu = movers.start(mover, "menu", DISCOVERY + "tags=edge");
+        ApplicationProcess gateway =
+            movers.start(
+                Application.compile("empty.Empty", pom),
+                "gateway",
+                locator + "enabled=true",
+                locator
+                    + "include-expression=!tags.?[#this == 'edge'].empty && metadata['weight'] == '1'")) {
+      desk.awaitStarted();
+      gateway.awaitStarted();
+
+      gateway.awaitThat(
+          () ->
+              assertThat(gateway.get("/menu/property/server.port"))
+                  .isEqualTo(Integer.toString(menu.ports().http())));
+      URI hidden = URI.create(gateway.url("/desk/property/server.port"));
+      assertThat(gateway.send(HttpRequest.newBuilder(hidden)).statusCode()).isEqualTo(404);
+    }
+  }
+
+  @Test
   void aConfigServerThatOnlyConsulListsIsFoundInBootstrapMode() {
     Pom pom = Movers.pom(Pom.cloud("consul-discovery"));
     Application configServer =

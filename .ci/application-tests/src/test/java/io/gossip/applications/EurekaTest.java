@@ -113,6 +113,32 @@ class EurekaTest {
   }
 
   @Test
+  void aMemberCanBeCastToEurekasClassEvenBeforeEurekaListsIt() {
+    Application casting = Application.compile("eurekacaller.EurekaCaller", Movers.pom(CLIENT));
+    try (ApplicationProcess early =
+            movers
+                .start(casting, "early", "--eureka.client.registry-fetch-interval-seconds=3600")
+                .awaitStarted();
+        ApplicationProcess late = movers.start(casting, "late");
+        ApplicationProcess maps =
+            movers.start(mover, "maps", "--eureka.instance.health-check-url-path=/well")) {
+      String entry = "member MAPS " + maps.ports().http() + " UP ";
+      late.awaitStarted();
+
+      awaitEntries(early, "maps", entry + maps.url("/actuator/health"));
+      awaitEntries(late, "maps", entry + maps.url("/well"));
+    }
+  }
+
+  private static void awaitEntries(ApplicationProcess caller, String service, String entry) {
+    caller.awaitThat(
+        () -> assertThat(caller.get("/entries/" + service).lines()).containsExactly(entry, entry));
+    assertThat(caller.get("/json/" + service))
+        .contains("\"instanceInfo\":{", "\"weight\":\"1\"")
+        .doesNotContainIgnoringCase("callback");
+  }
+
+  @Test
   void whatEurekaKeepsCallsAwayFromGetsNone() {
     try (ApplicationProcess books =
             movers.start(

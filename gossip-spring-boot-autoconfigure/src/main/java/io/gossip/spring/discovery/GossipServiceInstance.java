@@ -35,6 +35,19 @@ public final class GossipServiceInstance implements ServiceInstance {
   }
 
   /**
+   * Returns the member behind an instance. Beside another registry, use this in place of a cast: a
+   * member that is also registered there has the class of that registry.
+   *
+   * @return {@code null} if no member offers the instance
+   */
+  public static @Nullable GossipServiceInstance of(ServiceInstance instance) {
+    if (instance instanceof GossipServiceInstance member) {
+      return member;
+    }
+    return instance instanceof ListedMember listed ? listed.gossipInstance() : null;
+  }
+
+  /**
    * Returns the metadata of an instance, with the entries that other libraries expect, such as
    * {@code zone}, {@code version} and {@code weight}.
    */

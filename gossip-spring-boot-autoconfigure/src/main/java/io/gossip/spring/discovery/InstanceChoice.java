@@ -29,11 +29,13 @@ final class InstanceChoice {
    * @param members the instances of members that can be called
    * @param ours those of them that no other registry withholds from this caller
    * @param others the instances that only other registries know
+   * @param listed all instances that other registries know
    */
   record Inputs(
       List<ServiceInstance> members,
       List<ServiceInstance> ours,
       OtherInstances.Found others,
+      List<ServiceInstance> listed,
       AvoidedMembers<Identity> quarantined,
       AvoidedMembers<NodeId> damped,
       boolean avoidSuspects) {}
@@ -42,7 +44,7 @@ final class InstanceChoice {
   private final Map<Identity, Avoidance> reasons = new HashMap<>();
   private final List<ServiceInstance> called;
 
-  InstanceChoice(Inputs inputs) {
+  InstanceChoice(Inputs inputs, boolean asksEureka) {
     this.inputs = inputs;
     if (inputs.ours.size() < inputs.members.size()) {
       inputs.members.forEach(each -> reasons.put(identity(each), Avoidance.UNLISTED));
@@ -60,8 +62,8 @@ final class InstanceChoice {
         leaveOut(rest, Avoidance.QUARANTINED, each -> inputs.quarantined.contains(identity(each)));
     rest = leaveOut(rest, Avoidance.CLOSED, closed::contains);
     rest = leaveOut(rest, Avoidance.SUSPECTED, each -> inputs.avoidSuspects && isSuspect(each));
-    called =
-        leaveOut(rest, Avoidance.FLAPPING, each -> inputs.damped.contains(identity(each).id()));
+    rest = leaveOut(rest, Avoidance.FLAPPING, each -> inputs.damped.contains(identity(each).id()));
+    called = ListedMembers.replace(rest, inputs.listed, asksEureka);
   }
 
   /** Returns the instances to call; empty only if the service has none at all. */
@@ -80,6 +82,7 @@ final class InstanceChoice {
     return inputs.members == now.members
         && inputs.ours == now.ours
         && inputs.others == now.others
+        && inputs.listed == now.listed
         && inputs.quarantined == now.quarantined
         && inputs.damped == now.damped
         && inputs.avoidSuspects == now.avoidSuspects;

@@ -1,6 +1,7 @@
 package io.gossip.spring.discovery;
 
 import io.gossip.spring.external.Listing;
+import io.gossip.spring.external.OtherClients;
 import io.gossip.spring.external.OtherInstances;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,11 @@ final class MergingDiscoveryClient extends CompositeDiscoveryClient {
     Listing listing = others.askInstances(registries, serviceId, hasAny);
     List<ServiceInstance> listed = listing.instances();
     List<ServiceInstance> all =
-        new ArrayList<>(adapt.apply(others.selected(members, listing), listed));
+        new ArrayList<>(
+            ListedMembers.replace(
+                adapt.apply(others.selected(members, listing), listed),
+                listed,
+                OtherClients.hasEureka(registries)));
     if (!listed.isEmpty()) {
       all.addAll(others.unknownToMembers(serviceId, listed));
     }

@@ -193,12 +193,13 @@ public final class ServiceInstances {
             ours,
             others == null ? ours : others.selected(serviceId, ours),
             found,
+            others == null ? List.of() : others.lastAnswer(serviceId),
             quarantine == null ? NO_QUARANTINE : quarantine.current(),
             scores == null ? NO_DAMPING : scores.damped(),
             avoidSuspects);
     InstanceChoice choice = chosen.get(serviceId);
     if (choice == null || !choice.isFor(inputs)) {
-      choice = new InstanceChoice(inputs);
+      choice = new InstanceChoice(inputs, others != null && others.hasEureka());
       if (choice.called().isEmpty()) {
         chosen.remove(serviceId);
       } else {
@@ -257,8 +258,7 @@ public final class ServiceInstances {
    * registry, returns an identity that stands for its address.
    */
   public static Identity identity(ServiceInstance instance) {
-    return instance instanceof GossipServiceInstance ours
-        ? ours.instance().member().identity()
-        : WebAddress.of(instance).identity();
+    GossipServiceInstance ours = GossipServiceInstance.of(instance);
+    return ours != null ? ours.instance().member().identity() : WebAddress.of(instance).identity();
   }
 }

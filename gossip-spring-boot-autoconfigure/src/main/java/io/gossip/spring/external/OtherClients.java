@@ -47,8 +47,18 @@ public final class OtherClients {
 
   /** Returns whether a blocking or reactive client is not one of Spring Cloud's. */
   public static boolean isOwn(Object client) {
+    return LIBRARIES.stream().noneMatch(className(client)::startsWith);
+  }
+
+  /** Returns whether one of these clients is Eureka's. */
+  public static boolean hasEureka(List<DiscoveryClient> clients) {
+    return clients.stream()
+        .anyMatch(each -> className(each).startsWith("org.springframework.cloud.netflix.eureka."));
+  }
+
+  private static String className(Object client) {
     Object target = client instanceof ReactiveRegistry reactive ? reactive.client() : client;
-    return LIBRARIES.stream().noneMatch(ClassUtils.getUserClass(target).getName()::startsWith);
+    return ClassUtils.getUserClass(target).getName();
   }
 
   /**

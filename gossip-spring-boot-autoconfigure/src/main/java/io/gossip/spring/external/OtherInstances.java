@@ -84,6 +84,16 @@ public final class OtherInstances {
     return filter.apply(ours, listing);
   }
 
+  /** Returns all instances of the last answer, members too; the same object until they change. */
+  public List<ServiceInstance> lastAnswer(String serviceId) {
+    return registries.answer(serviceId).instances();
+  }
+
+  /** Returns whether Eureka is among the registries. */
+  public boolean hasEureka() {
+    return registries.hasEureka();
+  }
+
   /** Returns the names of the services that are called. */
   public Set<String> calledServices() {
     return registries.answers().keySet();

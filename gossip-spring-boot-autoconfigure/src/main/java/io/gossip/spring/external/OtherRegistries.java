@@ -77,6 +77,10 @@ public final class OtherRegistries implements DisposableBean {
     return !registries().isEmpty();
   }
 
+  boolean hasEureka() {
+    return OtherClients.hasEureka(registries());
+  }
+
   private List<DiscoveryClient> registries() {
     List<DiscoveryClient> known = registries;
     if (known == null) {
@@ -276,6 +280,7 @@ public final class OtherRegistries implements DisposableBean {
                 List.<Object>of(
                     String.valueOf(each.getInstanceId()),
                     each.getUri(),
+                    each.toString(), // has what the class adds, such as Consul's tags
                     Objects.requireNonNullElse(each.getMetadata(), Map.of())))
         .toList();
   }

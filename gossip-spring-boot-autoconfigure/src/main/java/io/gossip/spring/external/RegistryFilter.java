@@ -3,10 +3,7 @@ package io.gossip.spring.external;
 import io.gossip.spring.service.ServiceRecord;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -65,21 +62,11 @@ public final class RegistryFilter {
     if (!selects(listing)) {
       return members;
     }
-    List<ServiceInstance> listed =
-        listing.instances().stream().filter(each -> !Listing.isOutOfService(each)).toList();
-    Set<WebAddress> addresses = listed.stream().map(WebAddress::of).collect(Collectors.toSet());
-    Set<String> ids =
-        listed.stream()
-            .map(ServiceInstance::getInstanceId)
-            .filter(Objects::nonNull)
-            .collect(Collectors.toSet());
+    ListedInstances listed =
+        new ListedInstances(
+            listing.instances().stream().filter(each -> !Listing.isOutOfService(each)).toList());
     return members.stream()
-        .filter(
-            each ->
-                !mustBeListed(each, listing)
-                    || ids.contains(each.getInstanceId())
-                    || addresses.contains(WebAddress.of(each))
-                    || otherAddresses(each).stream().anyMatch(addresses::contains))
+        .filter(each -> !mustBeListed(each, listing) || listed.find(each) != null)
         .toList();
   }
 
@@ -96,20 +83,11 @@ public final class RegistryFilter {
   }
 
   private boolean mustBeListed(ServiceInstance member, Listing listing) {
-    String registeredIn = metadata(member, ServiceRecord.REGISTERED_IN);
+    String registeredIn = ListedInstances.registryOf(member);
     return switch (listing.selects()) {
       case ALL_MEMBERS -> true;
       case REGISTERED_MEMBERS -> !registeredIn.isEmpty();
       case NO_MEMBER -> registeredIn.equals(registry);
     };
-  }
-
-  private static List<WebAddress> otherAddresses(ServiceInstance member) {
-    return WebAddress.parseAll(List.of(metadata(member, ServiceRecord.REGISTERED_AT).split(",")));
-  }
-
-  private static String metadata(ServiceInstance member, String key) {
-    Map<String, String> metadata = member.getMetadata();
-    return metadata == null ? "" : metadata.getOrDefault(key, "");
   }
 }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 
 /**
@@ -84,7 +85,11 @@ record CacheBypass(LoadBalancerCacheManager manager) implements LoadBalancerCach
 
     private static boolean hasClusterInstances(@Nullable Object value) {
       return value instanceof Collection<?> list
-          && list.stream().anyMatch(GossipServiceInstance.class::isInstance);
+          && list.stream()
+              .anyMatch(
+                  each ->
+                      each instanceof ServiceInstance instance
+                          && GossipServiceInstance.of(instance) != null);
     }
   }
 }

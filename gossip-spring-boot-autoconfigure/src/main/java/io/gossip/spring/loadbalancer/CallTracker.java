@@ -126,12 +126,14 @@ public final class CallTracker
   }
 
   private ServiceInstance unwrap(ServiceInstance instance) {
-    if (!(instance instanceof GossipServiceInstance)) {
-      for (GossipInstance member : services.peek().instances(service(instance))) {
-        if (member.service().port() == instance.getPort()
-            && member.service().uriHost().equals(instance.getHost())) {
-          return new GossipServiceInstance(member);
-        }
+    GossipServiceInstance ours = GossipServiceInstance.of(instance);
+    if (ours != null) {
+      return ours;
+    }
+    for (GossipInstance member : services.peek().instances(service(instance))) {
+      if (member.service().port() == instance.getPort()
+          && member.service().uriHost().equals(instance.getHost())) {
+        return new GossipServiceInstance(member);
       }
     }
     return instance;

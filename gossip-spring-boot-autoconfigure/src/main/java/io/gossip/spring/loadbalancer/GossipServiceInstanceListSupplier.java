@@ -59,6 +59,6 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
 
   /** Removes instances of the cluster, which a cache may have kept after they were gone. */
   private List<ServiceInstance> withoutClusterInstances(List<ServiceInstance> found) {
-    return found.stream().filter(each -> !(each instanceof GossipServiceInstance)).toList();
+    return found.stream().filter(each -> GossipServiceInstance.of(each) == null).toList();
   }
 }

@@ -51,7 +51,8 @@ final class WithoutRevoked extends DelegatingServiceInstanceListSupplier {
   }
 
   private boolean isRevoked(ServiceInstance instance) {
-    if (!(instance instanceof GossipServiceInstance ours)) {
+    GossipServiceInstance ours = GossipServiceInstance.of(instance);
+    if (ours == null) {
       return members.isRevoked(instance);
     }
     Member listed = ours.instance().member(); // it may have another certificate by now
