@@ -2,6 +2,7 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.admin.AdminWiring;
 import io.gossip.spring.discovery.GossipDiscoveryClient;
 import io.gossip.spring.discovery.HeartbeatPublisher;
 import io.gossip.spring.discovery.ServiceInstances;
@@ -25,8 +26,7 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration(
     after = GossipAutoConfiguration.class,
     before = {SimpleDiscoveryClientAutoConfiguration.class, CommonsClientAutoConfiguration.class},
-    beforeName =
-        "de.codecentric.boot.admin.server.cloud.config.AdminServerDiscoveryAutoConfiguration")
+    beforeName = AdminWiring.CONFIGURATION)
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnDiscoveryEnabled
@@ -45,6 +45,15 @@ public final class GossipDiscoveryClientAutoConfiguration {
         ServiceInstances instances, GossipProperties properties) {
       GossipProperties.Discovery discovery = properties.discovery();
       return new GossipDiscoveryClient(instances, discovery.includeSuspect(), discovery.order());
+    }
+
+    @Bean
+    @ConditionalOnClass(name = AdminWiring.CONFIGURATION)
+    @ConditionalOnBooleanProperty(
+        name = "gossip.discovery.heartbeat.enabled",
+        matchIfMissing = true)
+    static AdminWiring gossipAdminWiring() {
+      return new AdminWiring();
     }
 
     @Bean

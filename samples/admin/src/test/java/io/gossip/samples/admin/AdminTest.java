@@ -28,6 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -125,8 +126,12 @@ class AdminTest {
 
   @Test
   @Order(4)
-  void aKilledInstanceIsDroppedAtOnce() throws Exception {
+  void aKilledInstanceIsFoundOfflineAndThenDropped() throws Exception {
     shop.destroyForcibly(); // SIGKILL: it cannot tell other members
+    await().atMost(TIMEOUT).until(() -> "OFFLINE".equals(statusOf("shop")));
+    assertThat(admin.getBean(DiscoveryClient.class).getInstances("shop")).isEmpty();
+    assertThat(Objects.requireNonNull(instance("shop")).at("/registration/metadata").toString())
+        .contains("gossip.unavailable");
     Duration took = untilGone("shop");
     log.info("A killed instance was gone from Spring Boot Admin after {} ms", took.toMillis());
     assertThat(statusOf("stock")).isEqualTo("UP");
@@ -139,6 +144,7 @@ class AdminTest {
     closing.start();
     Duration took = untilGone("stock");
     log.info("A stopping instance was gone from Spring Boot Admin after {} ms", took.toMillis());
+    assertThat(get(uri("/instances/events")).toString()).containsOnlyOnce("\"OFFLINE\"");
     closing.join();
   }
 
