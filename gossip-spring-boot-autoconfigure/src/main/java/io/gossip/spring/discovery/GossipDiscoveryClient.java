@@ -1,12 +1,14 @@
 package io.gossip.spring.discovery;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /**
  * Spring Cloud's discovery client for the services of the cluster. It reads this node's view, so it
- * never sends a request. It waits only briefly at the start, until the node has joined.
+ * never sends a request. It waits only briefly at the start, until the node has joined. The caller
+ * may change the lists that it gets.
  */
 public final class GossipDiscoveryClient implements DiscoveryClient {
 
@@ -34,13 +36,14 @@ public final class GossipDiscoveryClient implements DiscoveryClient {
   @Override
   public List<ServiceInstance> getInstances(String serviceId) {
     instances.awaitCluster();
-    return includeSuspect ? instances.all(serviceId) : instances.unsuspected(serviceId);
+    return new ArrayList<>(
+        includeSuspect ? instances.all(serviceId) : instances.unsuspected(serviceId));
   }
 
   @Override
   public List<String> getServices() {
     instances.awaitCluster();
-    return instances.names();
+    return new ArrayList<>(instances.names());
   }
 
   @Override

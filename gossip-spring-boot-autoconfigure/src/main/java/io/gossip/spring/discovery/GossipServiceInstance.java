@@ -19,18 +19,21 @@ public final class GossipServiceInstance implements ServiceInstance {
 
   private final GossipInstance instance;
   private final String serviceId;
+  private final String host;
   private final URI uri;
   private final Map<String, String> metadata;
 
   /** Creates the Spring Cloud form of an instance. */
   public GossipServiceInstance(GossipInstance instance) {
-    this(instance, instance.service().serviceId());
+    this(instance, instance.service().serviceId(), instance.service().uriHost());
   }
 
-  private GossipServiceInstance(GossipInstance instance, String serviceId) {
+  private GossipServiceInstance(GossipInstance instance, String serviceId, String host) {
     this.serviceId = serviceId;
+    this.host = host;
     this.instance = instance;
-    this.uri = instance.service().uri();
+    this.uri =
+        URI.create(instance.service().scheme() + "://" + host + ":" + instance.service().port());
     this.metadata = Collections.unmodifiableMap(metadata(instance));
   }
 
@@ -86,7 +89,13 @@ public final class GossipServiceInstance implements ServiceInstance {
 
   /** Returns this instance with another spelling of its service id. */
   GossipServiceInstance withServiceId(String spelling) {
-    return new GossipServiceInstance(instance, spelling);
+    return new GossipServiceInstance(instance, spelling, host);
+  }
+
+  /** Returns this instance at the host that it has in another registry. */
+  GossipServiceInstance atRegisteredHost() {
+    String registered = instance.service().registeredHost();
+    return registered == null ? this : new GossipServiceInstance(instance, serviceId, registered);
   }
 
   NodeId memberId() {
@@ -105,7 +114,7 @@ public final class GossipServiceInstance implements ServiceInstance {
 
   @Override
   public String getHost() {
-    return instance.service().uriHost();
+    return host;
   }
 
   @Override

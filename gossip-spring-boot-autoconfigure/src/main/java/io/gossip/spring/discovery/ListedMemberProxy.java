@@ -3,11 +3,14 @@ package io.gossip.spring.discovery;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +40,17 @@ final class ListedMemberProxy implements InvocationHandler {
   private static final CallbackFilter PUBLIC_METHODS =
       method -> Modifier.isPublic(method.getModifiers()) ? 0 : 1;
 
+  /** With these, load balancers replace an address in the classes of Consul and Nacos. */
+  private static final Set<String> SETTERS =
+      Set.of(
+          "setServiceId",
+          "setInstanceId",
+          "setHost",
+          "setPort",
+          "setSecure",
+          "setUri",
+          "setMetadata");
+
   private static final SpringObjenesis OBJECTS = new SpringObjenesis();
 
   /** Spring's {@code ProxyFactory} would look the subclass up anew for each instance. */
@@ -46,13 +60,13 @@ final class ListedMemberProxy implements InvocationHandler {
   private final GossipServiceInstance member;
   private final ServiceInstance entry;
 
-  /** Can be changed, as the metadata of the registries' classes can. */
-  private final Map<String, String> metadata;
+  /** What the application has set, by property. The entry stays as the registry has listed it. */
+  private final Map<String, Object> changes = new ConcurrentHashMap<>();
 
   private ListedMemberProxy(GossipServiceInstance member, ServiceInstance entry) {
     this.member = member;
     this.entry = entry;
-    this.metadata = Collections.synchronizedMap(new TreeMap<>(member.getMetadata()));
+    changes.put("Metadata", Collections.synchronizedMap(new HashMap<>(member.getMetadata())));
   }
 
   /**
@@ -117,18 +131,42 @@ final class ListedMemberProxy implements InvocationHandler {
     if (AopUtils.isEqualsMethod(method)) {
       return all[0] instanceof ListedMember other && member.equals(other.gossipInstance());
     }
-    return switch (all.length == 0 ? method.getName() : "") {
+    String name = method.getName();
+    if (all.length == 1 && all[0] != null && SETTERS.contains(name)) {
+      set(name.substring("set".length()), all[0]);
+      return null;
+    }
+    return switch (all.length == 0 ? name : "") {
       case "gossipInstance" -> member;
-      case "getInstanceId" -> member.getInstanceId();
-      case "getHost" -> member.getHost();
-      case "getPort" -> member.getPort();
-      case "isSecure" -> member.isSecure();
-      case "getScheme" -> member.getScheme();
-      case "getUri" -> member.getUri();
-      case "getMetadata" -> metadata;
+      case "getServiceId" -> changes.getOrDefault("ServiceId", entry.getServiceId());
+      case "getInstanceId" -> changes.getOrDefault("InstanceId", member.getInstanceId());
+      case "getHost" -> changes.getOrDefault("Host", member.getHost());
+      case "getPort" -> changes.getOrDefault("Port", member.getPort());
+      case "isSecure" -> isSecure();
+      case "getScheme" -> isSecure() ? "https" : "http";
+      case "getUri" -> changes.size() == 1 ? member.getUri() : uri((ServiceInstance) proxy);
+      case "getMetadata" -> changes.get("Metadata");
       case "hashCode" -> member.hashCode();
       case "toString" -> member.toString();
       default -> AopUtils.invokeJoinpointUsingReflection(entry, method, all);
     };
+  }
+
+  private void set(String property, Object value) {
+    if (value instanceof URI uri) {
+      boolean isSecure = "https".equals(uri.getScheme());
+      int port = uri.getPort() > 0 ? uri.getPort() : isSecure ? 443 : 80;
+      changes.putAll(Map.of("Host", uri.getHost(), "Port", port, "Secure", isSecure));
+    } else {
+      changes.put(property, value);
+    }
+  }
+
+  private boolean isSecure() {
+    return (Boolean) changes.getOrDefault("Secure", member.isSecure());
+  }
+
+  private static URI uri(ServiceInstance changed) {
+    return URI.create(changed.getScheme() + "://" + changed.getHost() + ":" + changed.getPort());
   }
 }

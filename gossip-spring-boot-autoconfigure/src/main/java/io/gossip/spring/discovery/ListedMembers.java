@@ -5,8 +5,9 @@ import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Gives members the class that they have in another registry. Applications cast to it, and gateways
- * and Spring Boot Admin read what only it has, such as Consul's tags.
+ * Gives members the class and the host that they have in another registry. Applications cast to the
+ * class, gateways and Spring Boot Admin read what only it has, such as Consul's tags, and the rules
+ * of proxies name the host.
  */
 final class ListedMembers {
 
@@ -38,9 +39,15 @@ final class ListedMembers {
   private static ServiceInstance replace(
       GossipServiceInstance member, ListedInstances entries, boolean asksEureka) {
     ServiceInstance entry = entries.find(member);
-    if (entry == null && asksEureka && ListedInstances.registryOf(member).equals("eureka")) {
-      entry = EarlyEurekaInstance.of(member);
+    if (entry != null) {
+      return ListedMemberProxy.of(member.atRegisteredHost(), entry);
     }
-    return entry == null ? member : ListedMemberProxy.of(member, entry);
+    if (!asksEureka || !ListedInstances.registryOf(member).equals("eureka")) {
+      return member;
+    }
+    // If Eureka lists nothing, it may be unused, and nobody may ever have resolved that host.
+    GossipServiceInstance early = entries.isEmpty() ? member : member.atRegisteredHost();
+    entry = EarlyEurekaInstance.of(early);
+    return entry == null ? early : ListedMemberProxy.of(early, entry);
   }
 }

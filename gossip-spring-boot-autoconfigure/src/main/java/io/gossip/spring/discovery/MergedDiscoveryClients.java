@@ -26,8 +26,9 @@ public final class MergedDiscoveryClients implements BeanPostProcessor {
     this.others = others;
   }
 
+  /** Runs before the post-processors that wrap a bean in an aspect or in a test's spy. */
   @Override
-  public Object postProcessAfterInitialization(Object bean, String beanName) {
+  public Object postProcessBeforeInitialization(Object bean, String beanName) {
     return bean.getClass() == CompositeDiscoveryClient.class
             && declarations.isSpringClouds(beanName)
         ? new MergingDiscoveryClient(

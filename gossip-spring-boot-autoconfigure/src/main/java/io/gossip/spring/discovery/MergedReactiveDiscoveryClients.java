@@ -30,7 +30,7 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
   }
 
   @Override
-  public Object postProcessAfterInitialization(Object bean, String beanName) {
+  public Object postProcessBeforeInitialization(Object bean, String beanName) {
     return bean.getClass() == ReactiveCompositeDiscoveryClient.class
             && declarations.isSpringClouds(beanName)
         ? new MergingReactiveDiscoveryClient(

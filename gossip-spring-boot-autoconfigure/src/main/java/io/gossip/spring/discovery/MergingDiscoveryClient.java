@@ -18,9 +18,10 @@ import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryCl
 /**
  * A discovery client that returns the members together with the instances that the application
  * would find without them, each once. Spring Cloud's own composite would give all calls to one of
- * the two. A registry that hangs or fails is represented by its last answer.
+ * the two. A registry that hangs or fails is represented by its last answer. The class is not
+ * final, because an aspect may extend it.
  */
-final class MergingDiscoveryClient extends CompositeDiscoveryClient {
+class MergingDiscoveryClient extends CompositeDiscoveryClient {
 
   private final Supplier<OtherInstances> others;
 

@@ -15,7 +15,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
 /** The reactive form of {@link MergingDiscoveryClient}. */
-final class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
+class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
 
   private final Supplier<OtherInstances> others;
   private final GatewayPaths paths;

@@ -38,6 +38,11 @@ public final class ListedInstances {
         .orElse(byId.get(member.getInstanceId()));
   }
 
+  /** Returns whether the client lists no instance. */
+  public boolean isEmpty() {
+    return byAddress.isEmpty();
+  }
+
   /** Returns the registry in which a member says that it is; empty if it names none. */
   public static String registryOf(ServiceInstance member) {
     return metadata(member, ServiceRecord.REGISTERED_IN);

@@ -28,6 +28,9 @@ final class RegistryClient {
   /** How long a caller waits that has a last answer, or instances from elsewhere. */
   private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
 
+  /** Replaces it until a request has ended, because the first one loads classes and connects. */
+  private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
+
   /** How long a caller waits that has nothing. After this time a request is also sent again. */
   private static final Duration LONG_WAIT = Duration.ofSeconds(30);
 
@@ -61,6 +64,8 @@ final class RegistryClient {
 
   /** Whether a caller has waited in vain, and no request has ended since. */
   private volatile boolean hangs;
+
+  private volatile Duration shortWait = FIRST_WAIT;
 
   RegistryClient(DiscoveryClient registry, Runnable beforeRequest, LongSupplier nanoTime) {
     this.beforeRequest = beforeRequest;
@@ -167,7 +172,7 @@ final class RegistryClient {
 
     /** Returns whether the request has ended in the time that this caller can wait. */
     private boolean await(Request request, boolean hasOthers) {
-      Duration wait = hasOthers || wasAnswered ? (hangs ? Duration.ZERO : SHORT_WAIT) : LONG_WAIT;
+      Duration wait = hasOthers || wasAnswered ? (hangs ? Duration.ZERO : shortWait) : LONG_WAIT;
       long left = request.began + wait.toNanos() - nanoTime.getAsLong();
       try {
         if (request.ended.await(left, TimeUnit.NANOSECONDS)) {
@@ -216,6 +221,7 @@ final class RegistryClient {
       if (request.equals(underWay)) {
         underWay = null;
         hangs = false;
+        shortWait = SHORT_WAIT;
         answer = new Answer<>(values == null ? answer.values() : values, failure);
         if (values != null) {
           answered = nanoTime.getAsLong();

@@ -30,6 +30,7 @@ final class Isolation extends EnumerablePropertySource<Object> {
   private static final String PORT = "gossip.bind.port";
   private static final String ADVERTISED_HOST = "gossip.advertise.host";
   private static final String ADVERTISED_PORT = "gossip.advertise.port";
+  private static final String INCLUDE_SELF = "gossip.discovery.include-self";
   private static final String LOOPBACK = "127.0.0.1";
   private static final Logger log = LoggerFactory.getLogger(Isolation.class);
 
@@ -52,6 +53,7 @@ final class Isolation extends EnumerablePropertySource<Object> {
     values.put(ADVERTISED_HOST, LOOPBACK);
     values.put(ADVERTISED_PORT, "");
     values.put("gossip.bus.refresh-when-missed", "false"); // Spring pauses the contexts of tests
+    values.put(INCLUDE_SELF, "false");
     values.put("gossip.join.fail-fast", "false");
     values.put("gossip.join.min-members", "1");
     values.put("gossip.revocation.file", "");
@@ -72,13 +74,21 @@ final class Isolation extends EnumerablePropertySource<Object> {
 
   @Override
   public @Nullable String getProperty(String name) {
-    if (!values.containsKey(name)) {
+    if (!values.containsKey(name) || (name.equals(INCLUDE_SELF) && !stubsOwnService())) {
       return null;
     }
     TestSettings test = new TestSettings(environment);
     return test.isSwitchedOn() && !test.namesSeeds() && !test.isSetByTest(name)
         ? values.get(name)
         : null;
+  }
+
+  /** Without the starter, a static list gets all calls for the application's own name. */
+  private boolean stubsOwnService() {
+    String own = environment.getProperty("spring.application.name");
+    return own != null
+        && environment.containsProperty(
+            "spring.cloud.discovery.client.simple.instances." + own + "[0].uri");
   }
 
   /**
@@ -113,7 +123,7 @@ final class Isolation extends EnumerablePropertySource<Object> {
   private void logReplaced(TestSettings test) {
     String replaced =
         values.keySet().stream()
-            .filter(name -> test.origin(name) != null && !test.isSetByTest(name))
+            .filter(name -> test.origin(name) != null && containsProperty(name))
             .map(name -> describe(test, name))
             .collect(Collectors.joining(", "));
     log.info(

@@ -132,7 +132,8 @@ public final class CallTracker
     }
     for (GossipInstance member : services.peek().instances(service(instance))) {
       if (member.service().port() == instance.getPort()
-          && member.service().uriHost().equals(instance.getHost())) {
+          && (member.service().uriHost().equals(instance.getHost())
+              || instance.getHost().equals(member.service().registeredHost()))) {
         return new GossipServiceInstance(member);
       }
     }

@@ -3,6 +3,7 @@ package io.gossip.spring.loadbalancer;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.discovery.ReactiveLookUp;
 import io.gossip.spring.discovery.ServiceInstances;
+import java.util.ArrayList;
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
@@ -39,6 +40,10 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
 
   @Override
   public Flux<List<ServiceInstance>> get() {
+    return shared().map(ArrayList::new); // an application's own balancer may sort or shorten it
+  }
+
+  private Flux<List<ServiceInstance>> shared() {
     return ReactiveLookUp.of(
         instances,
         () -> {

@@ -4,7 +4,9 @@ import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.external.MemberAddresses;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
@@ -47,7 +49,9 @@ final class WithoutRevoked extends DelegatingServiceInstanceListSupplier {
   private List<ServiceInstance> withoutRevoked(List<ServiceInstance> all) {
     return all.stream().noneMatch(this::isRevoked)
         ? all
-        : all.stream().filter(each -> !isRevoked(each)).toList();
+        : all.stream()
+            .filter(each -> !isRevoked(each))
+            .collect(Collectors.toCollection(ArrayList::new));
   }
 
   private boolean isRevoked(ServiceInstance instance) {

@@ -37,7 +37,12 @@ public final class Inheritance {
 
   /** Metadata that clients add by themselves, and that is not needed without them. */
   private static final Set<String> AUTOMATIC =
-      Set.of("management.port", "jmx.port", "secure", ServiceRecord.REGISTERED_IN);
+      Set.of(
+          "management.port",
+          "jmx.port",
+          "secure",
+          ServiceRecord.REGISTERED_IN,
+          ServiceRecord.REGISTERED_HOST);
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -133,13 +138,19 @@ public final class Inheritance {
         own.version() == null ? null : metadata.remove("version");
     List<String> addresses = new ArrayList<>();
     for (Registration each : registrations) {
-      String host = host(each);
-      if (host != null && each.getPort() > 0) {
-        addresses.add(AddressText.of(host, settings.port(each.getPort())));
+      String listed = host(each);
+      if (listed != null && each.getPort() > 0) {
+        addresses.add(AddressText.of(listed, settings.port(each.getPort())));
       }
     }
+    String host = otherHost(first, own);
+    boolean isSecure = "https".equals(scheme == null ? own.scheme() : scheme);
+    if (host != null && isDetected(host) && !isSecure) { // a certificate may name it
+      metadata.put(ServiceRecord.REGISTERED_HOST, host);
+      host = null;
+    }
     return new InheritedValues(
-        host(first, own, "https".equals(scheme == null ? own.scheme() : scheme)),
+        host,
         port,
         scheme,
         version == null || version.equals(own.version()) ? null : version,
@@ -147,20 +158,21 @@ public final class Inheritance {
         addresses);
   }
 
-  /**
-   * Returns the host to inherit. One that the client has only detected is this machine anyway, and
-   * the member's address follows the machine and needs no name server. But a certificate names it.
-   */
-  private @Nullable String host(Registration other, ServiceRecord own, boolean isSecure) {
+  /** Returns the host in the other registry, if it differs and no property has priority. */
+  private @Nullable String otherHost(Registration other, ServiceRecord own) {
     String host = host(other);
-    if (host == null || !ServiceRecord.isHost(host) || settings.isSet(GROUP + "host")) {
-      return null;
-    }
-    boolean isDetected =
-        (host.equals(environment.getProperty("spring.cloud.client.hostname"))
-                || host.equals(environment.getProperty("spring.cloud.client.ip-address")))
-            && !settings.isConfiguredHost(host);
-    return host.equals(own.host()) || (isDetected && !isSecure) ? null : host;
+    boolean counts = host != null && ServiceRecord.isHost(host) && !settings.isSet(GROUP + "host");
+    return counts && !own.host().equals(host) ? host : null;
+  }
+
+  /**
+   * Returns whether the client has found this host by itself. It is this machine anyway, and
+   * callers that have left the registry may be unable to resolve it.
+   */
+  private boolean isDetected(String host) {
+    return (host.equals(environment.getProperty("spring.cloud.client.hostname"))
+            || host.equals(environment.getProperty("spring.cloud.client.ip-address")))
+        && !settings.isConfiguredHost(host);
   }
 
   /** Returns {@code null} if the registry fills the host in, as Consul's agent can. */
@@ -210,6 +222,7 @@ public final class Inheritance {
     }
     metadata.remove("instance_status"); // ZooKeeper's; the member has a status of its own
     metadata.remove(ServiceRecord.REGISTERED_AT);
+    metadata.remove(ServiceRecord.REGISTERED_HOST);
     String registry = settings.registeredIn(own.serviceId());
     if (registry != null) {
       metadata.put(ServiceRecord.REGISTERED_IN, registry);

@@ -58,6 +58,12 @@ public record ServiceRecord(
    */
   public static final String REGISTERED_IN = "registered-in";
 
+  /**
+   * Metadata entry with the host that the client of another registry has detected, if it differs
+   * from the instance's own and no property names that. Callers that use that registry call it.
+   */
+  public static final String REGISTERED_HOST = "registered-host";
+
   private static final String PREFIX = "service.";
   private static final String ID = PREFIX + "id";
   private static final String INSTANCE = PREFIX + "instance";
@@ -252,6 +258,12 @@ public record ServiceRecord(
   /** Returns the host as it is written in a URI, where an IPv6 address is in brackets. */
   public String uriHost() {
     return uriHost(host);
+  }
+
+  /** Returns the {@link #REGISTERED_HOST} as in a URI; {@code null} if there is no valid one. */
+  public @Nullable String registeredHost() {
+    String registered = metadata.get(REGISTERED_HOST);
+    return registered != null && isHost(registered) ? uriHost(registered) : null;
   }
 
   private static String uriHost(String host) {

@@ -146,6 +146,20 @@ class InheritedSettingsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"unrelated=1, machine", "gossip.instance.host=127.0.0.1,"})
+  void aDetectedHostIsAnnouncedForCallersOfTheRegistryUnlessAHostIsSet(
+      String property, @Nullable String announced) {
+    client.entry = new Entry("machine", 8080, false, Map.of());
+    run(
+        EUREKA,
+        context ->
+            assertThat(Objects.requireNonNull(seen(context).getMetadata()).get("registered-host"))
+                .isEqualTo(announced),
+        "spring.cloud.client.hostname=machine",
+        property);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "eurekaServiceRegistry, eureka.client.register-with-eureka",
     "consulServiceRegistry, spring.cloud.consul.discovery.register",

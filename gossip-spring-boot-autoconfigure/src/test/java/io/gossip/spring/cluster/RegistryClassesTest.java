@@ -40,6 +40,7 @@ class RegistryClassesTest {
             "gossip.instance.port=" + PORT,
             "gossip.instance.instance-id=stock-1",
             "gossip.instance.metadata.track=canary",
+            "gossip.instance.metadata.registered-host=machine",
             "spring.cloud.loadbalancer.cache.enabled=false");
     Cluster.awaitInstances(stock, "stock", 1);
   }
@@ -84,6 +85,27 @@ class RegistryClassesTest {
   }
 
   @Test
+  void theApplicationCanChangeItsAddressWithoutChangingTheRegistrysEntry() {
+    Tagged entry = new Tagged("public");
+    for (ServiceInstance found : find(entry)) {
+      ((Tagged) found).setPort(80);
+      assertThat(found.getUri()).hasToString("http://machine:80");
+
+      ((Tagged) found).setUri(URI.create("https://shop.example"));
+      assertThat(found.getUri()).hasToString("https://shop.example:443");
+    }
+    assertThat(entry.getPort()).isEqualTo(PORT);
+  }
+
+  @Test
+  void itIsCalledAtTheHostThatTheRegistrysClientHasDetected() {
+    assertThat(find(new DefaultServiceInstance("one", "stock", HOST, PORT, false)))
+        .extracting(each -> each.getUri().toString())
+        .containsOnly("http://machine:" + PORT);
+    assertThat(find()).extracting(ServiceInstance::getHost).containsOnly(HOST);
+  }
+
+  @Test
   void ofAClassThatCannotBeExtendedItHasTheInterfaces() {
     for (ServiceInstance found : find(new Pod("shop"))) {
       assertThat(((InNamespace) found).namespace()).isEqualTo("shop");
@@ -97,9 +119,12 @@ class RegistryClassesTest {
         .hasOnlyElementsOfType(GossipServiceInstance.class);
   }
 
-  /** Returns the member as the discovery client has it, and as the load balancer has it. */
-  private static List<ServiceInstance> find(ServiceInstance entry) {
-    listed = List.of(entry);
+  /**
+   * Returns the member as the discovery client has it, and as the load balancer has it. It removes
+   * the member from both lists, as applications may.
+   */
+  private static List<ServiceInstance> find(ServiceInstance... entries) {
+    listed = List.of(entries);
     List<ServiceInstance> lookedUp = stock.getBean(DiscoveryClient.class).getInstances("stock");
     List<ServiceInstance> balanced =
         stock
@@ -109,7 +134,7 @@ class RegistryClassesTest {
             .blockFirst();
     assertThat(lookedUp).hasSize(1);
     assertThat(balanced).hasSize(1);
-    return List.of(lookedUp.get(0), balanced.get(0));
+    return List.of(lookedUp.remove(0), Objects.requireNonNull(balanced).remove(0));
   }
 
   /** Is like the class of Consul. */

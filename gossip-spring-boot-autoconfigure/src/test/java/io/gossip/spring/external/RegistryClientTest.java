@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.spring.Cluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,15 @@ class RegistryClientTest {
 
     now.addAndGet(Duration.ofSeconds(1).toNanos());
     assertThat(client.hasRecentAnswer("stock")).isFalse();
+  }
+
+  @Test
+  void theFirstRequestMayTakeLongerThanLaterOnes() {
+    eureka.addInstances("10.0.0.1:81");
+    eureka.gate =
+        new CompletableFuture<Boolean>().completeOnTimeout(true, 1500, TimeUnit.MILLISECONDS);
+
+    assertThat(client.instances("stock", true).values()).hasSize(1);
   }
 
   @Test

@@ -54,6 +54,17 @@ class IsolatedTestsTest {
   }
 
   @Test
+  void aTestThatStubsTheApplicationsOwnServiceDoesNotCallItself() {
+    application("spring.application.name", "shop");
+    test("spring.cloud.discovery.client.simple.instances.stock[0].uri=http://localhost:1");
+    isolate();
+    assertThat(environment.getProperty("gossip.discovery.include-self")).isNull();
+
+    test("spring.cloud.discovery.client.simple.instances.shop[0].uri=http://localhost:2");
+    assertThat(environment.getProperty("gossip.discovery.include-self")).isEqualTo("false");
+  }
+
+  @Test
   void onePropertyTurnsTheIsolationOff() {
     application("gossip.seeds", "prod.internal");
     test("gossip.test.isolated=false");

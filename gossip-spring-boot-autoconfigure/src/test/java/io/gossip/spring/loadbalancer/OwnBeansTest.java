@@ -11,6 +11,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -33,6 +36,7 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.WebClient;
@@ -113,6 +117,16 @@ class OwnBeansTest {
     Caller.with(UsesCache.class)
         .withBean("own", DefaultLoadBalancerCacheManager.class, () -> own)
         .run(context -> assertThat(bean(context, UsesCache.class).manager()).isSameAs(own));
+  }
+
+  @Test
+  void anAspectOrASpyAroundTheDiscoveryClientWrapsTheOneThatMerges() {
+    Caller.with()
+        .withBean(Spies.class)
+        .run(
+            context ->
+                assertThat(AopUtils.getTargetClass(context.getBean(DiscoveryClient.class)))
+                    .hasSuperclass(CompositeDiscoveryClient.class));
   }
 
   @Test
@@ -224,6 +238,25 @@ class OwnBeansTest {
     @LoadBalanced
     WebClient.Builder client() {
       return WebClient.builder();
+    }
+  }
+
+  /** Wraps beans before all other post-processors, as Spring's support for Mockito does. */
+  static final class Spies implements BeanPostProcessor, PriorityOrdered {
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      if (!(bean instanceof CompositeDiscoveryClient)) {
+        return bean;
+      }
+      ProxyFactory proxy = new ProxyFactory(bean);
+      proxy.setProxyTargetClass(true);
+      return proxy.getProxy();
+    }
+
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
     }
   }
 }
