@@ -47,10 +47,11 @@ public class EurekaCaller {
 
   private static String describe(ServiceInstance instance) {
     InstanceInfo info = ((EurekaServiceInstance) instance).getInstanceInfo();
-    return "%s %s %d %s %s"
+    return "%s %s %s %d %s %s"
         .formatted(
             GossipServiceInstance.of(instance) == null ? "other" : "member",
             instance.getServiceId(),
+            instance.getInstanceId(),
             info.getPort(),
             info.getStatus(),
             info.getHealthCheckUrl());

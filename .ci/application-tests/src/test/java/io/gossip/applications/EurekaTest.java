@@ -121,8 +121,12 @@ class EurekaTest {
                 .awaitStarted();
         ApplicationProcess late = movers.start(casting, "late");
         ApplicationProcess maps =
-            movers.start(mover, "maps", "--eureka.instance.health-check-url-path=/well")) {
-      String entry = "member MAPS " + maps.ports().http() + " UP ";
+            movers.start(
+                mover,
+                "maps",
+                "--eureka.instance.instance-id=maps-1",
+                "--eureka.instance.health-check-url-path=/well")) {
+      String entry = "member MAPS maps-1 " + maps.ports().http() + " UP ";
       late.awaitStarted();
 
       awaitEntries(early, "maps", entry + maps.url("/actuator/health"));

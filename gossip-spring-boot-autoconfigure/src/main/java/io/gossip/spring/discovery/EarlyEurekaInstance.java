@@ -1,5 +1,6 @@
 package io.gossip.spring.discovery;
 
+import io.gossip.spring.service.ServiceRecord;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,10 @@ final class EarlyEurekaInstance {
     Object builder = type.getMethod("newBuilder").invoke(null);
     Map<String, String> texts =
         Map.of(
-            "setInstanceId", member.getInstanceId(),
+            "setInstanceId",
+                member
+                    .getMetadata()
+                    .getOrDefault(ServiceRecord.REGISTERED_ID, member.getInstanceId()),
             "setAppName", member.getServiceId(),
             "setVIPAddressDeser", member.getServiceId(),
             "setSecureVIPAddressDeser", member.getServiceId(),

@@ -30,8 +30,8 @@ import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Answers the calls to a {@link ListedMember}. Instance id, address and metadata are those of the
- * member; the service id and all that the registry's class adds are those of the registry.
+ * Answers the calls to a {@link ListedMember}. Address and metadata are those of the member; the
+ * ids and all that the registry's class adds are those of the registry.
  */
 final class ListedMemberProxy implements InvocationHandler {
 
@@ -139,7 +139,7 @@ final class ListedMemberProxy implements InvocationHandler {
     return switch (all.length == 0 ? name : "") {
       case "gossipInstance" -> member;
       case "getServiceId" -> changes.getOrDefault("ServiceId", entry.getServiceId());
-      case "getInstanceId" -> changes.getOrDefault("InstanceId", member.getInstanceId());
+      case "getInstanceId" -> changes.getOrDefault("InstanceId", instanceId());
       case "getHost" -> changes.getOrDefault("Host", member.getHost());
       case "getPort" -> changes.getOrDefault("Port", member.getPort());
       case "isSecure" -> isSecure();
@@ -160,6 +160,13 @@ final class ListedMemberProxy implements InvocationHandler {
     } else {
       changes.put(property, value);
     }
+  }
+
+  /** Applications compare it with the id of their own registration, and sessions name it. */
+  private String instanceId() {
+    boolean isChosen = !member.getInstanceId().equals(member.memberId().value());
+    String listed = entry.getInstanceId();
+    return isChosen || listed == null ? member.getInstanceId() : listed;
   }
 
   private boolean isSecure() {

@@ -42,7 +42,8 @@ public final class Inheritance {
           "jmx.port",
           "secure",
           ServiceRecord.REGISTERED_IN,
-          ServiceRecord.REGISTERED_HOST);
+          ServiceRecord.REGISTERED_HOST,
+          ServiceRecord.REGISTERED_ID);
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -142,6 +143,9 @@ public final class Inheritance {
       if (listed != null && each.getPort() > 0) {
         addresses.add(AddressText.of(listed, settings.port(each.getPort())));
       }
+    }
+    if (EurekaInstance.of(first) != null && first.getInstanceId() != null) {
+      metadata.put(ServiceRecord.REGISTERED_ID, first.getInstanceId());
     }
     String host = otherHost(first, own);
     boolean isSecure = "https".equals(scheme == null ? own.scheme() : scheme);

@@ -64,6 +64,9 @@ public record ServiceRecord(
    */
   public static final String REGISTERED_HOST = "registered-host";
 
+  /** Metadata entry with the id that the instance has in Eureka, which lists it only later. */
+  public static final String REGISTERED_ID = "registered-id";
+
   private static final String PREFIX = "service.";
   private static final String ID = PREFIX + "id";
   private static final String INSTANCE = PREFIX + "instance";
