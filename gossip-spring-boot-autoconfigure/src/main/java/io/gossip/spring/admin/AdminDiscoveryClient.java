@@ -28,7 +28,7 @@ import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * The discovery client of Spring Boot Admin's server. It lists a member for a short time after that
+ * The discovery client of Spring Boot Admin's server. It lists a member for a short time after it
  * has crashed or become unhealthy, because Admin notifies only of what its own check finds.
  * Thread-safe.
  */
@@ -82,7 +82,9 @@ public final class AdminDiscoveryClient implements DiscoveryClient, DisposableBe
         missing.remove(each.getUri());
         GossipServiceInstance ours = GossipServiceInstance.of(each);
         if (ours != null) {
-          now.put(each.getUri(), new Shown(each, ours.instance().member(), null));
+          Member member = ours.instance().member();
+          missing.values().removeIf(former -> former.member.identity().equals(member.identity()));
+          now.put(each.getUri(), new Shown(each, member, null));
         }
       }
       missing.values().stream()
