@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
@@ -30,6 +31,15 @@ public final class RegistrySettings implements InitializingBean {
   private static final Logger log = LoggerFactory.getLogger(RegistrySettings.class);
 
   private static final String DISCOVERY = "spring.cloud.discovery.enabled";
+
+  private static final List<String> SWITCHES =
+      List.of(
+          "eureka.client.enabled",
+          "spring.cloud.consul.enabled",
+          "spring.cloud.consul.discovery.enabled",
+          "spring.cloud.zookeeper.enabled",
+          "spring.cloud.zookeeper.discovery.enabled",
+          "spring.cloud.nacos.discovery.enabled");
 
   private final List<KnownClient> clients;
   private final @Nullable KnownClient selecting;
@@ -56,6 +66,7 @@ public final class RegistrySettings implements InitializingBean {
               + " gossip.instance.register=true",
           cause);
     }
+    warnIfOnlyOtherRegistryIsOff();
     String filter = first(client -> client.filterProperty(properties()));
     if (filter != null) {
       boolean merges = properties().bind("gossip.discovery.merge", Boolean.class).orElse(true);
@@ -75,6 +86,24 @@ public final class RegistrySettings implements InitializingBean {
                   + " registry. Before either leaves it, set gossip.status.health-group in the services"
                   + " that this application calls",
               healthFilter);
+    }
+  }
+
+  /** The same property ends a move to the cluster, and keeps a developer's copy to itself. */
+  private void warnIfOnlyOtherRegistryIsOff() {
+    Binder properties = properties();
+    boolean joins =
+        !properties.bind("gossip.seeds", Bindable.listOf(String.class)).orElse(List.of()).isEmpty();
+    if (joins && clients.isEmpty() && !isSet("gossip.instance.register")) {
+      SWITCHES.stream()
+          .filter(each -> properties.bind(each, String.class).orElse("").equalsIgnoreCase("false"))
+          .findFirst()
+          .ifPresent(
+              each ->
+                  log.warn(
+                      "{}=false keeps this application out of that registry, but it gets calls through the cluster."
+                          + " To keep it out there too, set gossip.instance.register=false; to end this warning, set it to true",
+                      each));
     }
   }
 

@@ -180,6 +180,20 @@ class InheritedSettingsTest {
     assertThat(output).contains("set gossip.instance.register=false");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "eureka.client.enabled=false, gossip.seeds=127.0.0.1:1, unrelated=1, true",
+    "spring.cloud.zookeeper.discovery.enabled=false, gossip.seeds=127.0.0.1:1, unrelated=1, true",
+    "eureka.client.enabled=false, gossip.seeds=127.0.0.1:1, gossip.instance.register=true, false",
+    "eureka.client.enabled=false, gossip.seeds=, unrelated=1, false"
+  })
+  void aCopyThatOnlySwitchesOffTheOtherClientIsToldThatItGetsCalls(
+      String off, String seeds, String choice, boolean isWarned, CapturedOutput output) {
+    run("someRegistry", context -> {}, off, seeds, choice);
+
+    assertThat(output.getAll().contains(off + " keeps this application out")).isEqualTo(isWarned);
+  }
+
   @Test
   void propertiesOfAClientThatIsSwitchedOffDoNotCount() {
     run(
