@@ -4,6 +4,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.web.server.WebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationContext;
@@ -11,7 +12,7 @@ import org.springframework.context.ApplicationListener;
 
 /**
  * Learns the ports of the web server and of the management server. The web server may belong to a
- * child context, if one node serves several contexts.
+ * child context, if the context of the node has none.
  */
 public final class WebServerListener implements ApplicationListener<WebServerInitializedEvent> {
 
@@ -38,11 +39,11 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
       return;
     }
     if (!MANAGEMENT.equals(source.getServerNamespace())) {
-      if (isWithin(source)) {
+      if (counts(source)) {
         announcement.webServer(port, source);
         warnOfSecondServer(source, port);
       }
-    } else if (source.getParent() != null && isWithin(source.getParent())) {
+    } else if (counts(source.getParent())) {
       service.managementServer(port);
     }
   }
@@ -65,6 +66,17 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
               : "They share a node, so only the second gets calls. Set gossip.instance.port to the"
                   + " port that callers need");
     }
+  }
+
+  /** Returns whether the service can be called at the web server of this context. */
+  private boolean counts(@Nullable ApplicationContext source) {
+    return source == context || (isWithin(source) && !hasOwnServer());
+  }
+
+  private boolean hasOwnServer() {
+    WebServer server =
+        context instanceof WebServerApplicationContext web ? web.getWebServer() : null;
+    return (server != null && server.getPort() > 0) || service.isInContainer();
   }
 
   private boolean isWithin(@Nullable ApplicationContext inner) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.service.ServiceStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -77,6 +79,21 @@ class SiblingContextsTest {
 
     assertThat(output)
         .contains(WARNING, "ports " + api + " and " + admin, "Set gossip.instance.port");
+  }
+
+  @Test
+  void theWebServerOfAChildNeitherReplacesNorEndsThatOfItsParent() {
+    ConfigurableApplicationContext parent =
+        child(plainParent(), "spring.application.name=shop", "gossip.bind.port=0");
+    LocalService service = parent.getBean(LocalService.class);
+    int port = Cluster.webPort(parent);
+
+    ConfigurableApplicationContext admin = child(parent, "management.server.port=0");
+    assertThat(service.record().port()).isEqualTo(port);
+    assertThat(service.record().metadata()).doesNotContainKey("management.port");
+
+    admin.close();
+    assertThat(service.record().status()).isEqualTo(ServiceStatus.UP);
   }
 
   @Test
