@@ -149,7 +149,8 @@ public final class Inheritance {
     }
     String host = otherHost(first, own);
     boolean isSecure = "https".equals(scheme == null ? own.scheme() : scheme);
-    if (host != null && isDetected(host) && !isSecure) { // a certificate may name it
+    // With HTTPS all callers need even a detected host, because the certificate may name it.
+    if (host != null && isDetected(host) && !isSecure) {
       metadata.put(ServiceRecord.REGISTERED_HOST, host);
       host = null;
     }

@@ -89,7 +89,7 @@ public final class RegistrySettings implements InitializingBean {
     }
   }
 
-  /** The same property ends a move to the cluster, and keeps a developer's copy to itself. */
+  /** Developers switch the client off to get no calls, but so do teams that leave the registry. */
   private void warnIfOnlyOtherRegistryIsOff() {
     Binder properties = properties();
     boolean joins =

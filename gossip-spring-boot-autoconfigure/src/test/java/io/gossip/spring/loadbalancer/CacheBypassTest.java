@@ -3,6 +3,8 @@ package io.gossip.spring.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Membership;
+import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.discovery.ListedMember;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
@@ -49,6 +51,24 @@ class CacheBypassTest {
   void instancesOfTheClusterAreLookedUpEachTime() {
     assertThat(cache.get("stock", () -> OURS)).isSameAs(OURS);
     assertThat(cache.get("stock", () -> FOREIGN)).isSameAs(FOREIGN);
+  }
+
+  @Test
+  void aMemberInTheClassOfAnotherRegistryIsNotCachedEither() {
+    class Listed extends DefaultServiceInstance implements ListedMember {
+      Listed() {
+        super("a", "STOCK", "10.0.0.1", 81, false);
+      }
+
+      @Override
+      public GossipServiceInstance gossipInstance() {
+        return (GossipServiceInstance) OURS.get(0);
+      }
+    }
+
+    cache.put("stock", List.of(new Listed()));
+
+    assertThat(cache.get("stock")).isNull();
   }
 
   @Test
