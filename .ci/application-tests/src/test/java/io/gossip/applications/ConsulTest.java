@@ -154,6 +154,35 @@ class ConsulTest {
   }
 
   @Test
+  void aGatewayThatCannotReachConsulFindsMembersWithoutTags() {
+    try (ApplicationProcess gateway =
+        startGateway(
+            "tags.empty",
+            "--spring.cloud.consul.port=" + Ports.next(),
+            DISCOVERY + "fail-fast=false")) {
+      desk.awaitStarted();
+      gateway.awaitStarted();
+
+      gateway.awaitThat(
+          () ->
+              assertThat(gateway.get("/desk/property/server.port"))
+                  .isEqualTo(Integer.toString(desk.ports().http())));
+    }
+  }
+
+  private static ApplicationProcess startGateway(String include, String... more) {
+    String locator = "--spring.cloud.gateway.server.webflux.discovery.locator.";
+    Pom pom =
+        Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux"), Pom.cloud("consul-discovery"));
+    Stream<String> routes =
+        Stream.of(locator + "enabled=true", locator + "include-expression=" + include);
+    return movers.start(
+        Application.compile("empty.Empty", pom),
+        "gateway",
+        Stream.concat(routes, Stream.of(more)).toArray(String[]::new));
+  }
+
+  @Test
   void aCallerThatAsksForATagCallsNoMemberThatConsulListsWithAnother() {
     try (ApplicationProcess blue = movers.start(mover, "stock", DISCOVERY + "tags=blue");
         ApplicationProcess green = movers.start(mover, "stock", DISCOVERY + "tags=green");
@@ -170,17 +199,9 @@ class ConsulTest {
 
   @Test
   void aGatewayMakesRoutesForTheMembersThatHaveATagInConsul() {
-    String locator = "--spring.cloud.gateway.server.webflux.discovery.locator.";
-    Pom pom =
-        Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux"), Pom.cloud("consul-discovery"));
     try (ApplicationProcess menu = movers.start(mover, "menu", DISCOVERY + "tags=edge");
         ApplicationProcess gateway =
-            movers.start(
-                Application.compile("empty.Empty", pom),
-                "gateway",
-                locator + "enabled=true",
-                locator
-                    + "include-expression=!tags.?[#this == 'edge'].empty && metadata['weight'] == '1'")) {
+            startGateway("!tags.?[#this == 'edge'].empty && metadata['weight'] == '1'")) {
       desk.awaitStarted();
       gateway.awaitStarted();
 

@@ -44,7 +44,7 @@ final class InstanceChoice {
   private final Map<Identity, Avoidance> reasons = new HashMap<>();
   private final List<ServiceInstance> called;
 
-  InstanceChoice(Inputs inputs, boolean asksEureka) {
+  InstanceChoice(Inputs inputs, Predicate<String> asks) {
     this.inputs = inputs;
     if (inputs.ours.size() < inputs.members.size()) {
       inputs.members.forEach(each -> reasons.put(identity(each), Avoidance.UNLISTED));
@@ -63,7 +63,7 @@ final class InstanceChoice {
     rest = leaveOut(rest, Avoidance.CLOSED, closed::contains);
     rest = leaveOut(rest, Avoidance.SUSPECTED, each -> inputs.avoidSuspects && isSuspect(each));
     rest = leaveOut(rest, Avoidance.FLAPPING, each -> inputs.damped.contains(identity(each).id()));
-    called = ListedMembers.replace(rest, inputs.listed, asksEureka);
+    called = ListedMembers.replace(rest, inputs.listed, asks);
   }
 
   /** Returns the instances to call; empty only if the service has none at all. */

@@ -2,6 +2,7 @@ package io.gossip.spring.discovery;
 
 import io.gossip.spring.external.ListedInstances;
 import java.util.List;
+import java.util.function.Predicate;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
@@ -11,6 +12,9 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class ListedMembers {
 
+  private static final String EUREKA = "eureka";
+  private static final String CONSUL = "consul";
+
   private ListedMembers() {}
 
   /**
@@ -18,12 +22,12 @@ final class ListedMembers {
    * also have found without the cluster.
    *
    * @param listed the instances of the same service in the other registry
-   * @param asksEureka whether the application looks services up in Eureka, which lists a new
-   *     instance up to a minute later than the cluster
+   * @param asks whether the application looks services up in a registry. Eureka lists a new
+   *     instance up to a minute later than the cluster, and any registry may be late or down.
    */
   static List<ServiceInstance> replace(
-      List<ServiceInstance> instances, List<ServiceInstance> listed, boolean asksEureka) {
-    if (listed.isEmpty() && !asksEureka) {
+      List<ServiceInstance> instances, List<ServiceInstance> listed, Predicate<String> asks) {
+    if (listed.isEmpty() && !asks.test(EUREKA) && !asks.test(CONSUL)) {
       return instances;
     }
     ListedInstances entries = new ListedInstances(listed);
@@ -31,23 +35,24 @@ final class ListedMembers {
         .map(
             each ->
                 each instanceof GossipServiceInstance member
-                    ? replace(member, entries, asksEureka)
+                    ? replace(member, entries, asks)
                     : each)
         .toList();
   }
 
   private static ServiceInstance replace(
-      GossipServiceInstance member, ListedInstances entries, boolean asksEureka) {
+      GossipServiceInstance member, ListedInstances entries, Predicate<String> asks) {
     ServiceInstance entry = entries.find(member);
     if (entry != null) {
       return ListedMemberProxy.of(member.atRegisteredHost(), entry);
     }
-    if (!asksEureka || !ListedInstances.registryOf(member).equals("eureka")) {
+    String registry = ListedInstances.registryOf(member);
+    if (!(registry.equals(EUREKA) || registry.equals(CONSUL)) || !asks.test(registry)) {
       return member;
     }
-    // If Eureka lists nothing, it may be unused, and nobody may ever have resolved that host.
+    // If the registry lists nothing, it may be unused, and nobody may ever have resolved that host.
     GossipServiceInstance early = entries.isEmpty() ? member : member.atRegisteredHost();
-    entry = EarlyEurekaInstance.of(early);
+    entry = registry.equals(EUREKA) ? EarlyEurekaInstance.of(early) : EarlyConsulInstance.of(early);
     return entry == null ? early : ListedMemberProxy.of(early, entry);
   }
 }

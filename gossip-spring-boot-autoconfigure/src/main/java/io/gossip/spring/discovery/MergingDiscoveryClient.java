@@ -72,7 +72,7 @@ class MergingDiscoveryClient extends CompositeDiscoveryClient {
             ListedMembers.replace(
                 adapt.apply(others.selected(members, listing), listed),
                 listed,
-                OtherClients.hasEureka(registries)));
+                registry -> OtherClients.hasClientOf(registries, registry)));
     if (!listed.isEmpty()) {
       all.addAll(others.unknownToMembers(serviceId, listed));
     }

@@ -199,7 +199,7 @@ public final class ServiceInstances {
             avoidSuspects);
     InstanceChoice choice = chosen.get(serviceId);
     if (choice == null || !choice.isFor(inputs)) {
-      choice = new InstanceChoice(inputs, others != null && others.hasEureka());
+      choice = new InstanceChoice(inputs, registry -> others != null && others.asks(registry));
       if (choice.called().isEmpty()) {
         chosen.remove(serviceId);
       } else {

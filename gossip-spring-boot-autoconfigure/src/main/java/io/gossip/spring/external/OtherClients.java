@@ -50,10 +50,10 @@ public final class OtherClients {
     return LIBRARIES.stream().noneMatch(className(client)::startsWith);
   }
 
-  /** Returns whether one of these clients is Eureka's. */
-  public static boolean hasEureka(List<DiscoveryClient> clients) {
+  /** Returns whether one of these clients is that of a registry such as "eureka" or "consul". */
+  public static boolean hasClientOf(List<DiscoveryClient> clients, String registry) {
     return clients.stream()
-        .anyMatch(each -> className(each).startsWith("org.springframework.cloud.netflix.eureka."));
+        .anyMatch(each -> !isOwn(each) && className(each).contains("." + registry + "."));
   }
 
   private static String className(Object client) {

@@ -89,9 +89,9 @@ public final class OtherInstances {
     return registries.answer(serviceId).instances();
   }
 
-  /** Returns whether Eureka is among the registries. */
-  public boolean hasEureka() {
-    return registries.hasEureka();
+  /** Returns whether the application looks services up in a registry such as "eureka". */
+  public boolean asks(String registry) {
+    return registries.asks(registry);
   }
 
   /** Returns the names of the services that are called. */

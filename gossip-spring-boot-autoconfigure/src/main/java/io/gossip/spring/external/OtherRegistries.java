@@ -77,8 +77,8 @@ public final class OtherRegistries implements DisposableBean {
     return !registries().isEmpty();
   }
 
-  boolean hasEureka() {
-    return OtherClients.hasEureka(registries());
+  boolean asks(String registry) {
+    return OtherClients.hasClientOf(registries(), registry);
   }
 
   private List<DiscoveryClient> registries() {

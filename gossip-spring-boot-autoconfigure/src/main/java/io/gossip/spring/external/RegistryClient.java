@@ -28,7 +28,7 @@ final class RegistryClient {
   /** How long a caller waits that has a last answer, or instances from elsewhere. */
   private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
 
-  /** Replaces it until a request has ended, because the first one loads classes and connects. */
+  /** Replaces it for the first request of a question, which may load classes and connect. */
   private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
 
   /** How long a caller waits that has nothing. After this time a request is also sent again. */
@@ -64,8 +64,6 @@ final class RegistryClient {
 
   /** Whether a caller has waited in vain, and no request has ended since. */
   private volatile boolean hangs;
-
-  private volatile Duration shortWait = FIRST_WAIT;
 
   RegistryClient(DiscoveryClient registry, Runnable beforeRequest, LongSupplier nanoTime) {
     this.beforeRequest = beforeRequest;
@@ -148,6 +146,7 @@ final class RegistryClient {
     private volatile long answered;
     private volatile long asked;
     private volatile @Nullable Request underWay;
+    private volatile Duration shortWait = FIRST_WAIT;
     private boolean wasLogged;
 
     Question(String subject, Supplier<@Nullable List<T>> call) {

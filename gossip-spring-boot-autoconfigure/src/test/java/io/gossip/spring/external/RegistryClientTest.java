@@ -53,6 +53,13 @@ class RegistryClientTest {
   }
 
   @Test
+  void theFirstRequestForInstancesMayTakeAsLongAfterTheNamesWereRead() {
+    client.services(true);
+
+    theFirstRequestMayTakeLongerThanLaterOnes();
+  }
+
+  @Test
   void aRequestThatHangsIsLoggedOnceAndThenReplacedByAnother(CapturedOutput output) {
     eureka.addInstances("10.0.0.1:81");
     assertThat(client.instances("stock", false).values()).hasSize(1);
