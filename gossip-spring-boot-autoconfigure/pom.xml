@@ -127,6 +127,29 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Kept from tests, because a gateway takes over each application. The application tests have both. -->
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-gateway-server-webflux</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-gateway-server-webmvc</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- Switched off for tests in their application.properties. -->
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-bus</artifactId>
@@ -299,6 +322,7 @@
               <classpathDependencyExcludes>
                 <exclude>${kept-out}</exclude>
                 <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
+                <exclude>org.springframework.cloud:spring-cloud-gateway-*</exclude>
               </classpathDependencyExcludes>
             </configuration>
           </execution>
@@ -379,6 +403,7 @@
                   <classpathDependencyExcludes>
                     <exclude>${kept-out}</exclude>
                     <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
+                    <exclude>org.springframework.cloud:spring-cloud-gateway-*</exclude>
                   </classpathDependencyExcludes>
                 </configuration>
               </execution>
@@ -395,6 +420,7 @@
                     <exclude>org.springframework.cloud:*</exclude>
                     <exclude>${kept-out}</exclude>
                     <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
+                    <exclude>org.springframework.cloud:spring-cloud-gateway-*</exclude>
                   </classpathDependencyExcludes>
                 </configuration>
               </execution>
@@ -415,6 +441,7 @@
                     <exclude>io.micrometer:micrometer-core</exclude>
                     <exclude>${kept-out}</exclude>
                     <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
+                    <exclude>org.springframework.cloud:spring-cloud-gateway-*</exclude>
                   </classpathDependencyExcludes>
                 </configuration>
               </execution>
@@ -429,6 +456,7 @@
                   </includes>
                   <classpathDependencyExcludes>
                     <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>
+                    <exclude>org.springframework.cloud:spring-cloud-gateway-*</exclude>
                   </classpathDependencyExcludes>
                 </configuration>
               </execution>

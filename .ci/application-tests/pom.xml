@@ -36,6 +36,12 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- For instances that cost no process. -->
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Maven's resolver as a library. -->
       <groupId>eu.maveniverse.maven.mima</groupId>
       <artifactId>context</artifactId>

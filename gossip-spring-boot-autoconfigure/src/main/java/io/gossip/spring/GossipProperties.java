@@ -300,11 +300,18 @@ public record GossipProperties(
    * @param flapDamping Flap damping of instances that fail and return often.
    * @param bypassCache Whether to keep instances of the cluster out of the load balancer's cache,
    *     even if your own list of instances uses it.
-   * @param feedback Quarantine of instances that do not answer calls.
+   * @param feedback Quarantine of instances at which calls fail.
    * @param strategy How an instance is chosen: round-robin, or least-busy by calls under way and
    *     recent answer times. Your own load balancer has priority.
    * @param loadNumber Name of the number in which instances announce their load. least-busy uses it
    *     for instances that it has not called for 10s.
+   * @param repeatUnsentCalls Whether a call that got no connection goes to another instance.
+   * @param endLostCalls Whether a call ends when its instance was declared dead and accepts no
+   *     connections.
+   * @param slowStart How long a new instance gets fewer calls while it is slower than the others. 0
+   *     turns this off.
+   * @param zoneSpillOver Whether zone-preference also calls other zones while the instances of this
+   *     one fail or are overloaded.
    */
   public record Loadbalancer(
       @DefaultValue("true") boolean enabled,
@@ -313,18 +320,22 @@ public record GossipProperties(
       @DefaultValue("true") boolean bypassCache,
       @DefaultValue Feedback feedback,
       @DefaultValue("round-robin") Strategy strategy,
-      @Nullable String loadNumber) {}
+      @Nullable String loadNumber,
+      @DefaultValue("true") boolean repeatUnsentCalls,
+      @DefaultValue("true") boolean endLostCalls,
+      @DefaultValue("1m") Duration slowStart,
+      @DefaultValue("true") boolean zoneSpillOver) {}
 
   /** How the load balancer chooses an instance. */
   public enum Strategy {
-    /** Each in turn, by Spring Cloud's load balancer. */
+    /** Each in turn. */
     ROUND_ROBIN,
     /** The less busy of two random instances. */
     LEAST_BUSY
   }
 
   /**
-   * Quarantine of instances that do not answer calls.
+   * Quarantine of instances at which calls fail.
    *
    * @param enabled Whether failed and waiting calls put an instance into quarantine, and let the
    *     cluster probe it at once.
@@ -335,13 +346,18 @@ public record GossipProperties(
    * @param patience Deprecated name of min-wait.
    * @param phiThreshold Value of phi at which waiting calls put an instance into quarantine, 1 to
    *     100. Phi is a logarithm to base 10: at 8, the chance of such a wait is 1 in 100 million.
+   * @param errors Whether an instance goes into quarantine if it has far more errors or time-outs
+   *     than the others.
+   * @param overload Whether an instance gets fewer calls while they queue up in it.
    */
   public record Feedback(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("2s") Duration quarantine,
       @Nullable Duration minWait,
       @DefaultValue("300ms") Duration patience,
-      @DefaultValue("8") double phiThreshold) {
+      @DefaultValue("8") double phiThreshold,
+      @DefaultValue("true") boolean errors,
+      @DefaultValue("true") boolean overload) {
 
     /** Returns the value of the former name of {@link #minWait}. */
     @Override

@@ -70,8 +70,34 @@ class ReadmeTest {
     }
   }
 
+  @Test
+  void eachClientOfThePageCallServicesCalls() throws IOException {
+    ManualPage page = ManualPage.read("docs/CALL-SERVICES.md");
+    String source =
+        Files.readString(Build.MODULE.resolve("src/test/resources/call-services-application.txt"))
+            .formatted(String.join("\n", page.examples("java")));
+    Pom pom =
+        Pom.of(
+            Pom.STARTER,
+            Pom.boot("webmvc"),
+            Pom.boot("restclient"),
+            Pom.boot("webclient"),
+            Pom.cloud("openfeign"));
+    Application gateway =
+        Application.compile(
+            "empty.Empty", Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")));
+    Files.writeString(gateway.classes().resolve("application.yml"), page.firstExample("yaml"));
+    try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
+        ApplicationProcess shop =
+            compile("calls.Shop", source, pom.classPath()).start("shop", stock.asSeed());
+        ApplicationProcess edge = gateway.start("edge", stock.asSeed())) {
+      shop.awaitThat(() -> assertThat(shop.get("/all")).isEqualTo("42 42 42 42 42"));
+      edge.awaitThat(() -> assertThat(edge.get("/apples")).isEqualTo("42"));
+    }
+  }
+
   private static Application gettingStarted() throws IOException {
-    return compile("shop.Application", GETTING_STARTED.firstExample("java"), POM);
+    return compile("shop.Application", GETTING_STARTED.firstExample("java"), ClassPath.of(POM));
   }
 
   private static Application readme() throws IOException {
@@ -80,19 +106,19 @@ class ReadmeTest {
             .formatted(String.join("\n", README.examples("java")));
     int end = POM.lastIndexOf("</dependencies>");
     String pom = POM.substring(0, end) + WEB_CLIENT + POM.substring(end);
-    Application application = compile("readme.Shop", source, pom);
+    Application application = compile("readme.Shop", source, ClassPath.of(pom));
     Files.writeString(
         application.classes().resolve("application.yml"), README.firstExample("yaml"));
     return application;
   }
 
-  private static Application compile(String mainClass, String source, String pom)
+  private static Application compile(String mainClass, String source, ClassPath classPath)
       throws IOException {
     Path sources = Build.newFolder("sources");
     Path file = sources.resolve(mainClass.replace('.', '/') + ".java");
     Files.createDirectories(file.getParent());
     Files.writeString(file, source);
-    return Application.compile(mainClass, sources, ClassPath.of(pom));
+    return Application.compile(mainClass, sources, classPath);
   }
 
   /** Returns the fields of the README's health answer, as an application writes them. */

@@ -6,6 +6,7 @@ import io.gossip.crypto.Keyring;
 import io.gossip.membership.Accusation;
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Evidence;
+import io.gossip.membership.Identity;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
@@ -14,12 +15,12 @@ import io.gossip.netty.Protection;
 import io.gossip.netty.Refusals;
 import io.gossip.netty.Signing;
 import io.gossip.spring.calls.CalledInstance;
+import io.gossip.spring.calls.QuarantinedInstance;
 import io.gossip.spring.damping.FlapScore;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.explain.NotCalled;
 import io.gossip.spring.keys.MemberKeys;
 import io.gossip.spring.lifecycle.LocalService;
-import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.ServiceDirectory;
 import io.gossip.spring.service.ServiceRecord;
@@ -48,6 +49,7 @@ final class DescriptorFactory {
   private final Instant now;
   private final Instant reportedAt;
   private final Explanations explanations;
+  private final Map<Identity, QuarantinedInstance> quarantined;
 
   private final Protection protection;
   private final @Nullable Instant certificateNotAfter;
@@ -69,6 +71,7 @@ final class DescriptorFactory {
     this.protection = protection;
     this.certificateNotAfter = certificateNotAfter;
     this.explanations = explanations;
+    this.quarantined = explanations.reasons().quarantined();
   }
 
   /**
@@ -96,7 +99,7 @@ final class DescriptorFactory {
         explanations.reasons().all(report.swim()).stream()
             .sorted(Comparator.comparing(each -> each.reason() == Avoidance.DEPARTED))
             .toList();
-    List<CalledInstance> calls = explanations.calls().current();
+    List<CalledInstance> calls = explanations.calls().get();
     return new GossipDescriptor(
         report.cluster(),
         view.self().id().value(),
@@ -267,10 +270,10 @@ final class DescriptorFactory {
     Member member = report.member();
     ServiceRecord service = ServiceRecord.read(member);
     FlapScores scores = explanations.scores();
-    Quarantine quarantine = explanations.quarantine();
+    QuarantinedInstance quarantine = quarantined.get(member.identity());
     FlapScore score = scores == null ? null : scores.of(member.id());
     Duration dampedFor = score == null ? null : score.dampedFor();
-    Duration quarantinedFor = quarantine == null ? null : quarantine.rest(member.identity());
+    Duration quarantinedFor = quarantine == null ? null : quarantine.rest();
     return new GossipDescriptor.Member(
         member.id().value(),
         AddressText.of(member.address()),

@@ -290,8 +290,8 @@ public record GossipDescriptor(
    *     not
    * @param dampedUntil until when it is called last if it does not fail again; {@code null} if it
    *     is not damped
-   * @param quarantinedUntil until when this application does not call it because a call could not
-   *     reach it; {@code null} if it is not in quarantine
+   * @param quarantinedUntil until when this application does not call it because calls to it have
+   *     failed; {@code null} if it is not in quarantine
    * @param service the service that it offers; {@code null} for none
    */
   public record Member(

@@ -11,6 +11,7 @@ import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.actuate.Reports;
+import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.event.GossipEventPublisher;
@@ -39,7 +40,6 @@ import io.gossip.spring.lifecycle.ServiceDefinition;
 import io.gossip.spring.lifecycle.ServletContainer;
 import io.gossip.spring.lifecycle.SiblingContexts;
 import io.gossip.spring.lifecycle.WebServerListener;
-import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.registry.RegistrySettings;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipServices;
@@ -336,12 +336,12 @@ public final class GossipAutoConfiguration {
       GossipServices services,
       ObjectProvider<CallerChoice> choice,
       ObjectProvider<FlapScores> scores,
-      ObjectProvider<Quarantine> quarantine) {
+      ObjectProvider<CallTable> calls) {
     return new CallReasons(
         services,
         choice.getIfAvailable(() -> services::whyNotListed),
         scores.getIfAvailable(),
-        quarantine.getIfAvailable());
+        calls.getIfAvailable());
   }
 
   @Bean

@@ -6,7 +6,7 @@ import io.gossip.spring.actuate.GossipEndpoint;
 import io.gossip.spring.actuate.GossipEventsEndpoint;
 import io.gossip.spring.actuate.GossipKeysEndpoint;
 import io.gossip.spring.actuate.Reports;
-import io.gossip.spring.calls.CalledInstances;
+import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.explain.CallReasons;
@@ -17,7 +17,6 @@ import io.gossip.spring.lifecycle.GossipLeaveLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.message.MessageCounts;
 import io.gossip.spring.message.MessageDelivery;
-import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.GossipServices;
 import java.util.List;
 import java.util.Locale;
@@ -49,11 +48,11 @@ public final class GossipEndpointAutoConfiguration {
       ApplicationProblems problems,
       CallReasons reasons,
       ObjectProvider<FlapScores> scores,
-      ObjectProvider<Quarantine> quarantine,
       ObjectProvider<OwnCertificate> certificate,
       ObjectProvider<MessageDelivery> delivery,
-      ObjectProvider<CalledInstances> calls) {
+      ObjectProvider<CallTable> calls) {
     MessageDelivery messages = delivery.getIfAvailable();
+    CallTable table = calls.getIfAvailable();
 
     return new GossipEndpoint(
         node,
@@ -65,9 +64,8 @@ public final class GossipEndpointAutoConfiguration {
             problems::current,
             reasons,
             scores.getIfAvailable(),
-            quarantine.getIfAvailable(),
             () -> MessageCounts.of(node.messages(), messages),
-            calls.getIfAvailable(() -> List::of)),
+            table == null ? List::of : table::called),
         certificate.getIfAvailable());
   }
 

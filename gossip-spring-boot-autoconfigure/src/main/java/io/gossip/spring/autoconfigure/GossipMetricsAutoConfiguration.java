@@ -8,13 +8,15 @@ import io.gossip.spring.actuate.GossipMeterBinder;
 import io.gossip.spring.actuate.MessageMeters;
 import io.gossip.spring.actuate.ProblemMeters;
 import io.gossip.spring.actuate.Reports;
+import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.event.DispatchTimes;
 import io.gossip.spring.event.GossipEventPublisher;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.message.MessageCounts;
 import io.gossip.spring.message.MessageDelivery;
-import io.gossip.spring.quarantine.Quarantine;
+import io.gossip.spring.portcheck.LostCalls;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -93,11 +96,27 @@ public final class GossipMetricsAutoConfiguration {
   }
 
   @Bean
-  @ConditionalOnBean(Quarantine.class)
-  MeterBinder gossipQuarantineMeters(Quarantine quarantine) {
+  @ConditionalOnBean(CallTable.class)
+  MeterBinder gossipCallMeters(CallTable calls, LostCalls lost) {
+    return registry -> {
+      FunctionCounter.builder("gossip.loadbalancer.calls.repeated", calls, CallTable::repeated)
+          .description("Calls that reached no server and went to another instance")
+          .register(registry);
+      FunctionCounter.builder("gossip.loadbalancer.calls.lost", lost, LostCalls::ended)
+          .description("Calls that were ended because their instance had vanished")
+          .register(registry);
+    };
+  }
+
+  @Bean
+  @ConditionalOnBean(CallTable.class)
+  @ConditionalOnBooleanProperty(
+      name = "gossip.loadbalancer.feedback.enabled",
+      matchIfMissing = true)
+  MeterBinder gossipQuarantineMeters(CallTable calls) {
     return registry ->
-        Gauge.builder("gossip.loadbalancer.quarantined", quarantine, all -> all.current().size())
-            .description("Members avoided because a call could not reach them")
+        Gauge.builder("gossip.loadbalancer.quarantined", calls, CallTable::avoided)
+            .description("Instances avoided because calls to them have failed")
             .register(registry);
   }
 }

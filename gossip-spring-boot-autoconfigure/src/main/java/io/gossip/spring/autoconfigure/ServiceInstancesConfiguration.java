@@ -1,9 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.external.OtherInstances;
-import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.GossipServices;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
@@ -19,11 +17,7 @@ class ServiceInstancesConfiguration {
 
   @Bean
   ServiceInstances gossipServiceInstances(
-      GossipServices services,
-      ObjectProvider<FlapScores> scores,
-      ObjectProvider<Quarantine> quarantine,
-      ObjectProvider<OtherInstances> others) {
-    return new ServiceInstances(
-        services, scores.getIfAvailable(), quarantine.getIfAvailable(), others.getIfAvailable());
+      GossipServices services, ObjectProvider<OtherInstances> others) {
+    return new ServiceInstances(services, others.getIfAvailable());
   }
 }

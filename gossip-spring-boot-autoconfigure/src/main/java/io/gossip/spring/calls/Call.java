@@ -1,5 +1,7 @@
 package io.gossip.spring.calls;
 
+import org.jspecify.annotations.Nullable;
+
 /** One attempt to get an answer from an instance. Each retry is a call of its own. */
 public final class Call {
 
@@ -7,22 +9,63 @@ public final class Call {
   public enum End {
     /** The instance served it. */
     ANSWERED,
-    /** It ended with an error, or the instance answered that it cannot serve it. */
+    /** The instance answered that the request is wrong: a status 4xx other than 429. */
+    REJECTED,
+    /** The instance answered that it cannot serve it. */
     FAILED,
+    /** It ended with an exception, and the instance may have received it. */
+    BROKEN,
+    /** It got no connection to the instance. */
+    REFUSED,
     /** The caller stopped waiting. */
-    CANCELLED
+    CANCELLED;
+
+    boolean hasAnswer() {
+      return this == ANSWERED || this == REJECTED || this == FAILED;
+    }
   }
 
   final InstanceCalls instance;
+  final Object key;
   final long since;
 
-  Call(InstanceCalls instance, long since) {
+  /** The number of answers that the instance had given when the call began. */
+  final long answersBefore;
+
+  /** Whether other calls to the instance were under way when it began. */
+  final boolean hadCompany;
+
+  /** Whether the instance was known to refuse connections, and was called for lack of others. */
+  final boolean wasLastResort;
+
+  private final Callee callee;
+
+  /** Written under the lock of the service. */
+  private volatile @Nullable End end;
+
+  Call(InstanceCalls instance, Callee callee, Object key, long since, boolean wasLastResort) {
     this.instance = instance;
+    this.callee = callee;
+    this.key = key;
     this.since = since;
+    this.answersBefore = instance.answers;
+    this.hadCompany = !instance.underWay.isEmpty();
+    this.wasLastResort = wasLastResort;
   }
 
-  /** Returns when the call began, as {@link System#nanoTime} does. */
-  public long since() {
-    return since;
+  /** Returns the instance that is called. */
+  public Callee callee() {
+    return callee;
+  }
+
+  /** Returns how the call ended; {@code null} while it is under way. */
+  public @Nullable End end() {
+    return end;
+  }
+
+  void ended(End how) {
+    if (end == null) {
+      end = how;
+    }
   }
 }

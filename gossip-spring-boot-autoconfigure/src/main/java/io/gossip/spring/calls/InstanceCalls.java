@@ -1,158 +1,270 @@
 package io.gossip.spring.calls;
 
+import io.gossip.membership.Identity;
+import io.gossip.spring.calls.Call.End;
+import io.gossip.spring.calls.Quarantine.Cause;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The calls to one instance, and how busy they show it to be. Guarded by the {@link CallTable}. */
+/** The record of one instance: all that calls have shown about it. Guarded by its service. */
 final class InstanceCalls {
 
-  /** A failure counts as an answer that took this many usual answer times of the service. */
-  private static final int FAILURE_FACTOR = 20;
+  /** A shorter call is never late, and calls that begin within this time may share one cause. */
+  static final long BRIEF_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** The usual answer time of a service that has not answered yet. */
-  private static final long ASSUMED_NANOS = Duration.ofMillis(50).toNanos();
+  /** A call is late if less than this share of the answers take about as long. */
+  static final double LATE_SHARE = 0.1;
 
-  /** Shorter times count as this one: they show which instance was called last, not its load. */
-  private static final double SHORTEST_NANOS = 1e6;
+  /** A failed trial proves nothing if the peers fail this share of their calls. */
+  private static final double COMMON_SHARE = 0.25;
 
-  private static final long NEWCOMER_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final int NEWCOMER_ANSWERS = 3;
-  private static final long LATELY_NANOS = Duration.ofSeconds(10).toNanos();
+  /** The late answers in a row, to calls that were not alone, that show an overload. */
+  private static final int LATE_IN_A_ROW = 5;
 
-  /** An instance that always loses gets one in this many of its calls, to show a recovery. */
-  private static final int TURNS_PER_TRIAL = 20;
+  private static final long OVERLOAD_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private static final long BETWEEN_TRIALS_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long LATELY_NANOS = Duration.ofSeconds(30).toNanos();
 
-  final String service;
-  final RecentTime ofService;
+  /** An overloaded instance takes a turn if it has fewer calls under way. */
+  private static final int CALLS_IN_OVERLOAD = 2;
 
-  /** When the instance was last called or compared. */
+  /** How long after its last call an instance of the application's own list is a peer. */
+  private static final long PEER_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** The calls under way, the oldest first. */
+  final Set<Call> underWay = new LinkedHashSet<>();
+
+  final Identity identity;
+  final Quarantine quarantine;
+  final Busyness busyness;
+  final SlowStart slowStart;
+  Failures failures = new Failures();
+  Failures rejections = new Failures();
+  FailureShare timeOuts = new FailureShare();
+
+  /** Where the last call went; {@code null} before the first one. */
+  @Nullable Callee callee;
+
+  boolean isListed;
+  boolean hasLeftList;
   long usedAt;
+  long answers;
+  String error = "";
 
-  private final RecentTime time = new RecentTime(5);
-  private long firstCallAt;
-  private long lastCallAt;
-  private long calls;
-  private long measured;
-  private long failed;
-  private long forgotten;
-  private int underWay;
-  private long lostTurns;
-  private double credit;
-  private boolean improving;
+  /** The evidence of the calls that have timed out. */
+  double timeOutPhi;
 
-  /** The value of {@link #failuresUnderWay} at {@link #failedAt}. */
-  private double failures;
+  /** The evidence of these and of the calls that wait, as last compared. */
+  double phi;
 
+  /** The share of calls that time out at the peers, as last compared. */
+  double peersTimeOuts;
+
+  /** Calls that began before this moment are no evidence. */
+  long judgedSince;
+
+  private final CallRules rules;
+  private final LongSupplier callsOfService;
   private long failedAt;
+  private long failedAtCall;
+  private long forgotten;
+  private int lateInARow;
+  private long lateAt;
 
-  InstanceCalls(String service, RecentTime ofService) {
-    this.service = service;
-    this.ofService = ofService;
+  InstanceCalls(
+      long now,
+      Identity identity,
+      CallRules rules,
+      RecentTime ofService,
+      LongSupplier callsOfService) {
+    this.callsOfService = callsOfService;
+    this.identity = identity;
+    this.rules = rules;
+    quarantine = new Quarantine(rules.quarantine(), callsOfService);
+    busyness = new Busyness(ofService);
+    slowStart = new SlowStart(now);
+    usedAt = now;
+    judgedSince = now;
   }
 
-  void begin(long now) {
-    if (calls++ == 0) {
-      firstCallAt = now;
-    }
-    lastCallAt = now;
-    credit = 0;
-    lostTurns = 0;
-    underWay++;
-  }
-
-  void end(long now, long tookNanos, Call.End end) {
-    underWay--;
-    switch (end) {
-      case ANSWERED -> {
-        ofService.add((double) tookNanos);
-        measure((double) tookNanos);
-      }
-      case FAILED -> {
-        failures = failuresUnderWay(now) + 1;
-        failedAt = now;
-        failed++;
-        measure(Math.max((double) tookNanos, FAILURE_FACTOR * usualNanos()));
-        improving = false;
-      }
-      case CANCELLED -> {
-        if (tookNanos > answerNanos(now)) { // the answer would have taken at least this long
-          measure((double) tookNanos);
-        }
-      }
+  void began(Call call) {
+    callee = call.callee();
+    underWay.add(call);
+    busyness.begin(call.since);
+    if (quarantine.isOn()) {
+      quarantine.callBegan(call);
     }
   }
 
-  void forget() {
-    underWay--;
+  void forgot(Call call) {
+    busyness.forget();
+    quarantine.callEnded(call);
     forgotten++;
   }
 
   /**
-   * Notes that another instance is less busy, and returns whether to try this one all the same.
+   * Records the end of a call.
    *
-   * @param closeness 1 if it lost narrowly, down to 0
+   * @param shareAsSlow the share of the service's answers that take as long as this call
+   * @param what what went wrong, if anything did
    */
-  boolean loseTurn(long now, double closeness) {
-    lostTurns++;
-    // An idle instance that is only a little slower needs calls to warm up its code and caches.
-    credit += underWay == 0 ? Math.pow(closeness, 3) : 0;
-    boolean rested = calls == 0 || now - lastCallAt >= BETWEEN_TRIALS_NANOS;
-    if (credit >= 1 || (improving && underWay == 0) || (rested && lostTurns >= TURNS_PER_TRIAL)) {
-      improving = false;
-      lostTurns = 0;
-      credit = 0;
-      return true;
+  void ended(long now, Call call, End end, double shareAsSlow, String what) {
+    long took = now - call.since;
+    boolean isLate = took >= BRIEF_NANOS && shareAsSlow < LATE_SHARE;
+    busyness.end(now, took, end);
+    boolean wasTrial = quarantine.callEnded(call);
+    if (end == End.CANCELLED && !isLate) {
+      return;
     }
-    return false;
+    boolean hasTimedOut = isLate && (end == End.BROKEN || end == End.CANCELLED);
+    if (end != End.ANSWERED) {
+      error = hasTimedOut ? "no answer within " + took / 1_000_000 + " ms" : what;
+      failedAt = now;
+      failedAtCall = callsOfService.getAsLong();
+    }
+    count(end, hasTimedOut ? phiOfWait(shareAsSlow) : -1);
+    if (end == End.ANSWERED && (!isLate || call.hadCompany)) {
+      lateInARow = isLate ? lateInARow + 1 : 0;
+      lateAt = now;
+    }
+    if (end == End.REFUSED && !isClosed()) {
+      close(now, what);
+    } else if (quarantine.isOn() && call.since - quarantine.since >= 0) {
+      tried(now, end, wasTrial);
+    } else if (quarantine.cause == Cause.WAITING && took >= rules.minWait().toNanos()) {
+      waitEnded(now, end);
+    }
   }
 
-  double underWay(long now) {
-    return underWay + failuresUnderWay(now);
+  /** Returns the evidence of one call that has had no answer, and is as slow as this share. */
+  double phiOfWait(double shareAsSlow) {
+    return Math.min(rules.phiOfOneCall(), Evidence.ofFailure(shareAsSlow + peersTimeOuts));
   }
 
-  double answerNanos(long now) {
-    boolean newcomer =
-        failed == 0 && measured < NEWCOMER_ANSWERS && now - firstCallAt < NEWCOMER_NANOS;
-    return newcomer || !time.isKnown() ? usualNanos() : Math.max(SHORTEST_NANOS, time.nanos());
+  /** Returns whether the last failure tells about the present: it is recent in time or in calls. */
+  boolean hasFailedLately(long now, int peers) {
+    return now - failedAt < LATELY_NANOS || callsOfService.getAsLong() - failedAtCall <= 2L * peers;
   }
 
-  boolean wasCalledLately(long now) {
-    return calls > 0 && now - lastCallAt < LATELY_NANOS;
+  boolean isOverloaded(long now) {
+    return rules.overload() && lateInARow >= LATE_IN_A_ROW && now - lateAt < OVERLOAD_NANOS;
   }
 
-  CalledInstance describe(String id, @Nullable Double phi) {
+  boolean isClosed() {
+    return quarantine.cause == Cause.CLOSED;
+  }
+
+  /** Returns whether only a list of the application has this instance. */
+  boolean isOfOwnList() {
+    return !isListed && !hasLeftList;
+  }
+
+  boolean isPeer(long now) {
+    return isListed || (isOfOwnList() && now - usedAt < PEER_NANOS);
+  }
+
+  @Nullable Call oldest() {
+    return underWay.isEmpty() ? null : underWay.iterator().next();
+  }
+
+  long longestWait(long now) {
+    Call oldest = oldest();
+    return oldest == null ? 0 : now - oldest.since;
+  }
+
+  boolean takesTurn(long now, Standing standing) {
+    return switch (standing) {
+      case CLOSED, QUARANTINED -> false;
+      case ON_TRIAL -> quarantine.claimTrial(now);
+      case FAILING -> true;
+      case OVERLOADED -> underWay.size() < CALLS_IN_OVERLOAD;
+      case NEW ->
+          slowStart.takesTurn(
+              now, rules.slowStart(), Math.max(busyness.time.nanos(), (double) longestWait(now)));
+    };
+  }
+
+  CalledInstance describe(String service) {
     return new CalledInstance(
         service,
-        id,
-        calls,
-        failed,
+        identity.id().value(),
+        busyness.calls,
+        busyness.failed,
         forgotten,
-        underWay,
-        time.isKnown() ? time.nanos() / 1e6 : null,
-        phi);
+        underWay.size(),
+        busyness.time.isKnown() ? busyness.time.nanos() / 1e6 : null,
+        rules.judgesWaiting() ? Math.min(CallRules.MAX_PHI, phi) : null);
   }
 
-  private void measure(double tookNanos) {
-    measured++;
-    time.add(tookNanos);
-    improving = tookNanos * LeastBusy.MARGIN < time.nanos();
+  void reopen(long now) {
+    release(now);
+    slowStart.since = now; // probably a new process
   }
 
-  /**
-   * Returns how many failed calls would still be under way, had they been slow answers. Without
-   * them, an instance that fails at once would look idle beside busy ones.
-   */
-  private double failuresUnderWay(long now) {
-    return failed == 0
-        ? 0
-        : failures * Math.exp((failedAt - now) / (FAILURE_FACTOR * usualNanos()));
+  void close(long now, String what) {
+    if (rules.feedback()) {
+      quarantine.begin(now, Cause.CLOSED, what);
+    }
   }
 
-  private double usualNanos() {
-    return ofService.isKnown()
-        ? Math.max(SHORTEST_NANOS, ofService.nanos())
-        : (double) ASSUMED_NANOS;
+  /** Ends the quarantine. The failures so far must not make errors look usual to the peers. */
+  private void release(long now) {
+    quarantine.end(now);
+    failures = new Failures();
+    rejections = new Failures();
+    timeOuts = new FailureShare();
+    timeOutPhi = 0;
+    phi = 0;
+    judgedSince = now;
+  }
+
+  /** Counts a result; {@code phiOfTimeOut} is negative if the call has not timed out. */
+  private void count(End end, double phiOfTimeOut) {
+    failures.count(end != End.ANSWERED && end != End.REJECTED);
+    timeOuts.count(phiOfTimeOut >= 0);
+    if (end.hasAnswer()) {
+      answers++;
+      rejections.count(end == End.REJECTED);
+      timeOutPhi = Math.max(0, timeOutPhi - Evidence.OF_ANSWER);
+    } else if (phiOfTimeOut >= 0) {
+      timeOutPhi += phiOfTimeOut;
+    }
+  }
+
+  /** Calls of a session come during the quarantine. They may end it, but do not lengthen it. */
+  private void tried(long now, End end, boolean wasTrial) {
+    boolean isOfRejections = quarantine.cause == Cause.REJECTIONS;
+    boolean countsErrors = rules.errors() && quarantine.cause != Cause.CLOSED;
+    boolean hasPassed =
+        end == End.ANSWERED
+            || (end == End.REJECTED && !isOfRejections)
+            || (end == End.FAILED && !countsErrors);
+    if (hasPassed) {
+      if (quarantine.answered()) {
+        release(now);
+      }
+      return;
+    }
+    quarantine.failed();
+    double peersShare = (isOfRejections ? rejections : failures).peersShare;
+    if (wasTrial && (end == End.REFUSED || peersShare < COMMON_SHARE)) {
+      quarantine.failedTrials++;
+      quarantine.lengthen(now, error);
+    } else if (wasTrial) {
+      quarantine.restart(now, error);
+    }
+  }
+
+  private void waitEnded(long now, End end) {
+    if (end.hasAnswer()) {
+      release(now);
+      lateInARow = LATE_IN_A_ROW; // it works, and has a queue until a quick answer shows otherwise
+      lateAt = now;
+    } else {
+      quarantine.lengthen(now, error);
+    }
   }
 }

@@ -18,7 +18,6 @@ public final class LeastBusy {
   /** The factor by which an instance must be better to take the turn of another. */
   static final double MARGIN = 1.5;
 
-  private final CallTable table;
   private final ToDoubleFunction<Identity> load;
   private final IntUnaryOperator random;
 
@@ -28,8 +27,7 @@ public final class LeastBusy {
    * @param load returns the load that an instance announces, in any unit; NaN if there is none
    * @param random returns a number from 0 to below its argument
    */
-  public LeastBusy(CallTable table, ToDoubleFunction<Identity> load, IntUnaryOperator random) {
-    this.table = table;
+  public LeastBusy(ToDoubleFunction<Identity> load, IntUnaryOperator random) {
     this.load = load;
     this.random = random;
   }
@@ -39,7 +37,7 @@ public final class LeastBusy {
    *
    * @param instances at least one; an object that is listed n times has the weight n
    */
-  public <T> T choose(String service, List<T> instances, Function<T, Identity> identity) {
+  public <T> T choose(ServiceCalls service, List<T> instances, Function<T, Identity> identity) {
     T first = instances.get(random.applyAsInt(instances.size()));
     int weight = weight(instances, first);
     if (weight == instances.size()) {
@@ -71,13 +69,17 @@ public final class LeastBusy {
   }
 
   private boolean keepsTurn(
-      String service, Identity firstId, Identity secondId, double weightRatio) {
+      ServiceCalls service, Identity firstId, Identity secondId, double weightRatio) {
     double firstLoad = load.applyAsDouble(firstId);
     double secondLoad = load.applyAsDouble(secondId);
-    synchronized (table) {
-      long now = table.expire();
-      InstanceCalls first = table.instance(now, service, firstId);
-      InstanceCalls second = table.instance(now, service, secondId);
+    long now = service.now();
+    synchronized (service) {
+      InstanceCalls inTurn = service.instance(now, firstId);
+      if (inTurn.quarantine.isOn()) {
+        return true; // its failures would lose it each trial
+      }
+      Busyness first = inTurn.busyness;
+      Busyness second = service.instance(now, secondId).busyness;
       double firstCost = (first.underWay(now) + 1) * first.answerNanos(now);
       // Calls count in proportion to the weight, but a greater weight alone wins no further turns.
       double secondCost =

@@ -1,4 +1,8 @@
-/** What this application's own calls show about instances, and the choice of the least busy. */
+/**
+ * What this application's own calls show about instances: one record for each instance, and its
+ * comparison with the other instances of its service. Time is a parameter, and nothing here does
+ * I/O.
+ */
 @NullMarked
 package io.gossip.spring.calls;
 

@@ -2,13 +2,9 @@ package io.gossip.spring.discovery;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
-import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.WebAddress;
-import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.Avoidance;
-import io.gossip.spring.service.AvoidedMembers;
-import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import java.util.ArrayList;
@@ -37,39 +33,24 @@ public final class ServiceInstances {
     static final InstanceLists NOTHING = new InstanceLists(List.of(), List.of(), List.of());
   }
 
-  private static final AvoidedMembers<Identity> NO_QUARANTINE = AvoidedMembers.none();
-  private static final AvoidedMembers<NodeId> NO_DAMPING = AvoidedMembers.none();
-
   private final GossipServices services;
-  private final @Nullable FlapScores scores;
   private final Map<String, InstanceLists> made = new ConcurrentHashMap<>();
-  private final @Nullable Quarantine quarantine;
-  private final Map<String, InstanceChoice> chosen = new ConcurrentHashMap<>();
+  private final Map<String, CallableInstances> callable = new ConcurrentHashMap<>();
   private final @Nullable OtherInstances others;
 
-  /**
-   * Creates the instances of these services, without flap damping, quarantine and other registries.
-   */
+  /** Creates the instances of these services, without other registries. */
   public ServiceInstances(GossipServices services) {
-    this(services, null, null, null);
+    this(services, null);
   }
 
   /**
    * Creates the instances of these services.
    *
-   * @param scores shows which members are flapping; {@code null} to ignore that
-   * @param quarantine members that calls could not reach recently; {@code null} to ignore that
    * @param others instances that other registries know; {@code null} to use only those of the
    *     cluster
    */
-  public ServiceInstances(
-      GossipServices services,
-      @Nullable FlapScores scores,
-      @Nullable Quarantine quarantine,
-      @Nullable OtherInstances others) {
+  public ServiceInstances(GossipServices services, @Nullable OtherInstances others) {
     this.services = services;
-    this.scores = scores;
-    this.quarantine = quarantine;
     this.others = others;
   }
 
@@ -95,42 +76,36 @@ public final class ServiceInstances {
     return of(serviceId).unsuspected;
   }
 
-  /**
-   * Returns the instances to call, of the cluster and of other registries. Instances with a reason
-   * to {@linkplain Avoidance avoid} them are left out as long as enough others remain. The list is
-   * empty only if there is no instance at all.
-   */
-  public List<ServiceInstance> preferred(String name, boolean avoidSuspects) {
-    return choice(name, others == null ? OtherInstances.Found.NONE : others.of(name), avoidSuspects)
-        .called();
+  /** Returns the instances that may be called. Other registries are asked for them from now on. */
+  public CallableInstances callable(String name) {
+    return callable(name, others == null ? List.of() : others.of(name));
   }
 
-  /** Returns why an instance is not among the {@link #preferred} ones; {@code null} if it is. */
-  public @Nullable Avoidance whyAvoided(GossipInstance instance, boolean avoidSuspects) {
+  /** Returns the same, but other registries are not asked because of it. */
+  public CallableInstances known(String name) {
+    return callable(name, others == null ? List.of() : others.peek(name));
+  }
+
+  /** Returns why a member is not among the {@link #callable} instances; {@code null} if it is. */
+  public @Nullable Avoidance whyExcluded(GossipInstance instance) {
     Avoidance reason = services.whyNotListed(instance);
-    return reason != null
-        ? reason
-        : whyLeftOut(instance.service().serviceId(), instance.member().identity(), avoidSuspects);
+    String name = instance.service().serviceId();
+    return reason == null
+            && others != null
+            && others.wasAsked(name)
+            && known(name).isUnlisted(instance.member().identity())
+        ? Avoidance.UNLISTED
+        : reason;
   }
 
-  /** Returns the instances of other registries that are not among the {@link #preferred} ones. */
-  public List<CallerChoice.OtherInstance> avoidedOthers(boolean avoidSuspects) {
-    List<CallerChoice.OtherInstance> avoided = new ArrayList<>();
-    if (others != null) {
-      for (Map.Entry<String, List<ServiceInstance>> service : others.listed().entrySet()) {
-        for (ServiceInstance each : service.getValue()) {
-          Avoidance reason = others.whyNotListed(each);
-          reason =
-              reason != null ? reason : whyLeftOut(service.getKey(), identity(each), avoidSuspects);
-          if (reason != null) {
-            avoided.add(
-                new CallerChoice.OtherInstance(
-                    service.getKey(), identity(each), each.getUri(), reason));
-          }
-        }
-      }
-    }
-    return avoided;
+  /** Returns the same for an instance {@link #ofOtherRegistries}. */
+  public @Nullable Avoidance whyExcluded(ServiceInstance other) {
+    return others == null ? null : others.whyNotListed(other);
+  }
+
+  /** Returns what other registries list and no member offers, for each service that is called. */
+  public Map<String, List<ServiceInstance>> ofOtherRegistries() {
+    return others == null ? Map.of() : others.listed();
   }
 
   /** Returns whether a member is not called because another discovery client does not list it. */
@@ -154,23 +129,15 @@ public final class ServiceInstances {
             .anyMatch(each -> identity(each).id().equals(id));
   }
 
-  private @Nullable Avoidance whyLeftOut(String name, Identity instance, boolean avoidSuspects) {
-    if (others == null) {
-      return choice(name, OtherInstances.Found.NONE, avoidSuspects).reason(instance);
-    }
-    Avoidance reason = choice(name, others.peek(name), avoidSuspects).reason(instance);
-    return reason == Avoidance.UNLISTED && !others.wasAsked(name) ? null : reason;
-  }
-
   /**
    * Asks the other registries, waits for their answers, and then returns the same as {@link
-   * #preferred}. Does not wait if there are no other registries.
+   * #callable}. Does not wait if there are no other registries.
    */
-  public List<ServiceInstance> askOtherRegistries(String name, boolean avoidSuspects) {
+  public CallableInstances askOtherRegistries(String name) {
     if (others != null) {
-      others.ask(name, !preferred(name, avoidSuspects).isEmpty());
+      others.ask(name, !callable(name).all().isEmpty());
     }
-    return preferred(name, avoidSuspects);
+    return callable(name);
   }
 
   /**
@@ -185,28 +152,25 @@ public final class ServiceInstances {
     return others != null;
   }
 
-  private InstanceChoice choice(String name, OtherInstances.Found found, boolean avoidSuspects) {
+  private CallableInstances callable(String name, List<ServiceInstance> found) {
     String serviceId = name.toLowerCase(Locale.ROOT);
     List<ServiceInstance> ours = of(name).all;
-    InstanceChoice.Inputs inputs =
-        new InstanceChoice.Inputs(
+    CallableInstances.Inputs inputs =
+        new CallableInstances.Inputs(
             ours,
             others == null ? ours : others.selected(serviceId, ours),
             found,
-            others == null ? List.of() : others.lastAnswer(serviceId),
-            quarantine == null ? NO_QUARANTINE : quarantine.current(),
-            scores == null ? NO_DAMPING : scores.damped(),
-            avoidSuspects);
-    InstanceChoice choice = chosen.get(serviceId);
-    if (choice == null || !choice.isFor(inputs)) {
-      choice = new InstanceChoice(inputs, registry -> others != null && others.asks(registry));
-      if (choice.called().isEmpty()) {
-        chosen.remove(serviceId);
+            others == null ? List.of() : others.lastAnswer(serviceId));
+    CallableInstances now = callable.get(serviceId);
+    if (now == null || !now.isFor(inputs)) {
+      now = new CallableInstances(inputs, registry -> others != null && others.asks(registry));
+      if (now.all().isEmpty()) {
+        callable.remove(serviceId);
       } else {
-        chosen.put(serviceId, choice);
+        callable.put(serviceId, now);
       }
     }
-    return choice;
+    return now;
   }
 
   /** Returns the names of the services that have an instance, ordered. */
@@ -227,7 +191,7 @@ public final class ServiceInstances {
     }
     if (former == null) { // a new service: forget those that are gone
       made.keySet().removeIf(id -> services.peek().instances(id).isEmpty());
-      chosen.keySet().retainAll(made.keySet());
+      callable.keySet().retainAll(made.keySet());
     }
     InstanceLists latest = make(now, former);
     made.put(serviceId, latest);

@@ -6,9 +6,10 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
+import io.gossip.spring.calls.CallTable;
+import io.gossip.spring.calls.QuarantinedInstance;
 import io.gossip.spring.damping.FlapScore;
 import io.gossip.spring.damping.FlapScores;
-import io.gossip.spring.quarantine.Quarantine;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipInstance;
@@ -36,19 +37,19 @@ public final class CallReasons {
   private final GossipServices services;
   private final CallerChoice choice;
   private final @Nullable FlapScores scores;
-  private final @Nullable Quarantine quarantine;
+  private final @Nullable CallTable calls;
   private volatile Set<Identity> heardSinceFailure = Set.of();
 
-  /** Creates the reasons. Flap damping and quarantine are {@code null} if they are off. */
+  /** Creates the reasons. Flap damping and the calls are {@code null} if they are not in use. */
   public CallReasons(
       GossipServices services,
       CallerChoice choice,
       @Nullable FlapScores scores,
-      @Nullable Quarantine quarantine) {
+      @Nullable CallTable calls) {
     this.services = services;
     this.choice = choice;
     this.scores = scores;
-    this.quarantine = quarantine;
+    this.calls = calls;
   }
 
   /** Returns the words that follow "not called because"; {@code null} if the member is called. */
@@ -84,21 +85,24 @@ public final class CallReasons {
 
   /** Returns the members that no call has reached since their quarantine. */
   Set<String> unanswered() {
-    return errors().keySet().stream().map(each -> each.id().value()).collect(Collectors.toSet());
+    return quarantined().keySet().stream()
+        .map(each -> each.id().value())
+        .collect(Collectors.toSet());
   }
 
   /** Finds the members that gossip has heard since their calls fail. The others may be cut off. */
   void findHeardMembers(SwimReport report) {
+    Map<Identity, QuarantinedInstance> quarantined = quarantined();
     heardSinceFailure =
         report.members().stream()
-            .filter(this::isHeardSinceFailure)
+            .filter(each -> isHeardSinceFailure(each, quarantined.get(each.member().identity())))
             .map(each -> each.member().identity())
             .collect(Collectors.toSet());
   }
 
   /** Returns whether a reason may begin or end without a change of the view. */
   boolean dependOnTime() {
-    return !errors().isEmpty()
+    return !quarantined().isEmpty()
         || !services.revocations().entries().isEmpty()
         || (scores != null && !scores.damped().isEmpty())
         || choice.hasUnlistedMembers()
@@ -110,14 +114,15 @@ public final class CallReasons {
    */
   List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
-    errors()
+    quarantined()
         .forEach(
-            (identity, error) -> {
+            (identity, quarantine) -> {
               GossipInstance instance = services.peek().of(identity.id());
               if (instance != null
                   && instance.isRoutable()
                   && services.revocations().find(instance.member()).isEmpty()
                   && !instance.isSuspect()
+                  && quarantine.failingFor() != null
                   && heardSinceFailure.contains(identity)
                   && instance.member().identity().equals(identity)) {
                 problems.add(
@@ -129,7 +134,7 @@ public final class CallReasons {
                             + " at "
                             + instance.service().uri()
                             + " fail, though its process is alive: "
-                            + error,
+                            + quarantine.error(),
                         "Make its web server answer at that address; it is then called again by"
                             + " itself"));
               }
@@ -150,9 +155,9 @@ public final class CallReasons {
         .toList();
   }
 
-  private boolean isHeardSinceFailure(MemberReport report) {
-    Duration failingFor =
-        quarantine == null ? null : quarantine.failingFor(report.member().identity());
+  private static boolean isHeardSinceFailure(
+      MemberReport report, @Nullable QuarantinedInstance quarantine) {
+    Duration failingFor = quarantine == null ? null : quarantine.failingFor();
     Duration silence = report.lastHeard();
     return failingFor != null && silence != null && silence.compareTo(failingFor) < 0;
   }
@@ -247,13 +252,19 @@ public final class CallReasons {
   }
 
   private String failedCall(Identity identity) {
+    QuarantinedInstance quarantine = quarantined().get(identity);
+    if (quarantine == null) {
+      return "a call to it failed";
+    }
+    Duration rest = quarantine.rest();
     return "a call to it failed: "
-        + errors().getOrDefault(identity, "no connection")
-        + avoidedFor(quarantine == null ? null : quarantine.rest(identity));
+        + quarantine.error()
+        + (Duration.ZERO.equals(rest) ? "; avoided until a trial call succeeds" : avoidedFor(rest));
   }
 
-  private Map<Identity, String> errors() {
-    return quarantine == null ? Map.of() : quarantine.errors();
+  /** Returns the instances in quarantine. */
+  public Map<Identity, QuarantinedInstance> quarantined() {
+    return calls == null ? Map.of() : calls.quarantined();
   }
 
   private String flapping(NodeId id) {

@@ -10,20 +10,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 
 /**
- * Addresses that another registry lists but that are probably closed: a call could not reach them,
- * or the member at this address has departed. Each address is tried once a second by opening a
- * connection, so that no call is lost on it. When that succeeds, the address is open again.
- * Thread-safe.
+ * Addresses that another registry still lists after their member has departed. Each address is
+ * tried once a second by opening a connection, so that no call is lost on it. When that succeeds,
+ * the address is open again. Thread-safe.
  */
 public final class ClosedAddresses implements DisposableBean {
 
@@ -41,17 +38,16 @@ public final class ClosedAddresses implements DisposableBean {
   /**
    * The state of one address.
    *
-   * @param departed the member that has departed from there; {@code null} if a call failed
+   * @param departed the member that has departed from there
    * @param isOpen whether a connection has succeeded since then
    */
-  private record Finding(@Nullable Identity departed, boolean isOpen) {}
+  private record Finding(Identity departed, boolean isOpen) {}
 
   private final Predicate<WebAddress> listed;
   private final Consumer<WebAddress> reopened;
   private final Predicate<WebAddress> connects;
   private final Background background = new Background("gossip-closed-addresses");
   private final LinkedHashMap<WebAddress, Finding> findings = new LinkedHashMap<>();
-  private final Set<WebAddress> probed = ConcurrentHashMap.newKeySet();
   private volatile Set<WebAddress> current = Set.of();
 
   /**
@@ -76,42 +72,7 @@ public final class ClosedAddresses implements DisposableBean {
     return current;
   }
 
-  /** Marks an address as closed, because a call could not reach it. */
-  public void failed(WebAddress address) {
-    close(address, null);
-  }
-
-  /**
-   * Checks whether an address accepts connections, because a call to it broke off or has been
-   * waiting for long.
-   */
-  public void probe(WebAddress address) {
-    if (probed.add(address)) { // otherwise a check is already planned
-      try {
-        background.start();
-        background.soon(() -> probeNow(address));
-      } catch (OutOfMemoryError e) {
-        probed.remove(address);
-        throw e;
-      }
-    }
-  }
-
-  private void probeNow(WebAddress address) {
-    probed.remove(address);
-    try {
-      if (!connects.test(address)) {
-        failed(address);
-      }
-    } finally {
-      tryAllSoon();
-    }
-  }
-
-  /**
-   * Plans the next round. {@link Background#once} ignores a task while another one waits, so each
-   * check plans the round again when it ends.
-   */
+  /** Plans the next round, unless one is planned. */
   private void tryAllSoon() {
     if (!current.isEmpty()) {
       background.once(this::tryAll, PAUSE);
@@ -131,13 +92,12 @@ public final class ClosedAddresses implements DisposableBean {
     return !finding.isOpen;
   }
 
-  private synchronized void close(WebAddress address, @Nullable Identity departed) {
+  private synchronized void close(WebAddress address, Identity departed) {
     Finding former = findings.remove(address);
     if (former == null && findings.size() >= MAX_ADDRESSES) {
       findings.remove(findings.keySet().iterator().next());
     }
-    Identity last = departed == null && former != null ? former.departed : departed;
-    findings.put(address, new Finding(last, false));
+    findings.put(address, new Finding(departed, false));
     updateCurrent();
     background.start();
     tryAllSoon();

@@ -20,22 +20,13 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 public final class OtherInstances {
 
   /**
-   * Instances of one service that do not belong to a member.
-   *
-   * @param all all of these instances
-   * @param open those whose address accepts connections, as far as is known
-   */
-  public record Found(List<ServiceInstance> all, List<ServiceInstance> open) {
-
-    /** No instances. */
-    public static final Found NONE = new Found(List.of(), List.of());
-  }
-
-  /**
    * The result for one answer of the registries. Valid as long as all inputs are the same objects.
    */
   private record CachedResult(
-      List<ServiceInstance> from, KnownAddresses known, Set<WebAddress> closed, Found found) {
+      List<ServiceInstance> from,
+      KnownAddresses known,
+      Set<WebAddress> closed,
+      List<ServiceInstance> found) {
 
     @SuppressWarnings("ReferenceEquality") // each change creates new objects
     boolean isOf(List<ServiceInstance> answer, KnownAddresses now, Set<WebAddress> refusing) {
@@ -65,12 +56,12 @@ public final class OtherInstances {
    * Returns the instances of a service that were found last. This is the same object as long as
    * they do not change.
    */
-  public Found of(String serviceId) {
+  public List<ServiceInstance> of(String serviceId) {
     return of(serviceId, registries.instances(serviceId));
   }
 
   /** Returns the same as {@link #of(String)}, but the registries are not asked because of it. */
-  public Found peek(String serviceId) {
+  public List<ServiceInstance> peek(String serviceId) {
     return of(serviceId, registries.answer(serviceId).instances());
   }
 
@@ -113,9 +104,9 @@ public final class OtherInstances {
     return listed;
   }
 
-  private Found of(String serviceId, List<ServiceInstance> answer) {
+  private List<ServiceInstance> of(String serviceId, List<ServiceInstance> answer) {
     if (answer.isEmpty()) {
-      return Found.NONE;
+      return List.of();
     }
     KnownAddresses known = members.current();
     CachedResult former = made.get(serviceId);
@@ -124,12 +115,7 @@ public final class OtherInstances {
     }
     List<ServiceInstance> all = unknownToMembers(serviceId, answer);
     Set<WebAddress> refusing = closed.current(); // the line before may have added addresses
-    List<ServiceInstance> open =
-        all.stream().filter(each -> !refusing.contains(WebAddress.of(each))).toList();
-    Found found =
-        former != null && isSame(former.found.all, all) && isSame(former.found.open, open)
-            ? former.found
-            : new Found(all, open);
+    List<ServiceInstance> found = former != null && isSame(former.found, all) ? former.found : all;
     made.put(serviceId, new CachedResult(answer, known, refusing, found));
     return found;
   }
@@ -145,12 +131,12 @@ public final class OtherInstances {
   }
 
   /** Asks the registries, waits for their answers, and returns the same as {@link #of}. */
-  public Found ask(String serviceId) {
+  public List<ServiceInstance> ask(String serviceId) {
     return ask(serviceId, false);
   }
 
   /** Does the same, but waits only briefly if the caller has instances already. */
-  public Found ask(String serviceId, boolean hasOthers) {
+  public List<ServiceInstance> ask(String serviceId, boolean hasOthers) {
     registries.ask(serviceId, hasOthers);
     return of(serviceId);
   }

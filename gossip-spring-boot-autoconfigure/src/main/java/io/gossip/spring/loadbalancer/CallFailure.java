@@ -10,10 +10,12 @@ import java.net.UnknownHostException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +25,17 @@ enum CallFailure {
   UNREACHABLE,
   /** The connection broke, or no answer came in time: the instance may be gone. */
   BROKEN,
-  /** The instance was there, or the failure had nothing to do with it. */
-  NONE;
+  /** The caller itself ended the call, and not because of a time-out. */
+  CANCELLED,
+  /** Anything else, such as an error status that an interceptor has made an exception. */
+  OTHER;
 
   private static final int MAX_CAUSES = 20;
   private static final Set<String> SOCKETS = Set.of("java.net.Socket", "sun.nio.ch.SocketAdaptor");
+
+  /** The exceptions of Reactor Netty and of Apache's client. */
+  private static final Pattern FULL_POOL =
+      Pattern.compile("^PoolAcquire|^ConnectionRequestTimeout");
 
   /**
    * Returns the kind of a failure. Checks all causes, the outermost first, because HTTP clients
@@ -35,15 +43,15 @@ enum CallFailure {
    */
   static CallFailure of(@Nullable Throwable thrown) {
     Throwable cause = thrown;
-    CallFailure found = NONE;
+    CallFailure found = OTHER;
     boolean timedOut = false;
     for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
       if (isCancelled(cause)) {
-        return timedOut ? BROKEN : NONE; // clients cancel calls that take too long
+        return timedOut ? BROKEN : CANCELLED; // clients cancel calls that take too long
       }
       timedOut |= isTimeout(cause);
       if (isUnreachable(cause)) {
-        return UNREACHABLE;
+        return wasSentBefore(cause) ? BROKEN : UNREACHABLE;
       }
       if (cause instanceof IOException
           || cause instanceof TimeoutException
@@ -55,16 +63,45 @@ enum CallFailure {
     return found;
   }
 
-  /** Returns whether the caller itself ended the call, and not because of a time-out. */
-  static boolean isCancellation(@Nullable Throwable thrown) {
-    return of(thrown) == NONE
-        && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-            .limit(MAX_CAUSES)
-            .anyMatch(CallFailure::isCancelled);
+  /** Returns whether a failure to connect says that it was at this address. */
+  static boolean names(@Nullable Throwable thrown, String host, int port) {
+    String anyHost =
+        host.contains(":") ? "" : "(?<![\\w.-])" + Pattern.quote(host); // IPv6 has many forms
+    Pattern address = Pattern.compile(anyHost + "(/\\S*)?:" + port + "(?!\\d)");
+    return causes(thrown)
+        .filter(each -> isUnreachable(each) && each.getMessage() != null)
+        .anyMatch(
+            each ->
+                each instanceof UnknownHostException
+                    ? String.valueOf(each.getMessage()).contains(host)
+                    : address.matcher(String.valueOf(each.getMessage())).find());
   }
 
-  /** Returns why no connection was opened. It leaves out outer messages, which contain the URL. */
+  /** Returns what went wrong. It leaves out outer messages, which contain the URL. */
   static String describe(@Nullable Throwable thrown) {
+    if (of(thrown) == UNREACHABLE) {
+      return whyUnreachable(thrown);
+    }
+    List<String> names = causes(thrown).map(each -> each.getClass().getSimpleName()).toList();
+    if (names.stream().anyMatch(FULL_POOL.asPredicate())) {
+      return "this application's pool of connections is full";
+    }
+    return names.isEmpty() ? "no answer" : names.get(names.size() - 1);
+  }
+
+  private static Stream<Throwable> causes(@Nullable Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+  }
+
+  /** {@code HttpURLConnection} and OkHttp connect again by themselves when a connection breaks. */
+  private static boolean wasSentBefore(Throwable cause) {
+    return Stream.of(cause.getStackTrace())
+            .anyMatch(frame -> frame.getMethodName().equals("parseHTTP"))
+        || Stream.of(cause.getSuppressed())
+            .anyMatch(each -> each instanceof IOException && !isUnreachable(each));
+  }
+
+  private static String whyUnreachable(@Nullable Throwable thrown) {
     Throwable cause = thrown;
     String text = "no connection";
     for (int i = 0; cause != null && i < MAX_CAUSES; i++, cause = cause.getCause()) {

@@ -1,40 +1,49 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.membership.Identity;
 import io.gossip.spring.calls.Call;
-import io.gossip.spring.calls.CallTable;
-import io.gossip.spring.calls.CalledInstance;
-import io.gossip.spring.calls.CalledInstances;
-import io.gossip.spring.discovery.GossipServiceInstance;
-import io.gossip.spring.discovery.ServiceInstances;
-import io.gossip.spring.service.GossipInstance;
-import io.gossip.spring.service.GossipServices;
-import java.util.List;
-import java.util.Objects;
+import io.gossip.spring.calls.Callee;
+import io.gossip.spring.calls.ServiceCalls;
+import io.gossip.spring.calls.Standing;
+import io.gossip.spring.clients.Attempt;
+import io.gossip.spring.clients.AttemptRules;
+import io.gossip.spring.clients.Attempts;
+import io.gossip.spring.clients.RoutedCall;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 
-/** Passes the start and the end of each load-balanced call to the table and to the feedback. */
-public final class CallTracker
-    implements LoadBalancerLifecycle<Object, Object, ServiceInstance>, CalledInstances {
+/** Records the start and the end of each load-balanced call to one service. */
+final class CallTracker implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
-  private final CallTable table;
-  private final GossipServices services;
-  private final @Nullable CallFeedback feedback;
+  /** Attribute in which Spring Cloud Gateway keeps the instance's answer, once it has begun. */
+  static final String ANSWER =
+      "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayClientResponse";
+
+  private final String service;
+  private final ServiceCalls calls;
+  private final InstanceIdentities identities;
+  private final AttemptRules rules;
+  private final Predicate<Callee> isClosed;
 
   /**
    * Creates the tracker.
    *
-   * @param feedback {@code null} if calls put no instance into quarantine
+   * @param isClosed tries whether an instance accepts no connection
    */
-  public CallTracker(CallTable table, GossipServices services, @Nullable CallFeedback feedback) {
-    this.table = table;
-    this.services = services;
-    this.feedback = feedback;
+  CallTracker(
+      String service, InstanceChoice choice, AttemptRules rules, Predicate<Callee> isClosed) {
+    this.service = service;
+    this.calls = choice.calls();
+    this.identities = choice.identities();
+    this.rules = rules;
+    this.isClosed = isClosed;
   }
 
   @Override
@@ -48,99 +57,67 @@ public final class CallTracker
 
   @Override
   public void onStartRequest(Request<Object> request, Response<ServiceInstance> choice) {
-    ServiceInstance instance = instance(choice);
-    if (instance == null) {
+    ServiceInstance instance = choice == null ? null : choice.getServer();
+    if (instance == null || instance.getHost() == null) {
       return;
     }
-    Call call =
-        table.begin(service(instance), ServiceInstances.identity(instance), request, choice);
-    Cancellation.whenCancelled(request, () -> cancelled(request, choice));
-    if (feedback != null) {
-      feedback.started(instance, call);
+    Attempt attempt = new Attempt(calls, calls.begin(identities.callee(instance), request), rules);
+    Map<String, Object> attributes = attributes(request);
+    Attempts attempts = Attempts.of(attributes);
+    if (attempts != null) {
+      attempts.began(attempt);
+    } else if (RoutedCall.isRouted(attributes)) {
+      new RoutedCall(service, attempt, request, this).addTo(attributes);
     }
   }
 
   @Override
   public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
-    Response<ServiceInstance> choice = completion.getLoadBalancerResponse();
-    ServiceInstance instance = instance(choice);
-    if (choice == null || instance == null) {
+    Request<Object> request = completion.getLoadBalancerRequest();
+    Map<String, Object> attributes = attributes(request);
+    Attempts attempts = Attempts.of(attributes);
+    if (attempts != null) {
+      attempts.stopWatching();
+    }
+    Call call = calls.find(request);
+    if (call == null) {
       return;
     }
-    Request<Object> request = completion.getLoadBalancerRequest();
-    if (completion.status() == CompletionContext.Status.SUCCESS
-        || CallFeedback.wasAnswered(request)) {
-      Call call =
-          table.end(
-              request,
-              choice,
-              ErrorAnswers.isError(completion.getClientResponse())
-                  ? Call.End.FAILED
-                  : Call.End.ANSWERED);
-      if (feedback != null) {
-        feedback.answered(instance, call);
-      }
+    if (completion.status() == CompletionContext.Status.SUCCESS) {
+      int status = AnswerStatus.of(completion.getClientResponse());
+      Call.End end = AnswerStatus.end(status);
+      calls.end(call, end, end == Call.End.ANSWERED ? "" : AnswerStatus.describe(status));
+    } else if (attributes.get(ANSWER) != null) { // the gateway has only failed to pass it on
+      calls.end(call, Call.End.ANSWERED, "");
     } else {
       Throwable thrown = completion.getThrowable();
-      Call call =
-          table.end(
-              request,
-              choice,
-              CallFailure.isCancellation(thrown) ? Call.End.CANCELLED : Call.End.FAILED);
-      if (feedback != null) {
-        feedback.failed(instance, call, thrown);
-      }
+      calls.end(call, end(thrown, call.callee()), CallFailure.describe(thrown));
     }
   }
 
-  /** Ends the call with this choice because nobody waits for it, unless it has ended already. */
-  public void cancelled(@Nullable Response<ServiceInstance> choice) {
-    cancelled(null, choice);
+  /**
+   * A connection may also fail after a redirect, or in an interceptor that asks for a token. So the
+   * failure must name the instance, or its port must be closed.
+   */
+  private Call.End end(@Nullable Throwable thrown, Callee instance) {
+    return switch (CallFailure.of(thrown)) {
+      case CANCELLED -> Call.End.CANCELLED;
+      case BROKEN -> Call.End.BROKEN;
+      case OTHER -> Call.End.FAILED;
+      case UNREACHABLE ->
+          CallFailure.names(thrown, instance.host(), instance.port())
+                  || calls.standings().get(instance.identity()) == Standing.CLOSED
+                  || isClosed.test(instance)
+              ? Call.End.REFUSED
+              : Call.End.BROKEN;
+    };
   }
 
-  private void cancelled(@Nullable Request<?> request, @Nullable Response<ServiceInstance> choice) {
-    ServiceInstance instance = instance(choice);
-    if (choice == null || instance == null) {
-      return;
-    }
-    Call call = table.end(request, choice, Call.End.CANCELLED);
-    if (feedback != null) {
-      feedback.cancelled(instance, call);
-    }
-  }
-
-  @Override
-  public List<CalledInstance> current() {
-    return table.describe(instance -> feedback == null ? null : feedback.phi(instance));
-  }
-
-  /** Returns the chosen instance. The gateway for Web MVC hides it in a wrapper without an id. */
-  private @Nullable ServiceInstance instance(@Nullable Response<ServiceInstance> choice) {
-    ServiceInstance instance = choice == null ? null : choice.getServer();
-    return instance == null ? null : unwrap(instance);
-  }
-
-  /** Returns the identity under which calls to this instance are recorded. */
-  Identity identity(ServiceInstance instance) {
-    return ServiceInstances.identity(unwrap(instance));
-  }
-
-  private ServiceInstance unwrap(ServiceInstance instance) {
-    GossipServiceInstance ours = GossipServiceInstance.of(instance);
-    if (ours != null) {
-      return ours;
-    }
-    for (GossipInstance member : services.peek().instances(service(instance))) {
-      if (member.service().port() == instance.getPort()
-          && (member.service().uriHost().equals(instance.getHost())
-              || instance.getHost().equals(member.service().registeredHost()))) {
-        return new GossipServiceInstance(member);
-      }
-    }
-    return instance;
-  }
-
-  private static String service(ServiceInstance instance) {
-    return Objects.requireNonNullElse(instance.getServiceId(), "");
+  private static Map<String, Object> attributes(@Nullable Request<?> request) {
+    RequestData data =
+        request != null && request.getContext() instanceof RequestDataContext context
+            ? context.getClientRequest()
+            : null;
+    return data == null || data.getAttributes() == null ? Map.of() : data.getAttributes();
   }
 }

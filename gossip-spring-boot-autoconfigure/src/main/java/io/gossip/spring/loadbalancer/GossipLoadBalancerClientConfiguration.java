@@ -2,7 +2,8 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.beans.Declarations;
-import io.gossip.spring.discovery.ServiceInstances;
+import io.gossip.spring.clients.AttemptRules;
+import io.gossip.spring.portcheck.PortProbe;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,8 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
-import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplierBuilder;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -42,9 +43,9 @@ public final class GossipLoadBalancerClientConfiguration {
   @Conditional(OnKnownDecoration.class)
   ServiceInstanceListSupplier gossipServiceInstanceListSupplier(
       ConfigurableApplicationContext context,
-      ServiceInstances instances,
+      InstanceChoices choices,
       GossipProperties properties) {
-    return liveView(context, instances, properties);
+    return liveView(context, choices, properties);
   }
 
   @Bean
@@ -70,33 +71,45 @@ public final class GossipLoadBalancerClientConfiguration {
 
   private static ServiceInstanceListSupplier liveView(
       ConfigurableApplicationContext context,
-      ServiceInstances instances,
+      InstanceChoices choices,
       GossipProperties properties) {
     boolean reactive = isReactive(context);
-    UnaryOperator<ServiceInstanceListSupplierBuilder> decoration =
-        Objects.requireNonNull(Decorations.of(context.getEnvironment(), reactive));
-    boolean avoid = properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID;
-    ServiceInstanceListSupplier live =
-        new GossipServiceInstanceListSupplier(
-            instances.hasOthers()
-                ? emptySupplier(context)
-                : discoveryClientSupplier(context, reactive),
-            instances,
-            avoid);
-    return decoration.apply(ServiceInstanceListSupplier.builder().withBase(live)).build(context);
+    Decoration decoration = Objects.requireNonNull(Decoration.of(context.getEnvironment()));
+    UnaryOperator<ServiceInstanceListSupplier> decorate =
+        list -> decoration.apply(list, context, reactive);
+    ServiceInstanceListSupplier fallback =
+        choices.instances().hasOthers()
+            ? emptySupplier(context)
+            : discoveryClientSupplier(context, reactive);
+    if (decoration == Decoration.ZONE_PREFERENCE && properties.loadbalancer().zoneSpillOver()) {
+      ZonePreference zone = new ZonePreference(context.getBean(LoadBalancerZoneConfig.class));
+      return new GossipServiceInstanceListSupplier(fallback, choices, null, zone);
+    }
+    return decoration.selects()
+        ? new GossipServiceInstanceListSupplier(fallback, choices, decorate, null)
+        : decorate.apply(new GossipServiceInstanceListSupplier(fallback, choices, null, null));
+  }
+
+  @Bean
+  CallTracker gossipCallTracker(
+      Environment environment, InstanceChoices choices, AttemptRules rules) {
+    String service = environment.getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME);
+    return new CallTracker(service, choices.of(service), rules, PortProbe::isClosed);
   }
 
   @Bean
   @Conditional(OnKnownDecoration.class)
   static OneRegistryLists gossipOneRegistryLists(
       ConfigurableApplicationContext context,
-      ObjectProvider<ServiceInstances> instances,
+      ObjectProvider<InstanceChoices> choices,
       ObjectProvider<GossipProperties> properties) {
     return new OneRegistryLists(
         new Declarations(context.getBeanFactory()),
         () -> {
-          ServiceInstances all = instances.getObject();
-          return all.hasOthers() ? liveView(context, all, properties.getObject()) : null;
+          InstanceChoices all = choices.getObject();
+          return all.instances().hasOthers()
+              ? liveView(context, all, properties.getObject())
+              : null;
         });
   }
 
@@ -139,7 +152,7 @@ public final class GossipLoadBalancerClientConfiguration {
         ConditionContext context, AnnotatedTypeMetadata metadata) {
       Environment environment = context.getEnvironment();
       ConditionMessage.Builder message = ConditionMessage.forCondition("Gossip load balancing");
-      return Decorations.of(environment, false) == null
+      return Decoration.of(environment) == null
           ? ConditionOutcome.noMatch(
               message.because(
                   "spring.cloud.loadbalancer.configurations needs its own list of instances"))

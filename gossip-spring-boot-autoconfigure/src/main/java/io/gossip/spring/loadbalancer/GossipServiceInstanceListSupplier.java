@@ -1,69 +1,84 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.discovery.GossipServiceInstance;
-import io.gossip.spring.discovery.ReactiveLookUp;
-import io.gossip.spring.discovery.ServiceInstances;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /**
- * The instances of one service at the moment of the call. An instance that has been removed from
- * the view is never chosen again. Instances to avoid, such as suspected or flapping ones, are left
- * out as long as enough others remain, see {@link ServiceInstances#preferred}. Instances that only
- * other registries know are included. If that is switched off with {@code gossip.discovery.merge},
- * other registries are asked only for services that the cluster does not have.
+ * The instances of one service among which a call is placed, at the moment of the call. An instance
+ * that has been removed from the view is never chosen again.
+ *
+ * <p>The list begins with the instances that may be called, also those that only other registries
+ * know. It selects what the application has asked for, such as a version or a session. Only then it
+ * leaves out instances to avoid, and never all of them.
  */
 public final class GossipServiceInstanceListSupplier extends DelegatingServiceInstanceListSupplier {
 
-  private final ServiceInstances instances;
-  private final boolean avoidSuspects;
+  private final InstanceChoice choice;
+  private final ServiceInstanceListSupplier selected;
+
+  /** The selection among the instances that accept connections; {@code null} if nothing selects. */
+  private final @Nullable ServiceInstanceListSupplier selectedOfOpen;
+
+  private final @Nullable ZonePreference zone;
 
   /**
    * Creates the list for the service of {@code fallback}.
    *
-   * @param fallback finds instances of a service that the cluster does not have, if {@code
-   *     instances} are only those of the cluster
-   * @param avoidSuspects whether instances under suspicion are used only if there are no others
+   * @param fallback finds instances of a service that the cluster does not have, if other
+   *     registries are not merged with it
+   * @param selection adds the selection to a list; {@code null} if there is none
    */
-  public GossipServiceInstanceListSupplier(
-      ServiceInstanceListSupplier fallback, ServiceInstances instances, boolean avoidSuspects) {
+  GossipServiceInstanceListSupplier(
+      ServiceInstanceListSupplier fallback,
+      InstanceChoices choices,
+      @Nullable UnaryOperator<ServiceInstanceListSupplier> selection,
+      @Nullable ZonePreference zone) {
     super(fallback);
-    this.instances = instances;
-    this.avoidSuspects = avoidSuspects;
+    this.zone = zone;
+    choice = choices.of(fallback.getServiceId());
+    CallableList all = new CallableList(fallback, choices.instances(), choice, list -> list);
+    CallableList open = new CallableList(fallback, choices.instances(), choice, choice::open);
+    selected = selection == null ? all : selection.apply(all);
+    selectedOfOpen = selection == null ? null : selection.apply(open);
   }
 
   @Override
   public Flux<List<ServiceInstance>> get() {
-    return shared().map(ArrayList::new); // an application's own balancer may sort or shorten it
+    return narrowed(ServiceInstanceListSupplier::get, null);
   }
 
-  private Flux<List<ServiceInstance>> shared() {
-    return ReactiveLookUp.of(
-        instances,
-        () -> {
-          String id = getServiceId();
-          // In this order, or an answer that arrives in between would be missing from the list.
-          boolean isOutdated = instances.areOthersOutdated(id);
-          List<ServiceInstance> now = instances.preferred(id, avoidSuspects);
-          if (!now.isEmpty() && !isOutdated) {
-            return Flux.just(now);
-          }
-          return instances.hasOthers()
-              ? Mono.fromCallable(() -> instances.askOtherRegistries(id, avoidSuspects))
-                  .subscribeOn(Schedulers.boundedElastic())
-                  .flux()
-              : delegate.get().map(this::withoutClusterInstances);
-        });
+  @Override
+  @SuppressWarnings("rawtypes") // as inherited
+  public Flux<List<ServiceInstance>> get(Request request) {
+    return narrowed(
+        list -> list.get(request),
+        request != null && request.getContext() instanceof RetryableRequestContext retry
+            ? retry.getPreviousServiceInstance()
+            : null);
   }
 
-  /** Removes instances of the cluster, which a cache may have kept after they were gone. */
-  private List<ServiceInstance> withoutClusterInstances(List<ServiceInstance> found) {
-    return found.stream().filter(each -> GossipServiceInstance.of(each) == null).toList();
+  private Flux<List<ServiceInstance>> narrowed(
+      Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> read,
+      @Nullable ServiceInstance failed) {
+    Flux<List<ServiceInstance>> selection = read.apply(selected);
+    ServiceInstanceListSupplier second = selectedOfOpen;
+    if (second != null) {
+      // A closed port is no guess, so even a session moves. But it may open at any moment.
+      selection =
+          selection.concatMap(
+              first ->
+                  first.isEmpty() || !choice.open(first).isEmpty()
+                      ? Flux.just(first)
+                      : read.apply(second).map(open -> open.isEmpty() ? first : open));
+    }
+    return selection.map(list -> choice.narrow(list, zone, failed));
   }
 }

@@ -18,7 +18,7 @@ public enum Avoidance {
   SELF,
   /** Another registry or discovery client selects for this caller, and does not list it. */
   UNLISTED,
-  /** Calls of this application could not reach it lately. */
+  /** Calls of this application have failed at it lately. */
   QUARANTINED,
   /** Only another registry knows it, and its address accepts no connections. */
   CLOSED,

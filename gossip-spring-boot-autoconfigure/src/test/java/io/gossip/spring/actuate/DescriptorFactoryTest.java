@@ -134,7 +134,6 @@ class DescriptorFactoryTest {
             List::of,
             reasons,
             scores,
-            null,
             () -> MessageCounts.of(new LocalMessages(), null),
             List::of));
   }

@@ -2,7 +2,6 @@ package io.gossip.spring.calls;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
-import io.gossip.spring.quarantine.ResponseTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +15,10 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One caller and five instances in virtual time, with the real table, choice and detector. */
+/**
+ * One caller and five instances in virtual time, with the real table and the choice of the least
+ * busy.
+ */
 final class Traffic {
 
   /** An instance, and what it does with calls. */
@@ -26,7 +28,6 @@ final class Traffic {
     Supplier<Call.@Nullable End> end = () -> Call.End.ANSWERED; // null is never reported
     double load = Double.NaN;
     int calls;
-    int overdue;
 
     Server(String name) {
       id = new Identity(new NodeId(name), 1);
@@ -37,11 +38,10 @@ final class Traffic {
 
   final SplittableRandom random;
   final List<Server> servers = new ArrayList<>();
-  final CallTable table = new CallTable(this::now);
-  boolean roundRobin;
+  final CallTable table = new CallTable(Rules.withoutFeedback(Duration.ZERO), this::now);
+  final ServiceCalls service = table.of("stock");
 
   private final Map<Identity, Server> byId = new LinkedHashMap<>();
-  private final ResponseTimes times = new ResponseTimes(Duration.ofMillis(300), 8, this::now);
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(Comparator.comparingLong(Event::at));
   private final LeastBusy leastBusy;
@@ -50,7 +50,7 @@ final class Traffic {
 
   Traffic(long seed) {
     random = new SplittableRandom(seed);
-    leastBusy = new LeastBusy(table, id -> server(id).load, random::nextInt);
+    leastBusy = new LeastBusy(id -> server(id).load, random::nextInt);
     for (int i = 0; i < 5; i++) {
       add();
     }
@@ -97,20 +97,21 @@ final class Traffic {
   }
 
   Server choose() {
-    return roundRobin
-        ? servers.get(calls % servers.size())
-        : leastBusy.choose("stock", servers, each -> each.id);
+    return leastBusy.choose(service, servers, each -> each.id);
+  }
+
+  Call begin(Server server) {
+    return service.begin(new Callee(server.id, "stock", "localhost", 80), new Object());
   }
 
   List<CalledInstance> described() {
-    return table.describe(times::phi);
+    return table.called();
   }
 
   private void reset() {
     calls = 0;
     for (Server server : servers) {
       server.calls = 0;
-      server.overdue = 0;
     }
   }
 
@@ -124,19 +125,12 @@ final class Traffic {
     Server server = choose();
     calls++;
     server.calls++;
-    Object request = new Object();
-    Call call = table.begin("stock", server.id, request, request);
-    times.recordCall(server.id, call).forEach(id -> server(id).overdue++);
+    Call call = begin(server);
     Call.End end = server.end.get();
     Runnable ending =
         () -> {
           if (end != null) {
-            table.end(request, request, end);
-          }
-          if (end == Call.End.CANCELLED) {
-            times.recordCancellation(server.id, call);
-          } else if (end != null) {
-            times.recordAnswer(server.id, call.since());
+            service.end(call, end, "");
           }
           then.run();
         };

@@ -98,12 +98,12 @@ class BesideAnotherRegistryTest {
   }
 
   @Test
-  void anInstanceThatOnlyTheOtherRegistryKnowsCostsOneCallWhenItIsKilled() {
+  void anInstanceThatOnlyTheOtherRegistryKnowsCostsNoCallWhenItIsKilled() {
     Supplier<String> call = call("RestClient");
     await().atMost(Cluster.PATIENCE).until(() -> call.get().equals("old"));
     Servers.stop(old);
     Map<String, Integer> answers = answers(call);
-    assertThat(answers).containsEntry("both", CALLS - 1).containsEntry("failed", 1);
+    assertThat(answers).isEqualTo(Map.of("both", CALLS));
 
     servers.start("old", old.port(), 200);
     await().atMost(Cluster.PATIENCE).until(() -> call.get().equals("old"));

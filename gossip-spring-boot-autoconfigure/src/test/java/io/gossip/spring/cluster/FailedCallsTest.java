@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
-import io.gossip.spring.quarantine.Quarantine;
+import io.gossip.spring.calls.CallTable;
 import io.gossip.swim.SwimStats.Counter;
 import io.netty.handler.timeout.ReadTimeoutException;
 import java.util.ArrayList;
@@ -53,6 +53,7 @@ class FailedCallsTest {
         "shop",
         "gossip.loadbalancer.feedback.quarantine=" + quarantine,
         "gossip.loadbalancer.feedback.min-wait=2s", // longer than any pause of this process
+        "gossip.loadbalancer.repeat-unsent-calls=false", // so that a refusal shows
         "gossip.swim.probe-interval=1m", // so that only failed calls cause probes
         "gossip.loadbalancer.suspect=include"); // a member without CPU time may be suspected
   }
@@ -70,7 +71,7 @@ class FailedCallsTest {
     Calls calls = new Calls(call("RestClient"));
     assertThat(calls.failed).isEqualTo(1);
     assertThat(calls.answers).containsOnly("two");
-    assertThat(quarantine().current().size()).isEqualTo(1);
+    assertThat(table().avoided()).isEqualTo(1);
     await().atMost(Cluster.PATIENCE).until(() -> probes() > probes);
     assertThat(Cluster.instances(shop, "stock")).as("it is still a member").hasSize(2);
   }
@@ -85,7 +86,7 @@ class FailedCallsTest {
     servers.start("one", first.port(), 200);
     Supplier<String> call = call("RestClient");
     await().atMost(Cluster.PATIENCE).until(() -> call.get().equals("one"));
-    assertThat(quarantine().current().isEmpty()).isTrue();
+    assertThat(table().avoided()).isZero();
   }
 
   @Test
@@ -103,13 +104,13 @@ class FailedCallsTest {
   }
 
   @Test
-  void anErrorStatusOfTheInstanceIsAnAnswer() {
+  void anInstanceThatAnswersErrorsIsAvoided() {
     int port = first.port();
     Servers.stop(first);
     servers.start("broken", port, 500);
-    Calls calls = new Calls(call("RestClient"));
-    assertThat(calls.failed).isEqualTo(CALLS / 2);
-    assertThat(quarantine().current().isEmpty()).isTrue();
+    assertThat(new Calls(call("RestClient")).failed).isPositive();
+    assertThat(new Calls(call("RestClient")).failed).isZero();
+    assertThat(table().avoided()).isOne();
   }
 
   @Test
@@ -118,7 +119,7 @@ class FailedCallsTest {
     long probes = probes();
     Servers.stop(first);
     servers.startWithoutAnswers(first.port());
-    Quarantine quarantine = quarantine();
+    CallTable table = table();
     List<Future<String>> calls = new ArrayList<>();
     Supplier<String> call = call("RestClient");
     ExecutorService callers = Executors.newCachedThreadPool();
@@ -127,7 +128,7 @@ class FailedCallsTest {
         .until(
             () -> {
               calls.add(callers.submit(call::get)); // each new call checks the waiting ones
-              return !quarantine.current().isEmpty();
+              return table.avoided() > 0;
             });
     assertThat(call("RestClient").get()).isEqualTo("two");
     await().atMost(Cluster.PATIENCE).until(() -> probes() > probes);
@@ -153,11 +154,11 @@ class FailedCallsTest {
     Servers.stop(second);
     Calls calls = new Calls(call("RestClient"));
     assertThat(calls.failed).isEqualTo(CALLS);
-    assertThat(quarantine().current().size()).isEqualTo(2);
+    assertThat(table().avoided()).isEqualTo(2);
   }
 
-  private Quarantine quarantine() {
-    return shop.getBean(Quarantine.class);
+  private CallTable table() {
+    return shop.getBean(CallTable.class);
   }
 
   private long probes() {

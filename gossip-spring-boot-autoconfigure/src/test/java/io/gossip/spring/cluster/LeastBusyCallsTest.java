@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.calls.CalledInstance;
-import io.gossip.spring.calls.CalledInstances;
 import io.gossip.spring.calls.LeastBusy;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,7 +149,9 @@ class LeastBusyCallsTest {
             Stream.generate(
                     () ->
                         choice.choose(
-                            "any", List.of(busy, idle), node -> node.members().self().identity()))
+                            shop.getBean(CallTable.class).of("any"),
+                            List.of(busy, idle),
+                            node -> node.members().self().identity()))
                 .limit(200)
                 .filter(busy::equals))
         .hasSizeLessThan(20);
@@ -168,7 +170,7 @@ class LeastBusyCallsTest {
   }
 
   private List<CalledInstance> called(String service) {
-    return shop.getBean(CalledInstances.class).current().stream()
+    return shop.getBean(CallTable.class).called().stream()
         .filter(each -> each.service().equals(service))
         .toList();
   }

@@ -113,7 +113,8 @@ class NotCalledTest {
         .atMost(Cluster.PATIENCE)
         .untilAsserted(
             () -> {
-              callFails();
+              assertThat(Objects.requireNonNull(Shops.calls(shop).get("RestClient")).get())
+                  .isEqualTo("two");
               assertThat(reason(stock))
                   .contains("a call to it failed", "Connection refused", "avoided for");
             });

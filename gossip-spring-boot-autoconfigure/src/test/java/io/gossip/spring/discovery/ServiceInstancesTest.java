@@ -39,13 +39,13 @@ class ServiceInstancesTest {
   }
 
   @Test
-  void suspectsAreTheLastResort() {
+  void suspectsAreListedApart() {
     view.set(Members.view(SELF, Members.suspected(A), B));
     assertThat(ids(instances.all("stock"))).containsExactly("a", "b");
-    assertThat(ids(instances.preferred("stock", true))).containsExactly("b");
+    assertThat(instances.callable("stock").hasSuspects()).isTrue();
     assertThat(ids(instances.unsuspected("stock"))).containsExactly("b");
     view.set(Members.view(SELF, Members.suspected(A)));
-    assertThat(ids(instances.preferred("stock", true))).containsExactly("a");
+    assertThat(ids(instances.callable("stock").all())).containsExactly("a");
     assertThat(instances.unsuspected("stock")).isEmpty();
   }
 
@@ -60,7 +60,7 @@ class ServiceInstancesTest {
     view.set(Members.view(SELF, A, Members.serving("b", "Stock", 82)));
     for (String name : List.of("stock", "STOCK", "Stock")) {
       assertThat(ids(instances.all(name))).containsExactly("a", "b");
-      assertThat(ids(instances.preferred(name, true))).containsExactly("a", "b");
+      assertThat(ids(instances.callable(name).all())).containsExactly("a", "b");
     }
     assertThat(instances.names()).containsExactly("stock");
     view.set(Members.view(SELF, Members.serving("b", "Stock", 82)));

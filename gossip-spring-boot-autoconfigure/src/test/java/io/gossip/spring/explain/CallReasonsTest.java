@@ -7,7 +7,11 @@ import io.gossip.membership.Evidence;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
-import io.gossip.spring.quarantine.Quarantine;
+import io.gossip.spring.calls.Call;
+import io.gossip.spring.calls.CallTable;
+import io.gossip.spring.calls.Callee;
+import io.gossip.spring.calls.Rules;
+import io.gossip.spring.calls.ServiceCalls;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
@@ -16,21 +20,26 @@ import io.gossip.swim.SwimReport.MemberReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class CallReasonsTest {
   private static final Member A = Members.serving("a", "stock", 81);
 
   private final Membership view = Members.view(Members.member("self", Map.of()), A);
-  private final Quarantine quarantine = new Quarantine(Duration.ZERO);
+  private final AtomicLong now = new AtomicLong();
+  private final CallTable table = new CallTable(Rules.DEFAULT, now::get);
 
   @Test
-  void webServerIsBlamedOnlyAfterTwoCallsAndIfTheMemberWasHeardSince() {
+  void webServerIsBlamedOnlyAfterAnotherCheckAndIfTheMemberWasHeardSince() {
     CallReasons reasons = reasons(Avoidance.QUARANTINED);
-    quarantine.callFailed(A.identity(), "no answer");
+    ServiceCalls calls = table.of("stock");
+    calls.end(
+        calls.begin(new Callee(A.identity(), "stock", "a", 81), A), Call.End.REFUSED, "no answer");
+    now.set(1_000_000_000);
     reasons.findHeardMembers(report(Duration.ZERO));
     assertThat(reasons.problems()).isEmpty();
-    quarantine.callFailed(A.identity(), "no answer");
+    calls.portIsClosed(A.identity(), true);
     reasons.findHeardMembers(report(Duration.ofHours(1)));
     assertThat(reasons.problems()).isEmpty();
     reasons.findHeardMembers(report(Duration.ZERO));
@@ -60,8 +69,7 @@ class CallReasonsTest {
   }
 
   private CallReasons reasons(Avoidance reason) {
-    return new CallReasons(
-        new GossipServices(() -> view, true), instance -> reason, null, quarantine);
+    return new CallReasons(new GossipServices(() -> view, true), instance -> reason, null, table);
   }
 
   private static SwimReport report(Duration lastHeard) {

@@ -6,7 +6,6 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.revocation.RevocationList;
-import io.gossip.spring.Cluster;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.Members;
 import java.util.ArrayList;
@@ -15,11 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,8 +89,8 @@ class OtherInstancesTest {
   void aMemberIsCalledUnderAnotherNameThatTheOtherRegistryHasForIt() {
     eureka.addInstances("10.0.0.1:81");
 
-    assertThat(names(others.ask("stock-svc").open())).containsExactly("10.0.0.1:81");
-    assertThat(others.ask("STOCK").open()).isEmpty();
+    assertThat(names(others.ask("stock-svc"))).containsExactly("10.0.0.1:81");
+    assertThat(others.ask("STOCK")).isEmpty();
   }
 
   @Test
@@ -104,20 +99,13 @@ class OtherInstancesTest {
     Membership now = Members.view(SELF, Members.serving("b", "stock", 81));
     view.set(new Membership(now.version(), 0, SELF, now.members(), departed(A).departed()));
 
-    assertThat(names(others.ask("stock-svc").open())).containsExactly("10.0.0.1:81");
+    assertThat(names(others.ask("stock-svc"))).containsExactly("10.0.0.1:81");
   }
 
   @Test
-  void anInstanceWithoutAPortIsTriedAgainAtThePortOfItsScheme() {
+  void anInstanceWithoutAPortIsAtThePortOfItsScheme() {
     eureka.instances.add(new DefaultServiceInstance("b", "stock", "b", -1, false));
     eureka.instances.add(new DefaultServiceInstance("c", "stock", "c", 0, true));
-    others.ask("stock");
-    eureka.instances.forEach(each -> closed.failed(WebAddress.of(each)));
-    assertThat(callable()).isEmpty();
-
-    listening.addAll(List.of(new WebAddress("b", 80), new WebAddress("c", 443)));
-    closed.tryAll();
-
     assertThat(callable()).containsExactly("b:80", "c:443");
   }
 
@@ -131,6 +119,7 @@ class OtherInstancesTest {
     listening.add(new WebAddress("10.0.0.1", 81)); // an older version, without gossip
     closed.tryAll();
     assertThat(callable()).containsExactly("10.0.0.1:81", "10.0.0.1:82");
+    assertThat(reopened).containsExactly(new WebAddress("10.0.0.1", 81));
   }
 
   @Test
@@ -159,26 +148,10 @@ class OtherInstancesTest {
   }
 
   @Test
-  void anAddressThatRefusedACallIsTheLastResortUntilItAcceptsConnections() {
-    eureka.addInstances("10.0.0.1:82", "10.0.0.1:83");
-    WebAddress refusing = new WebAddress("10.0.0.1", 82);
-    assertThat(callable()).hasSize(2);
-    closed.failed(refusing);
-    assertThat(callable()).containsExactly("10.0.0.1:83");
-    assertThat(names(others.of("stock").all())).hasSize(2);
-    closed.tryAll();
-    assertThat(callable()).containsExactly("10.0.0.1:83");
-    listening.add(refusing);
-    closed.tryAll();
-    assertThat(callable()).hasSize(2);
-    assertThat(reopened).containsExactly(refusing);
-  }
-
-  @Test
   void anAddressThatNoRegistryListsAnyMoreIsForgotten() {
-    eureka.addInstances("10.0.0.1:82");
+    eureka.addInstances("10.0.0.1:81");
+    view.set(departed(A));
     others.ask("stock");
-    closed.failed(new WebAddress("10.0.0.1", 82));
     assertThat(closed.current()).hasSize(1);
     eureka.instances.clear();
     others.ask("stock");
@@ -189,7 +162,7 @@ class OtherInstancesTest {
   @Test
   void theResultIsTheSameObjectUntilSomethingChanges() {
     eureka.addInstances("10.0.0.1:82");
-    OtherInstances.Found once = others.ask("stock");
+    List<ServiceInstance> once = others.ask("stock");
     assertThat(others.ask("stock")).isSameAs(once);
     view.set(Members.view(SELF, A));
     assertThat(others.of("stock")).isSameAs(once);
@@ -203,39 +176,6 @@ class OtherInstancesTest {
     assertThat(callable()).hasSize(1);
     eureka.isDown = true;
     assertThat(callable()).hasSize(1);
-  }
-
-  @Test
-  void anAddressIsTriedAgainThoughOthersWereWaitingToBeProbed() {
-    eureka.addInstances("10.0.0.1:82", "10.0.0.1:83", "10.0.0.1:84");
-    others.ask("stock");
-    CountDownLatch busy = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
-    WebAddress refusing = new WebAddress("10.0.0.1", 84);
-    List<WebAddress> again = new CopyOnWriteArrayList<>();
-    ClosedAddresses slow =
-        new ClosedAddresses(
-            registries::isListed,
-            again::add,
-            address -> {
-              busy.countDown();
-              return await(goOn);
-            });
-    slow.probe(new WebAddress("10.0.0.1", 82));
-    await(busy);
-    slow.probe(new WebAddress("10.0.0.1", 83));
-    slow.failed(refusing);
-    goOn.countDown();
-    Awaitility.await().atMost(Cluster.PATIENCE).until(() -> again.contains(refusing));
-    slow.destroy();
-  }
-
-  private static boolean await(CountDownLatch latch) {
-    try {
-      return latch.await(Cluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
   }
 
   @Test
@@ -256,7 +196,7 @@ class OtherInstancesTest {
   void anEntryWithoutAValidAddressFailsNoCallerThatHasInstances(CapturedOutput output) {
     eureka.addInstances("no host:81");
     for (int i = 0; i < 3; i++) {
-      assertThat(others.ask("stock", true).all()).isEmpty();
+      assertThat(others.ask("stock", true)).isEmpty();
     }
     assertThat(output.getAll()).containsOnlyOnce("Could not read the instances of stock");
   }
@@ -265,7 +205,7 @@ class OtherInstancesTest {
   @Timeout(20) // a caller without instances waits for 30 s
   void aCallerThatHasInstancesDoesNotWaitForARegistryThatHangs() {
     eureka.gate = new CompletableFuture<>();
-    assertThat(others.ask("stock", true).all()).isEmpty();
+    assertThat(others.ask("stock", true)).isEmpty();
     eureka.gate.complete(true);
   }
 
@@ -276,7 +216,7 @@ class OtherInstancesTest {
     view.set(departed(A));
     revoked = Members.revoked("a");
 
-    assertThat(others.ask("stock").all()).isEmpty();
+    assertThat(others.ask("stock")).isEmpty();
     assertThat(others.whyNotListed(eureka.instances.get(0))).isEqualTo(Avoidance.REVOKED);
   }
 
@@ -284,14 +224,14 @@ class OtherInstancesTest {
   void anInstanceWithARevokedIdIsNotCalledUntilTheLift() {
     eureka.instances.add(new DefaultServiceInstance("b", "stock", "10.0.0.1", 82, false));
     revoked = Members.revoked("b");
-    assertThat(others.ask("stock").all()).isEmpty();
+    assertThat(others.ask("stock")).isEmpty();
 
     revoked = Members.revoked();
     assertThat(callable()).containsExactly("10.0.0.1:82");
   }
 
   private List<String> callable() {
-    return names(others.ask("stock").open());
+    return names(others.ask("stock"));
   }
 
   private static List<String> names(List<ServiceInstance> instances) {

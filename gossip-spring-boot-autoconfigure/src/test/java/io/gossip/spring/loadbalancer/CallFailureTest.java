@@ -39,6 +39,10 @@ class CallFailureTest {
         Arguments.of(new ConnectException("refused"), CallFailure.UNREACHABLE),
         Arguments.of(new ConnectTimeoutException("Netty's"), CallFailure.UNREACHABLE),
         Arguments.of(new HttpConnectTimeoutException("the JDK's"), CallFailure.UNREACHABLE),
+        Arguments.of(refusedIn("parseHTTP"), CallFailure.BROKEN),
+        Arguments.of(refusedAfter(new EOFException()), CallFailure.BROKEN),
+        Arguments.of(
+            refusedAfter(new ConnectException("at its other address")), CallFailure.UNREACHABLE),
         Arguments.of(new NoRouteToHostException(), CallFailure.UNREACHABLE),
         Arguments.of(new UnknownHostException("stock-1"), CallFailure.UNREACHABLE),
         Arguments.of(timeoutIn("java.net.Socket", "connect"), CallFailure.UNREACHABLE),
@@ -56,13 +60,26 @@ class CallFailureTest {
         Arguments.of(
             new HttpTimeoutException("too long").initCause(new CancellationException()),
             CallFailure.BROKEN),
-        Arguments.of(new IOException(new InterruptedException()), CallFailure.NONE),
-        Arguments.of(new CancellationException(), CallFailure.NONE),
+        Arguments.of(new IOException(new InterruptedException()), CallFailure.CANCELLED),
+        Arguments.of(new CancellationException(), CallFailure.CANCELLED),
         Arguments.of(ReadTimeoutException.INSTANCE, CallFailure.BROKEN),
-        Arguments.of(new IllegalStateException("a bug"), CallFailure.NONE),
+        Arguments.of(new IllegalStateException("a bug"), CallFailure.OTHER),
         Arguments.of(
-            new HttpServerErrorException(HttpStatus.INTERNAL_SERVER_ERROR), CallFailure.NONE),
-        Arguments.of(null, CallFailure.NONE));
+            new HttpServerErrorException(HttpStatus.INTERNAL_SERVER_ERROR), CallFailure.OTHER),
+        Arguments.of(null, CallFailure.OTHER));
+  }
+
+  private static Throwable refusedIn(String method) {
+    Throwable refusal = new ConnectException("refused");
+    refusal.setStackTrace(
+        new StackTraceElement[] {new StackTraceElement("HttpClient", method, null, 0)});
+    return refusal;
+  }
+
+  private static Throwable refusedAfter(IOException earlier) {
+    Throwable refusal = new ConnectException("refused");
+    refusal.addSuppressed(earlier);
+    return refusal;
   }
 
   private static Throwable timeoutIn(String type, String method) {
@@ -115,9 +132,20 @@ class CallFailureTest {
   }
 
   @Test
+  void aFullPoolIsDescribedAsTheCallers() {
+    class PoolAcquireTimeoutException extends TimeoutException {
+      private static final long serialVersionUID = 1;
+    }
+    assertThat(
+            CallFailure.describe(
+                new IOException("http://stock/secret", new PoolAcquireTimeoutException())))
+        .isEqualTo("this application's pool of connections is full");
+  }
+
+  @Test
   void circularCausesAreNotFollowedForever() {
     IllegalStateException one = new IllegalStateException("one");
     one.initCause(new IllegalStateException("two", one));
-    assertThat(CallFailure.of(one)).isEqualTo(CallFailure.NONE);
+    assertThat(CallFailure.of(one)).isEqualTo(CallFailure.OTHER);
   }
 }

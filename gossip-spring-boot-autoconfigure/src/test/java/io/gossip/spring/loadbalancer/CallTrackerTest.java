@@ -2,20 +2,14 @@ package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.GossipNode;
 import io.gossip.membership.Member;
-import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.calls.CalledInstance;
-import io.gossip.spring.discovery.GossipServiceInstance;
-import io.gossip.spring.quarantine.Quarantine;
-import io.gossip.spring.quarantine.ResponseTimes;
-import io.gossip.spring.service.GossipInstance;
-import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.service.Members;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,40 +20,68 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext.Status;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
 class CallTrackerTest {
 
-  private final Member member = Members.serving("a", "stock", 81);
-  private final ServiceInstance instance =
-      new GossipServiceInstance(Objects.requireNonNull(GossipInstance.of(member)));
-  private final AtomicLong now = new AtomicLong();
-  private final Request<Object> request = new DefaultRequest<>();
+  private final Member member = Members.serving("a", "stock", 81); // at 10.0.0.1
+  private final ServiceInstance instance = Stock.instance(member);
+  private final Stock stock = new Stock(() -> Members.view(member), null, true);
+  private Request<Object> request = new DefaultRequest<>();
+  private boolean isPortClosed;
   private final CallTracker tracker =
       new CallTracker(
-          new CallTable(now::get),
-          new GossipServices(() -> Members.view(member), true),
-          new CallFeedback(
-              GossipNode.builder().build(),
-              new Quarantine(Duration.ofSeconds(2)),
-              new ResponseTimes(Duration.ofMillis(300), 8, now::get),
-              null));
+          "stock", stock.choices.of("stock"), new AttemptRules(true, null), callee -> isPortClosed);
 
   @Test
   void aWaitingCallIsShownUntilABlockingClientIsInterrupted() {
     tracker.onStartRequest(request, new DefaultResponse(instance));
-    now.set(600_000_000);
-    assertThat(tracker.current())
-        .containsExactly(new CalledInstance("stock", "a", 1, 0, 0, 1, null, 2.0));
-    tracker.onComplete(
-        new CompletionContext<>(
-            Status.FAILED,
-            new IOException(new InterruptedException()),
-            request,
-            new DefaultResponse(instance)));
-    assertThat(tracker.current())
-        .containsExactly(new CalledInstance("stock", "a", 1, 0, 0, 0, 600.0, 0.0));
+    stock.now.set(1_000_000_000);
+    assertThat(stock.table.called())
+        .containsExactly(new CalledInstance("stock", "a", 1, 0, 0, 1, null, 4.0));
+    end(new IOException(new InterruptedException()));
+    assertThat(stock.table.called())
+        .singleElement()
+        .matches(each -> each.underWay() == 0 && each.failed() == 0);
+  }
+
+  @Test
+  void aCallWhoseConnectionIsClosedNoLongerWaits() {
+    fail(new SocketException("Connection reset"));
+    stock.now.set(60_000_000_000L);
+    assertThat(stock.table.called())
+        .containsExactly(new CalledInstance("stock", "a", 1, 1, 0, 0, 1000.0, 0.0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'Connection refused: /10.0.0.1:81', false, 1",
+    "'Connection refused: /10.0.0.1:8180', false, 0",
+    "'Connection refused: /110.0.0.1:81', false, 0",
+    "'Connect to http://login:81 failed', false, 0",
+    "Connection refused, false, 0",
+    "Connection refused, true, 1"
+  })
+  void aFailedConnectionIsTheInstancesIfItIsNamedOrItsPortIsClosed(
+      String message, boolean isClosed, int avoided) {
+    isPortClosed = isClosed;
+    fail(new ConnectException(message));
+    assertThat(stock.table.avoided()).isEqualTo(avoided);
+  }
+
+  @Test
+  void aGatewaysFailureAfterTheInstanceHasAnsweredIsNotItsOwn() {
+    RequestData data =
+        new RequestData(MockServerHttpRequest.get("/").build(), Map.of(CallTracker.ANSWER, "200"));
+    request = new DefaultRequest<>(new RequestDataContext(data));
+    fail(new IOException("Broken pipe"));
+    assertThat(stock.table.called())
+        .singleElement()
+        .matches(each -> each.failed() == 0 && each.underWay() == 0);
   }
 
   @ParameterizedTest
@@ -69,13 +91,24 @@ class CallTrackerTest {
         new DefaultResponse(
             new DefaultServiceInstance(null, "stock", instance.getHost(), 81, false));
     tracker.onStartRequest(request, wrapped);
-    tracker.onComplete(
-        new CompletionContext<>(
-            Status.SUCCESS, request, wrapped, ServerResponse.status(status).build()));
-    tracker.cancelled(wrapped);
-    assertThat(tracker.current())
+    for (int i = 0; i < 2; i++) {
+      tracker.onComplete(
+          new CompletionContext<>(
+              Status.SUCCESS, request, wrapped, ServerResponse.status(status).build()));
+    }
+    assertThat(stock.table.called())
         .singleElement()
         .matches(
             each -> each.instance().equals("a") && each.failed() == failed && each.underWay() == 0);
+  }
+
+  private void fail(IOException cause) {
+    tracker.onStartRequest(request, new DefaultResponse(instance));
+    end(cause);
+  }
+
+  private void end(IOException cause) {
+    tracker.onComplete(
+        new CompletionContext<>(Status.FAILED, cause, request, new DefaultResponse(instance)));
   }
 }

@@ -11,14 +11,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.client.loadbalancer.HintRequestContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -98,16 +100,30 @@ class DecorationsTest {
   }
 
   @Test
-  void hintsAreFollowed() {
-    VIEW.set(Members.view(SELF, NEAR, FAR));
+  void aHintSelectsBeforeASuspectIsAvoided() {
+    VIEW.set(Members.view(SELF, NEAR, Members.suspected(Members.with(FAR, "meta.hint", "green"))));
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=hint")
         .run(
             context -> {
-              Set<String> types = new HashSet<>();
-              types.add(supplier(context).getClass().getSimpleName());
-              assertThat(types).containsExactly("HintBasedServiceInstanceListSupplier");
+              Request<HintRequestContext> green =
+                  new DefaultRequest<>(new HintRequestContext("green"));
+              assertThat(supplier(context).get(green).blockFirst())
+                  .extracting(ServiceInstance::getInstanceId)
+                  .containsExactly("far");
+              assertThat(picks(context, 4)).containsOnly("near");
             });
+  }
+
+  @Test
+  void withoutSpillOverTheZoneIsASelection() {
+    VIEW.set(Members.view(SELF, Members.suspected(NEAR), FAR));
+    ApplicationContextRunner zoned =
+        runner.withPropertyValues("spring.cloud.loadbalancer.configurations=zone-preference");
+    zoned.run(context -> assertThat(picks(context, 4)).containsOnly("far"));
+    zoned
+        .withPropertyValues("gossip.loadbalancer.zone-spill-over=false")
+        .run(context -> assertThat(picks(context, 4)).containsOnly("near"));
   }
 
   @Test

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
-import io.gossip.spring.discovery.ServiceInstances;
-import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.calls.Call;
 import io.gossip.spring.service.Members;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +24,7 @@ class GossipServiceInstanceListSupplierTest {
       new DefaultServiceInstance("foreign", "stock", "10.0.0.9", 90, false);
 
   private final AtomicReference<Membership> view = new AtomicReference<>(Members.view(SELF, A, B));
-  private final ServiceInstances instances =
-      new ServiceInstances(new GossipServices(view::get, true));
+  private final Stock stock = new Stock(view::get, null, true);
 
   @Test
   void eachCallSeesTheCurrentView() {
@@ -48,6 +46,34 @@ class GossipServiceInstanceListSupplierTest {
   }
 
   @Test
+  void anInstanceThatRefusesIsLeftOutAsLongAsAnotherRemains() {
+    stock.called(A, Call.End.REFUSED);
+    assertThat(stock.preferred()).containsExactly("b");
+    assertThat(stock.instances.all("stock")).as("for discovery clients").hasSize(2);
+    stock.called(B, Call.End.REFUSED);
+    assertThat(stock.preferred()).containsExactly("a", "b");
+    stock.called(B, Call.End.ANSWERED);
+    assertThat(stock.preferred()).containsExactly("b");
+  }
+
+  @Test
+  void aSuspectIsPreferredToAnInstanceThatRefuses() {
+    view.set(Members.view(SELF, A, Members.suspected(B)));
+    stock.called(A, Call.End.REFUSED);
+    assertThat(stock.preferred()).containsExactly("b");
+    stock.called(B, Call.End.REFUSED);
+    assertThat(stock.preferred()).containsExactly("a");
+  }
+
+  @Test
+  void aRestartedMemberIsCalledAtOnce() {
+    stock.called(A, Call.End.REFUSED);
+    assertThat(stock.preferred()).containsExactly("b");
+    view.set(Members.view(SELF, Members.restarted(A), B));
+    assertThat(stock.preferred()).containsExactly("a", "b");
+  }
+
+  @Test
   void aServiceThatTheClusterDoesNotHaveIsLookedUpElsewhere() {
     view.set(Members.view(SELF));
     assertThat(ids(supplier(true).get())).containsExactly("foreign");
@@ -55,25 +81,21 @@ class GossipServiceInstanceListSupplierTest {
 
   @Test
   void aCachedInstanceThatHasLeftTheClusterIsNotReturned() {
-    ServiceInstance cached = instances.all("stock").get(0);
+    ServiceInstance cached = stock.instances.all("stock").get(0);
     view.set(Members.view(SELF));
-    GossipServiceInstanceListSupplier supplier =
-        new GossipServiceInstanceListSupplier(
-            new Elsewhere(List.of(cached, FOREIGN)), instances, true);
+    ServiceInstanceListSupplier supplier = stock.list(new Elsewhere(List.of(cached, FOREIGN)));
     assertThat(ids(supplier.get())).containsExactly("foreign");
   }
 
   @Test
   void withoutAnotherSourceThereIsNoInstance() {
     view.set(Members.view(SELF));
-    GossipServiceInstanceListSupplier supplier =
-        new GossipServiceInstanceListSupplier(new EmptySupplier("stock"), instances, true);
+    ServiceInstanceListSupplier supplier = stock.list(new EmptySupplier("stock"));
     assertThat(ids(supplier.get())).isEmpty();
   }
 
   private ServiceInstanceListSupplier supplier(boolean avoidSuspects) {
-    return new GossipServiceInstanceListSupplier(
-        new Elsewhere(List.of(FOREIGN)), instances, avoidSuspects);
+    return new Stock(view::get, null, avoidSuspects).list(new Elsewhere(List.of(FOREIGN)));
   }
 
   private static List<String> ids(Flux<List<ServiceInstance>> list) {

@@ -3,8 +3,8 @@ package io.gossip.spring.loadbalancer;
 import static io.gossip.spring.loadbalancer.Caller.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.calls.CalledInstance;
-import io.gossip.spring.calls.CalledInstances;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +63,12 @@ class OwnBeansTest {
   }
 
   @Test
-  void springCloudsBalancerKeepsItsClass() {
+  void theDefaultBalancerIsStillSpringCloudsRoundRobin() {
     Caller.with()
         .run(
             context ->
                 assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
-                    .isExactlyInstanceOf(RoundRobinLoadBalancer.class));
+                    .isInstanceOf(RoundRobinLoadBalancer.class));
   }
 
   @Test
@@ -150,11 +150,11 @@ class OwnBeansTest {
 
   private static void assertThatCancellationEndsTheCall(
       ApplicationContext context, WebClient.Builder client) {
-    CalledInstances called = context.getBean(CalledInstances.class);
+    CallTable called = context.getBean(CallTable.class);
     Disposable call = call(client, Mono.never()).subscribe();
-    assertThat(called.current()).extracting(CalledInstance::underWay).containsExactly(1);
+    assertThat(called.called()).extracting(CalledInstance::underWay).containsExactly(1);
     call.dispose();
-    assertThat(called.current()).extracting(CalledInstance::underWay).containsExactly(0);
+    assertThat(called.called()).extracting(CalledInstance::underWay).containsExactly(0);
   }
 
   private static Mono<ClientResponse> answer() {

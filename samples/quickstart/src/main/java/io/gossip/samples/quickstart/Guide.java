@@ -50,6 +50,9 @@ final class Guide {
             Switch a flag for every shop (on, off or 25%%), and order again:
               curl -H 'Content-Type: application/json' -d '{"key":"feature.free-shipping","value":"on"}' %s
 
+            Make one inventory answer 500 (or 200 again), and order until the shop avoids it:
+              curl -X PUT %s
+
             Make one inventory slow, and orders go to the least busy one:
               curl -X PUT %s
               curl %s
@@ -70,6 +73,7 @@ final class Guide {
                     Instance.PRICING.url("/price/apple/0.49"),
                     Instance.SHOP.url("/prices"),
                     Instance.SHOP.url("/actuator/gossipsettings"),
+                    Instance.INVENTORY_2.url("/status/500"),
                     Instance.INVENTORY_2.url("/delay/200"),
                     Instance.SHOP.url("/inventories"),
                     Instance.SHOP.url("/actuator/gossipdashboard")))

@@ -3,6 +3,7 @@ package io.gossip.samples.quickstart.inventory;
 import io.gossip.GossipNode;
 import io.gossip.spring.number.ClusterNumbers;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
@@ -16,6 +17,7 @@ class StockController {
   private final GossipNode node;
   private final AtomicInteger underWay = new AtomicInteger();
   private volatile int delayMillis;
+  private volatile int status = 200;
 
   StockController(GossipNode node, ClusterNumbers numbers) {
     this.node = node;
@@ -23,7 +25,7 @@ class StockController {
   }
 
   @GetMapping("/stock/{item}")
-  Stock stock(@PathVariable String item) throws InterruptedException {
+  ResponseEntity<Stock> stock(@PathVariable String item) throws InterruptedException {
     underWay.incrementAndGet();
     try {
       Thread.sleep(delayMillis);
@@ -31,7 +33,7 @@ class StockController {
       underWay.decrementAndGet();
     }
     int stock = Math.floorMod(item.hashCode(), 100); // stands for a query to a database
-    return new Stock(item, stock, node.id().value());
+    return ResponseEntity.status(status).body(new Stock(item, stock, node.id().value()));
   }
 
   /** Makes this instance slow, as a busy database would. */
@@ -39,6 +41,13 @@ class StockController {
   String delay(@PathVariable int millis) {
     delayMillis = Math.max(0, Math.min(millis, MAX_DELAY_MILLIS));
     return node.id().value() + " answers after " + delayMillis + " ms\n";
+  }
+
+  /** Makes this instance fail, as a lost connection to its database would. */
+  @PutMapping("/status/{code}")
+  String status(@PathVariable int code) {
+    status = Math.max(200, Math.min(code, 599));
+    return node.id().value() + " answers with status " + status + "\n";
   }
 
   /** The stock of an item, and the instance that answered. */

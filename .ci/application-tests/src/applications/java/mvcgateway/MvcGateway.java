@@ -1,0 +1,34 @@
+package mvcgateway;
+
+import common.FolderRegistry;
+import common.Members;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
+import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
+import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/** A gateway for Web MVC to the service that the path names. */
+@SpringBootApplication
+@Import({FolderRegistry.class, Members.class})
+public class MvcGateway {
+
+  public static void main(String[] args) {
+    SpringApplication.run(MvcGateway.class, args);
+  }
+
+  @Bean
+  RouterFunction<ServerResponse> routes() {
+    return GatewayRouterFunctions.route("any")
+        .POST("/mvc-gateway/{service}", HandlerFunctions.http())
+        .filter(
+            (request, next) ->
+                LoadBalancerFilterFunctions.lb(request.pathVariable("service"))
+                    .filter(request, next))
+        .build();
+  }
+}

@@ -1,0 +1,353 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.GossipNode;
+import io.gossip.applications.StockServer.Mode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each way in which an instance fails, with each client of Spring Cloud and a POST. */
+@Tag("slow")
+class EveryClientTest {
+
+  enum Client {
+    REST_TEMPLATE,
+    REST_CLIENT,
+    WEB_CLIENT,
+    HTTP_INTERFACE,
+    FEIGN,
+    GATEWAY,
+    MVC_GATEWAY;
+
+    ApplicationProcess process() {
+      return this == GATEWAY ? gateway : this == MVC_GATEWAY ? mvcGateway : relay;
+    }
+  }
+
+  /** How the caller knows the instances. */
+  enum Source {
+    MEMBERS,
+    OTHER_REGISTRY
+  }
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private static final AtomicInteger NUMBERS = new AtomicInteger();
+
+  private static Path registry;
+  private static ApplicationProcess relay;
+  private static ApplicationProcess gateway;
+  private static ApplicationProcess mvcGateway;
+
+  private final List<Service> services = new ArrayList<>();
+
+  @BeforeAll
+  static void start() throws IOException {
+    registry = Build.newFolder("registry");
+    Pom clients =
+        Pom.of(
+            Pom.STARTER,
+            Pom.boot("webmvc"),
+            Pom.boot("restclient"),
+            Pom.boot("webclient"),
+            Pom.cloud("openfeign"),
+            "io.github.openfeign:feign-java11:13.6");
+    relay = start("relay.Relay", clients, "--spring.cloud.openfeign.http2client.enabled=true");
+    gateway =
+        start(
+            "fluxgateway.FluxGateway",
+            Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")),
+            relay.asSeed());
+    mvcGateway =
+        start(
+            "mvcgateway.MvcGateway",
+            Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webmvc")),
+            relay.asSeed());
+    Stream.of(relay, gateway, mvcGateway).forEach(ApplicationProcess::awaitStarted);
+  }
+
+  private static ApplicationProcess start(String mainClass, Pom pom, String argument) {
+    return Application.compile(mainClass, pom)
+        .start(
+            mainClass.substring(0, mainClass.indexOf('.')),
+            argument,
+            "--registry=" + registry,
+            "--gossip.instance.zone=near",
+            "--gossip.loadbalancer.feedback.quarantine=1m", // longer than a test on a slow machine
+            "--gossip.loadbalancer.suspect=include", // a member without CPU time may be suspected
+            "--spring.cloud.loadbalancer.configurations=zone-preference",
+            "--spring.web.error.include-message=always");
+  }
+
+  @AfterAll
+  static void stop() {
+    Stream.of(relay, gateway, mvcGateway).forEach(ApplicationProcess::close);
+  }
+
+  @AfterEach
+  void stopInstances() {
+    services.parallelStream().forEach(Service::close);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPostThatIsRefusedGoesToAnotherInstanceEvenInAnotherZone(Source source) {
+    List<Service> all = services(source, "near", "near", "far");
+    for (Service service : all) {
+      service.servers.subList(0, 2).forEach(StockServer::closePort);
+      assertThat(service.calls(4)).as(service.name).containsOnly(service.answerOf(2));
+      assertThat(service.servers.get(2).received).hasSize(4);
+      service.first().openPort();
+    }
+    for (Service service : all) {
+      service
+          .caller()
+          .awaitThat(() -> assertThat(service.call().join()).isEqualTo(service.answerOf(0)));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BREAK", "REDIRECT", "ERROR"})
+  void aPostThatWasReceivedIsNotRepeated(Mode mode) {
+    for (Service service : services(Source.OTHER_REGISTRY, "near", "near")) {
+      service.servers.forEach(server -> server.mode = mode);
+      service.calls(1);
+      assertThat(service.servers.stream().flatMap(server -> server.received.stream()))
+          .as(service.name)
+          .hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anInstanceThatAnswersOnlyErrorsLosesItsCalls(Source source) {
+    for (Service service : services(source, "near", "near")) {
+      service.first().mode = Mode.ERROR;
+      service.calls(30);
+      assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
+      service
+          .caller()
+          .awaitLine(
+              "(" + service.name + ") is not called because a call to it failed: status 500");
+    }
+  }
+
+  @Test
+  void soDoesOneThatFindsNothing() {
+    for (Service service : services(Source.OTHER_REGISTRY, "near", "near")) {
+      service.first().mode = Mode.NOT_FOUND;
+      service.calls(44);
+      assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
+    }
+  }
+
+  @Test
+  void aZoneWhoseLastInstanceFailsIsLeft() {
+    for (Service service : services(Source.OTHER_REGISTRY, "near", "far")) {
+      service.first().mode = Mode.ERROR;
+      service.calls(20);
+      assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anInstanceThatAnswersNothingLosesItsCallsWithoutATimeOut(Source source) {
+    for (Service service : services(source, "near", "near")) {
+      service.calls(6);
+      service.first().mode = Mode.HOLD;
+      List<CompletableFuture<String>> calls = new ArrayList<>();
+      service
+          .caller()
+          .awaitThat(
+              () -> {
+                calls.add(service.call());
+                assertThat(service.caller().output())
+                    .contains(
+                        "("
+                            + service.name
+                            + ") is not called because a call to it failed: no answer");
+              });
+      assertThat(service.calls(4)).as(service.name).containsOnly(service.answerOf(1));
+      service.first().release();
+      assertThat(calls).allMatch(call -> call.join().startsWith("200"));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"HOLD", "HOLD_BODY"})
+  void aCallToAVanishedHostEndsAndOtherLongCallsGoOn(Mode mode) {
+    List<Service> left = holding(mode);
+    List<Service> accepting = holding(mode);
+    List<Service> vanished = holding(mode);
+    left.parallelStream().forEach(service -> service.nodes.get(0).close());
+    Stream.concat(left.stream(), vanished.stream()).forEach(service -> service.first().closePort());
+    for (List<Service> dying : List.of(accepting, vanished)) {
+      dying.forEach(service -> service.nodes.get(0).stop());
+      dying.forEach(service -> service.awaitMembers(0));
+    }
+
+    for (Service service : vanished) {
+      if (mode == Mode.HOLD_BODY && service.client == Client.FEIGN) {
+        continue; // it reads the body by itself, until its read time-out
+      }
+      String result = service.held.join();
+      assertThat(result)
+          .as(service.name)
+          .doesNotContain("interrupted: true", "no end")
+          .isNotEqualTo(service.answerOf(0));
+      if (mode == Mode.HOLD
+          || service.caller().equals(relay)) { // a gateway may have begun to answer
+        assertThat(result)
+            .as(service.name)
+            .contains("instance " + service.first().id, "declared dead");
+      }
+    }
+    for (Service service : Stream.concat(left.stream(), accepting.stream()).toList()) {
+      service.first().release();
+      assertThat(service.held.join()).as(service.name).isEqualTo(service.answerOf(0));
+    }
+  }
+
+  /** Returns a service for each client, whose only instance holds a call. */
+  private List<Service> holding(Mode mode) {
+    List<Service> all = services(Source.MEMBERS, "near");
+    for (Service service : all) {
+      service.first().mode = mode;
+      service.held = service.call();
+    }
+    all.forEach(
+        service ->
+            service.caller().awaitThat(() -> assertThat(service.first().received).hasSize(1)));
+    return all;
+  }
+
+  /** Returns a service for each client, with an instance in each of these zones. */
+  private List<Service> services(Source source, String... zones) {
+    List<Service> all =
+        Stream.of(Client.values()).map(client -> new Service(client, source, zones)).toList();
+    services.addAll(all);
+    all.forEach(service -> service.awaitMembers(service.nodes.size()));
+    return all;
+  }
+
+  /** A service that one client calls, so that no client profits from the failures of another. */
+  private static final class Service {
+    final Client client;
+    final String path;
+    final String name;
+    final List<StockServer> servers = new ArrayList<>();
+    final List<GossipNode> nodes = new ArrayList<>();
+    CompletableFuture<String> held = new CompletableFuture<>();
+
+    Service(Client client, Source source, String... zones) {
+      this.client = client;
+      path = client.name().toLowerCase(Locale.ROOT).replace('_', '-');
+      name = path + "-" + NUMBERS.incrementAndGet();
+      List<String> entries = new ArrayList<>();
+      for (String zone : zones) {
+        StockServer server = new StockServer(name + "-" + servers.size());
+        servers.add(server);
+        if (source == Source.MEMBERS) {
+          nodes.add(member(server, zone));
+        } else {
+          entries.add(server.id + " " + server.port + " " + zone);
+        }
+      }
+      try {
+        Files.write(registry.resolve(name), entries);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    ApplicationProcess caller() {
+      return client.process();
+    }
+
+    void awaitMembers(int count) {
+      caller()
+          .awaitThat(
+              () ->
+                  assertThat(caller().get("/members/" + name)).isEqualTo(Integer.toString(count)));
+    }
+
+    StockServer first() {
+      return servers.get(0);
+    }
+
+    String answerOf(int server) {
+      return "200 " + servers.get(server).id + ":apple";
+    }
+
+    List<String> calls(int count) {
+      return IntStream.range(0, count).mapToObj(i -> call().join()).toList();
+    }
+
+    /** Returns status and body of the caller's answer, or why there is none. */
+    CompletableFuture<String> call() {
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create(caller().url("/" + path + "/" + name)))
+              .header("Content-Type", "text/plain")
+              .POST(HttpRequest.BodyPublishers.ofString("apple"))
+              .build();
+      return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+          .handle(
+              (answer, failure) ->
+                  answer == null ? "broken: " + failure : answer.statusCode() + " " + answer.body())
+          .completeOnTimeout("no end", 2, TimeUnit.MINUTES);
+    }
+
+    void close() {
+      servers.forEach(StockServer::close);
+      nodes.forEach(GossipNode::close);
+    }
+
+    private GossipNode member(StockServer server, String zone) {
+      GossipNode node =
+          GossipNode.builder()
+              .id(server.id)
+              .bindHost(InetAddress.getLoopbackAddress())
+              .bindPort(Ports.next())
+              .seeds(Ports.HOST + ":" + caller().ports().gossip())
+              .state(
+                  Map.of(
+                      "service.id",
+                      name,
+                      "service.status",
+                      "UP",
+                      "service.port",
+                      Integer.toString(server.port),
+                      "meta.zone",
+                      zone))
+              .build();
+      node.start();
+      return node;
+    }
+  }
+}

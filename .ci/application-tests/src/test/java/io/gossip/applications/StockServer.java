@@ -1,0 +1,161 @@
+package io.gossip.applications;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A web server in the tests' process that can misbehave in ways that real ones do not offer. */
+final class StockServer implements AutoCloseable {
+
+  /** What it does with a request that it has read. */
+  enum Mode {
+    /** Answers with its id, a colon and the request's body. */
+    WELL,
+    ERROR,
+    NOT_FOUND,
+    /** Closes the connection without an answer. */
+    BREAK,
+    /** Sends the client to a port that refuses connections. */
+    REDIRECT,
+    /** Answers when it is {@linkplain #release released}. */
+    HOLD,
+    /** Sends the headers and the first byte at once, and the rest when it is released. */
+    HOLD_BODY
+  }
+
+  final String id;
+  final int port = Ports.next();
+
+  /** The bodies of the requests that it has read. */
+  final List<String> received = new CopyOnWriteArrayList<>();
+
+  volatile Mode mode = Mode.WELL;
+
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+  private volatile ServerSocket listener;
+
+  StockServer(String id) {
+    this.id = id;
+    listener = listen();
+  }
+
+  /** Refuses new connections, and keeps those that it has. */
+  void closePort() {
+    try {
+      listener.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void openPort() {
+    listener = listen();
+  }
+
+  void release() {
+    released.complete(true);
+  }
+
+  @Override
+  public void close() {
+    closePort();
+    release();
+  }
+
+  private ServerSocket listen() {
+    try {
+      ServerSocket socket = new ServerSocket(port, 100, InetAddress.getLoopbackAddress());
+      inBackground(() -> accept(socket));
+      return socket;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void accept(ServerSocket socket) {
+    try {
+      while (true) {
+        Socket connection = socket.accept();
+        inBackground(() -> serve(connection));
+      }
+    } catch (IOException closed) {
+      // by closePort
+    }
+  }
+
+  private void serve(Socket connection) {
+    try (connection) {
+      BufferedReader in =
+          new BufferedReader(new InputStreamReader(connection.getInputStream(), ISO_8859_1));
+      if (in.readLine() == null) {
+        return; // a check of the port
+      }
+      String body = readBody(in);
+      Mode now = mode;
+      received.add(body);
+      String text = id + ":" + body;
+      String answer =
+          "HTTP/1.1 %s\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: %s\r\n\r\n%s"
+              .formatted(status(now), Integer.toString(text.length()), text);
+      int atOnce =
+          switch (now) {
+            case BREAK, HOLD -> 0;
+            case HOLD_BODY -> answer.length() - text.length() + 1;
+            default -> answer.length();
+          };
+      connection.getOutputStream().write(answer.substring(0, atOnce).getBytes(ISO_8859_1));
+      if (now == Mode.HOLD || now == Mode.HOLD_BODY) {
+        released.join();
+        connection.getOutputStream().write(answer.substring(atOnce).getBytes(ISO_8859_1));
+      }
+    } catch (IOException gone) {
+      // the caller no longer waits
+    }
+  }
+
+  private static String status(Mode mode) {
+    return switch (mode) {
+      case ERROR -> "500 Error";
+      case NOT_FOUND -> "404 Not Found";
+      case REDIRECT -> "303 See Other\r\nLocation: http://" + Ports.HOST + ":" + Ports.next() + "/";
+      default -> "200 OK";
+    };
+  }
+
+  private static String readBody(BufferedReader in) throws IOException {
+    int length = 0;
+    boolean isChunked = false;
+    for (String line = in.readLine(); line != null && !line.isEmpty(); line = in.readLine()) {
+      String header = line.toLowerCase(Locale.ROOT);
+      isChunked |= header.startsWith("transfer-encoding:");
+      length =
+          header.startsWith("content-length:")
+              ? Integer.parseInt(line.substring(15).trim())
+              : length;
+    }
+    StringBuilder body = new StringBuilder();
+    do {
+      length = isChunked ? Integer.parseInt(in.readLine(), 16) : length;
+      for (int i = 0; i < length; i++) {
+        body.append((char) in.read());
+      }
+    } while (isChunked && in.readLine() != null && length > 0);
+    return body.toString();
+  }
+
+  private static void inBackground(Runnable task) {
+    Thread thread = new Thread(task, "stock-server");
+    thread.setDaemon(true);
+    thread.start();
+  }
+}

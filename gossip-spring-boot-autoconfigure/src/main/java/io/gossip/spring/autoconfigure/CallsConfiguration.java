@@ -1,0 +1,106 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.GossipNode;
+import io.gossip.membership.Identity;
+import io.gossip.number.MemberNumber;
+import io.gossip.spring.GossipProperties;
+import io.gossip.spring.calls.CallRules;
+import io.gossip.spring.calls.CallTable;
+import io.gossip.spring.calls.LeastBusy;
+import io.gossip.spring.clients.AttemptRules;
+import io.gossip.spring.damping.FlapScores;
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.loadbalancer.InstanceChoices;
+import io.gossip.spring.portcheck.DoubtedInstances;
+import io.gossip.spring.portcheck.LostCalls;
+import io.gossip.swim.NumberNames;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/** Learns from the load balancer's calls which instances work. */
+@Configuration(proxyBeanMethods = false)
+@Lazy(false) // the beans check properties, and nothing asks for one of them
+class CallsConfiguration {
+
+  private static final String PREFIX = "gossip.loadbalancer.";
+
+  @Bean
+  CallTable gossipCallTable(GossipProperties properties) {
+    return new CallTable(rules(properties.loadbalancer()), System::nanoTime);
+  }
+
+  @Bean
+  DoubtedInstances gossipDoubtedInstances(
+      CallTable table, GossipNode node, ObjectProvider<FlapScores> scores) {
+    DoubtedInstances doubted =
+        new DoubtedInstances(
+            table,
+            node::reportFailure,
+            id -> scores.ifAvailable(known -> known.penalizeReturn(id)));
+    table.whenDoubted(doubted::add);
+    return doubted;
+  }
+
+  @Bean
+  LostCalls gossipLostCalls(GossipNode node, InstanceChoices choices) {
+    return new LostCalls(node::members, choices::callees);
+  }
+
+  @Bean
+  AttemptRules gossipAttemptRules(GossipProperties properties, LostCalls lost) {
+    GossipProperties.Loadbalancer balancer = properties.loadbalancer();
+    return new AttemptRules(balancer.repeatUnsentCalls(), balancer.endLostCalls() ? lost : null);
+  }
+
+  @Bean
+  LeastBusy gossipLeastBusy(GossipNode node, GossipProperties properties) {
+    String number = Objects.requireNonNullElse(properties.loadbalancer().loadNumber(), "");
+    if (!number.isEmpty() && !NumberNames.isValid(number)) {
+      throw new InvalidGossipPropertyException(
+          PREFIX + "load-number",
+          number,
+          "must be the name of a number: 1 to 32 letters, digits, dots, hyphens or underscores");
+    }
+    return new LeastBusy(
+        instance -> number.isEmpty() ? Double.NaN : load(node, number, instance),
+        bound -> ThreadLocalRandom.current().nextInt(bound));
+  }
+
+  private static CallRules rules(GossipProperties.Loadbalancer balancer) {
+    GossipProperties.Feedback feedback = balancer.feedback();
+    Duration minWait = Objects.requireNonNullElse(feedback.minWait(), feedback.patience());
+    PropertyRules.notNegative(PREFIX + "slow-start", balancer.slowStart());
+    if (feedback.enabled()) {
+      PropertyRules.positive(PREFIX + "feedback.quarantine", feedback.quarantine());
+      PropertyRules.notNegative(PREFIX + "feedback.patience", feedback.patience());
+      PropertyRules.notNegative(PREFIX + "feedback.min-wait", minWait);
+      if (!(feedback.phiThreshold() >= 1 && feedback.phiThreshold() <= CallRules.MAX_PHI)) {
+        throw new InvalidGossipPropertyException(
+            PREFIX + "feedback.phi-threshold",
+            feedback.phiThreshold(),
+            "must be 1 to " + CallRules.MAX_PHI);
+      }
+    }
+    return new CallRules(
+        feedback.enabled(),
+        feedback.errors(),
+        feedback.overload(),
+        feedback.quarantine(),
+        minWait,
+        feedback.phiThreshold(),
+        balancer.slowStart());
+  }
+
+  private static double load(GossipNode node, String number, Identity instance) {
+    return node.members()
+        .find(instance.id())
+        .flatMap(member -> node.numbers().find(number, member))
+        .map(MemberNumber::value)
+        .orElse(Double.NaN);
+  }
+}

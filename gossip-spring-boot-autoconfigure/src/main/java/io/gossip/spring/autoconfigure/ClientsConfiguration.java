@@ -1,0 +1,101 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.spring.beans.Declarations;
+import io.gossip.spring.clients.FeignCalls;
+import io.gossip.spring.clients.GatewayAnswers;
+import io.gossip.spring.clients.GatewayCalls;
+import io.gossip.spring.clients.MvcGatewayCalls;
+import io.gossip.spring.clients.RestClientCalls;
+import io.gossip.spring.clients.WebClientCalls;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
+import org.springframework.web.servlet.function.ServerRequest;
+
+/** Lets each client of Spring Cloud that the application has repeat and end its calls. */
+@Configuration(proxyBeanMethods = false)
+class ClientsConfiguration {
+
+  private static boolean repeatsOrEnds(Environment environment) {
+    Binder binder = Binder.get(environment);
+    return binder.bind("gossip.loadbalancer.repeat-unsent-calls", Boolean.class).orElse(true)
+        || binder.bind("gossip.loadbalancer.end-lost-calls", Boolean.class).orElse(true);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
+  static class RestClientConfiguration {
+
+    @Bean
+    static RestClientCalls gossipRestClientCalls(
+        ConfigurableListableBeanFactory beans, Environment environment) {
+      return new RestClientCalls(new Declarations(beans), repeatsOrEnds(environment));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.web.reactive.function.client.WebClient")
+  static class WebClientConfiguration {
+
+    @Bean
+    static WebClientCalls gossipWebClientCalls(ConfigurableListableBeanFactory beans) {
+      return new WebClientCalls(new Declarations(beans));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "feign.Client")
+  static class FeignConfiguration {
+
+    @Bean
+    static FeignCalls gossipFeignCalls(
+        ConfigurableListableBeanFactory beans, Environment environment) {
+      return new FeignCalls(new Declarations(beans), repeatsOrEnds(environment));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.cloud.gateway.filter.GlobalFilter")
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+  static class GatewayConfiguration {
+
+    @Bean
+    GatewayCalls gossipGatewayCalls() {
+      return new GatewayCalls();
+    }
+
+    @Bean
+    GatewayAnswers gossipGatewayAnswers() {
+      return new GatewayAnswers();
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange")
+  @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+  @ImportRuntimeHints(MvcGatewayHints.class)
+  static class MvcGatewayConfiguration {
+
+    @Bean
+    static MvcGatewayCalls gossipMvcGatewayCalls(
+        ConfigurableListableBeanFactory beans, Environment environment) {
+      return new MvcGatewayCalls(new Declarations(beans), repeatsOrEnds(environment));
+    }
+  }
+
+  static class MvcGatewayHints implements RuntimeHintsRegistrar {
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+      hints.proxies().registerJdkProxy(ServerRequest.class);
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.gossip.spring.calls;
+
+/** The failures of one kind at one instance, and the {@link Evidence} that they give. */
+final class Failures {
+
+  /** Peers fail at least this share, so that one deadlock does not prove anything. */
+  private static final double LEAST_SHARE = 0.005;
+
+  /**
+   * A longer row adds nothing, or peers that fail nearly all calls would look better in the end.
+   */
+  private static final int MOST_IN_A_ROW = 100;
+
+  final FailureShare share = new FailureShare();
+
+  /** The share of calls that the peers fail, as last compared. */
+  double peersShare = LEAST_SHARE;
+
+  /** The failures since the last answer. */
+  int inARow;
+
+  /** The failures and answers since the evidence was zero. */
+  private long failed;
+
+  private long answered;
+
+  void count(boolean hasFailed) {
+    share.count(hasFailed);
+    inARow = hasFailed ? inARow + 1 : 0;
+    if (hasFailed) {
+      failed++;
+    } else if (failed > 0) {
+      answered++;
+      if (evidence() <= 0) {
+        pardon();
+      }
+    }
+  }
+
+  /** Returns the evidence. It falls at once when the peers begin to fail too. */
+  double evidence() {
+    return failed == 0 ? 0 : (double) failed * ofFailure() - (double) answered * Evidence.OF_ANSWER;
+  }
+
+  /** Returns the evidence of the failures in a row alone. */
+  double evidenceInARow() {
+    return (double) Math.min(failed, Math.min(inARow, MOST_IN_A_ROW)) * ofFailure();
+  }
+
+  /** Forgets the evidence, but not the share. */
+  void pardon() {
+    failed = 0;
+    answered = 0;
+  }
+
+  private double ofFailure() {
+    return Evidence.ofFailure(Math.max(LEAST_SHARE, peersShare));
+  }
+}

@@ -1,0 +1,242 @@
+package io.gossip.spring.calls;
+
+import io.gossip.membership.Identity;
+import io.gossip.spring.calls.Quarantine.Cause;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One comparison of the instances of a service, which puts those into quarantine that are much
+ * worse than their peers.
+ *
+ * <p>When a database stalls, one instance is the first to have enough {@link Evidence} against it.
+ * So nobody goes into quarantine while most instances are <i>doubtful</i>, which takes few
+ * failures. If most <i>look bad</i>, which takes more, those in quarantine are called again as
+ * well.
+ */
+final class PeerComparison {
+
+  /** The evidence of errors that leads to a quarantine. */
+  private static final double ENOUGH = 8;
+
+  /** The shares that are assumed of peers without calls. Many services reject requests often. */
+  private static final double ASSUMED_FAILURES = 0.025;
+
+  private static final double ASSUMED_REJECTIONS = 0.4;
+
+  private static final int DOUBTFUL_IN_A_ROW = 3;
+  private static final int BAD_IN_A_ROW = 5;
+  private static final int LEAST_REJECTIONS = 10;
+
+  private static final FailureShare NOTHING = new FailureShare();
+
+  private final long now;
+  private final CallRules rules;
+  private final AnswerTimes times;
+  private final List<InstanceCalls> closed = new ArrayList<>();
+  private final List<InstanceCalls> instances = new ArrayList<>();
+  private final List<Callee> fallenSilent = new ArrayList<>();
+  private boolean mostLookBad;
+
+  /** Compares those of the instances that are peers, in all zones, and accept connections. */
+  PeerComparison(long now, CallRules rules, AnswerTimes times, Collection<InstanceCalls> all) {
+    this.now = now;
+    this.rules = rules;
+    this.times = times;
+    for (InstanceCalls each : all) {
+      if (each.isPeer(now)) {
+        (each.isClosed() ? closed : instances).add(each);
+      }
+    }
+    if (rules.feedback()) {
+      weighWaitingCalls();
+      judge(compareShares());
+    }
+    SlowStart.compare(now, rules.slowStart(), instances);
+  }
+
+  /** Returns the instances that this comparison has put into quarantine because calls wait. */
+  List<Callee> fallenSilent() {
+    return fallenSilent;
+  }
+
+  /** Returns an error if most of several instances fail; otherwise {@code null}. */
+  @Nullable String sharedError() {
+    List<InstanceCalls> failing =
+        mostLookBad ? instances.stream().filter(this::isFailing).toList() : List.of();
+    return failing.size() > 1 && isMost(failing.size()) ? failing.get(0).error : null;
+  }
+
+  Map<Identity, Standing> standings() {
+    boolean mostAreOverloaded =
+        isMost((int) instances.stream().filter(each -> each.isOverloaded(now)).count());
+    Map<Identity, Standing> standings = new HashMap<>();
+    for (InstanceCalls each : closed) {
+      standings.put(
+          each.identity, each.quarantine.admitsTrial(now) ? Standing.ON_TRIAL : Standing.CLOSED);
+    }
+    for (InstanceCalls each : instances) {
+      if (each.quarantine.isOn() && !mostLookBad) {
+        standings.put(
+            each.identity,
+            each.quarantine.admitsTrial(now) ? Standing.ON_TRIAL : Standing.QUARANTINED);
+      } else if (each.quarantine.isOn() || isFailing(each)) {
+        standings.put(each.identity, Standing.FAILING);
+      } else if (each.isOverloaded(now) && !mostAreOverloaded) {
+        standings.put(each.identity, Standing.OVERLOADED);
+      } else if (each.slowStart.isNew()) {
+        standings.put(each.identity, Standing.NEW);
+      }
+    }
+    return standings;
+  }
+
+  /** Returns whether the last calls to an instance have all failed. */
+  private boolean isFailing(InstanceCalls instance) {
+    return rules.errors() && instance.failures.inARow >= BAD_IN_A_ROW && hasFailedLately(instance);
+  }
+
+  private void weighWaitingCalls() {
+    FailureShare timeOuts = new FailureShare();
+    for (InstanceCalls each : instances) {
+      timeOuts.add(each.quarantine.isOn() ? NOTHING : each.timeOuts);
+    }
+    for (InstanceCalls each : instances) {
+      each.peersTimeOuts = timeOuts.without(each.quarantine.isOn() ? NOTHING : each.timeOuts, 0);
+      each.phi = rules.judgesWaiting() ? each.timeOutPhi + phiOfWaitingCalls(each) : 0;
+    }
+  }
+
+  /** Each call that waits adds to the evidence, and each answer since it began takes some away. */
+  private double phiOfWaitingCalls(InstanceCalls instance) {
+    double phi = 0;
+    long firstSince = 0;
+    long lastSince = 0;
+    long answers = 0;
+    int timeClass = -1;
+    double phiOfClass = 0;
+    for (Call call : instance.underWay) {
+      long waited = now - call.since;
+      if (waited < rules.minWait().toNanos()) {
+        break;
+      }
+      if (call.since - instance.judgedSince >= 0) {
+        phi = Math.max(0, phi - (double) (call.answersBefore - answers) * Evidence.OF_ANSWER);
+        firstSince = phi == 0 ? call.since : firstSince;
+        if (times.classOf(waited) != timeClass) { // thousands of long polls may wait
+          timeClass = times.classOf(waited);
+          phiOfClass = instance.phiOfWait(times.shareAsSlowAs(waited));
+        }
+        phi += phiOfClass;
+        lastSince = call.since;
+        answers = call.answersBefore;
+      }
+    }
+    if (lastSince - firstSince < InstanceCalls.BRIEF_NANOS) {
+      phi = Math.min(phi, rules.phiOfOneCall()); // calls that begin together count as one
+    }
+    return Math.max(0, phi - (double) (instance.answers - answers) * Evidence.OF_ANSWER);
+  }
+
+  /** Tells each instance what its peers fail, and returns how many are doubtful. */
+  private int compareShares() {
+    FailureShare failures = new FailureShare();
+    FailureShare rejections = new FailureShare();
+    int doubtful = 0;
+    int bad = 0;
+    for (InstanceCalls each : instances) {
+      doubtful += isDoubtful(each) ? 1 : 0;
+      bad += looksBad(each) ? 1 : 0;
+    }
+    mostLookBad = isMost(bad);
+    // A few bad instances must not make their failures look usual.
+    boolean takesAll = isMost(doubtful);
+    for (InstanceCalls each : instances) {
+      failures.add(takesAll || !isDoubtful(each) ? each.failures.share : NOTHING);
+      rejections.add(each.quarantine.isOn() ? NOTHING : each.rejections.share);
+    }
+    for (InstanceCalls each : instances) {
+      FailureShare own = takesAll || !isDoubtful(each) ? each.failures.share : NOTHING;
+      each.failures.peersShare = failures.without(own, ASSUMED_FAILURES);
+      own = each.quarantine.isOn() ? NOTHING : each.rejections.share;
+      each.rejections.peersShare = rejections.without(own, ASSUMED_REJECTIONS);
+    }
+    return doubtful;
+  }
+
+  private void judge(int doubtful) {
+    int others = doubtful;
+    for (InstanceCalls each : instances) {
+      Cause cause = each.quarantine.isOn() ? null : causeAgainst(each);
+      int added = cause == null || isDoubtful(each) ? 0 : 1;
+      if (mostLookBad) {
+        each.failures.pardon();
+        each.rejections.pardon();
+        each.timeOutPhi = Math.min(each.timeOutPhi, rules.phiOfOneCall());
+      } else if (cause != null && !isMost(others + added)) {
+        others += added;
+        begin(each, cause);
+      }
+    }
+  }
+
+  private @Nullable Cause causeAgainst(InstanceCalls instance) {
+    if (rules.errors() && hasFailedLately(instance)) {
+      if (instance.failures.evidence() >= ENOUGH || hasTimeOuts(instance)) {
+        return Cause.FAILURES;
+      }
+      if (instance.rejections.inARow >= LEAST_REJECTIONS
+          && instance.rejections.evidenceInARow() >= ENOUGH) {
+        return Cause.REJECTIONS;
+      }
+    }
+    return instance.phi >= rules.phiThreshold() && instance.phi > instance.timeOutPhi
+        ? Cause.WAITING
+        : null;
+  }
+
+  private void begin(InstanceCalls instance, Cause cause) {
+    String error = instance.error;
+    if (cause == Cause.WAITING) {
+      error = "no answer within " + instance.longestWait(now) / 1_000_000 + " ms";
+      fallenSilent.add(Objects.requireNonNull(instance.callee));
+    }
+    instance.quarantine.begin(now, cause, error);
+    if (cause == Cause.FAILURES && hasTimeOuts(instance)) {
+      instance.quarantine.lengthen(now, error); // each trial may cost a whole time-out
+    }
+  }
+
+  private boolean hasTimeOuts(InstanceCalls instance) {
+    return instance.timeOutPhi >= rules.phiThreshold();
+  }
+
+  private boolean isDoubtful(InstanceCalls instance) {
+    return instance.quarantine.isOn()
+        || (instance.failures.inARow >= DOUBTFUL_IN_A_ROW && hasFailedLately(instance))
+        || recentPhi(instance) >= rules.phiOfOneCall() / 2;
+  }
+
+  private boolean looksBad(InstanceCalls instance) {
+    return instance.quarantine.isOn()
+        || isFailing(instance)
+        || recentPhi(instance) >= rules.phiThreshold();
+  }
+
+  private double recentPhi(InstanceCalls instance) {
+    return hasFailedLately(instance) ? instance.phi : instance.phi - instance.timeOutPhi;
+  }
+
+  private boolean hasFailedLately(InstanceCalls instance) {
+    return instance.hasFailedLately(now, instances.size());
+  }
+
+  private boolean isMost(int count) {
+    return 2 * count > instances.size();
+  }
+}

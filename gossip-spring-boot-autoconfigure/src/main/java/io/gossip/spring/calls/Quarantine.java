@@ -1,0 +1,170 @@
+package io.gossip.spring.calls;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time for which one instance is avoided, and the trial calls after it.
+ *
+ * <p>It works like a circuit breaker. After the time, one call at a time tries the instance.
+ * Several answers in a row end the quarantine. A failed trial begins another of twice the length,
+ * and so does a relapse soon after the end.
+ */
+final class Quarantine {
+
+  /** Why an instance is in quarantine. */
+  enum Cause {
+    /** It accepts no connections. This is no guess, and it ends as soon as it accepts one. */
+    CLOSED,
+    /** Calls wait. A late answer shows that it was only slow. */
+    WAITING,
+    /** Calls fail or time out. */
+    FAILURES,
+    /** It rejects each request. */
+    REJECTIONS
+  }
+
+  static final int DOUBLINGS = 4;
+
+  /** The answers in a row that end a first quarantine. Each doubling needs one more. */
+  private static final int ANSWERS = 3;
+
+  /**
+   * The calls that a first quarantine lasts at least. Or each call of a rare caller were a trial.
+   */
+  private static final long CALLS = 4;
+
+  /** The failed trials that confirm a quarantine, and the wait of one trial that does. */
+  private static final int CONFIRMING_TRIALS = 2;
+
+  private static final long LONG_TRIAL_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private static final long RELAPSE_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** How long a chosen trial may take to begin. Some callers choose, and report no call. */
+  private static final long CLAIM_NANOS = Duration.ofSeconds(1).toNanos();
+
+  @Nullable Cause cause;
+  String error = "";
+  long since;
+  long until;
+  int failedTrials;
+  @Nullable Call trial;
+
+  private final long firstNanos;
+  private final LongSupplier callsOfService;
+  private long untilCall;
+  private int doublings;
+  private int answers;
+  private @Nullable Long endedAt;
+  private long claimedUntil;
+
+  /**
+   * Creates it for an instance that is not in quarantine.
+   *
+   * @param callsOfService returns how many calls to the whole service have begun
+   */
+  Quarantine(Duration first, LongSupplier callsOfService) {
+    this.callsOfService = callsOfService;
+    firstNanos = first.toNanos();
+  }
+
+  boolean isOn() {
+    return cause != null;
+  }
+
+  void begin(long now, Cause why, String what) {
+    boolean isRelapse = endedAt != null && now - endedAt < RELAPSE_NANOS;
+    doublings = isRelapse ? Math.min(doublings + 1, DOUBLINGS) : 0;
+    cause = why;
+    since = now;
+    failedTrials = 0;
+    trial = null;
+    restart(now, what);
+  }
+
+  /** Begins the time again, twice as long. */
+  void lengthen(long now, String what) {
+    doublings = Math.min(doublings + 1, DOUBLINGS);
+    cause = cause == Cause.WAITING ? Cause.FAILURES : cause;
+    restart(now, what);
+  }
+
+  /** Returns whether a call may try the instance now. */
+  boolean admitsTrial(long now) {
+    return trial == null && now - until >= 0 && callsOfService.getAsLong() >= untilCall;
+  }
+
+  /** Returns whether a call may try the instance, and keeps other calls from doing the same. */
+  boolean claimTrial(long now) {
+    if (!admitsTrial(now) || now - claimedUntil < 0) {
+      return false;
+    }
+    claimedUntil = now + CLAIM_NANOS;
+    return true;
+  }
+
+  void callBegan(Call call) {
+    if (admitsTrial(call.since)) {
+      trial = call;
+      claimedUntil = call.since;
+    }
+  }
+
+  /** Returns whether this call was the trial. */
+  boolean callEnded(Call call) {
+    if (!call.equals(trial)) {
+      return false;
+    }
+    trial = null;
+    return true;
+  }
+
+  /** Counts an answer, and returns whether there are enough to end the quarantine. */
+  boolean answered() {
+    return ++answers >= ANSWERS + doublings || cause == Cause.CLOSED;
+  }
+
+  void failed() {
+    answers = 0;
+  }
+
+  /** Notes that a port is still closed. If its host has refused, no trial call is needed. */
+  void confirm(long now, boolean wasRefused) {
+    failedTrials = CONFIRMING_TRIALS;
+    if (wasRefused) {
+      restart(now, error);
+    }
+  }
+
+  QuarantinedInstance describe(long now, Standing standing, AnswerTimes times) {
+    boolean isAvoided = standing == Standing.CLOSED || standing == Standing.QUARANTINED;
+    long trialNanos = trial == null ? 0 : now - trial.since;
+    boolean isConfirmed =
+        failedTrials >= CONFIRMING_TRIALS
+            || (trialNanos >= LONG_TRIAL_NANOS && times.shareAsSlowAs(trialNanos) == 0);
+    return new QuarantinedInstance(
+        error,
+        isAvoided ? Duration.ofNanos(Math.max(0, until - now)) : null,
+        isConfirmed && standing != Standing.FAILING ? Duration.ofNanos(now - since) : null);
+  }
+
+  void end(long now) {
+    if (cause == Cause.FAILURES || cause == Cause.REJECTIONS) {
+      endedAt = now;
+    }
+    cause = null;
+    trial = null;
+  }
+
+  /** Begins the time again. */
+  void restart(long now, String what) {
+    error = what;
+    answers = 0;
+    // A closed port is checked without calls. The trial is for one that only a proxy can reach.
+    until = now + (firstNanos << (cause == Cause.CLOSED ? DOUBLINGS : doublings));
+    untilCall = cause == Cause.CLOSED ? 0 : callsOfService.getAsLong() + (CALLS << doublings);
+    claimedUntil = now;
+  }
+}

@@ -1,0 +1,64 @@
+package io.gossip.spring.calls;
+
+import io.gossip.membership.Identity;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each call to the next instance of one service that takes its turn. Thread-safe. */
+public final class Turns {
+
+  private final ServiceCalls service;
+  private final AtomicInteger next;
+
+  Turns(ServiceCalls service, int first) {
+    this.service = service;
+    next = new AtomicInteger(first);
+  }
+
+  /**
+   * Returns the instance to call.
+   *
+   * @param among at least one
+   * @param order returns the instance that has the next turn; {@code null} to take them in order
+   */
+  public <T> T choose(List<T> among, Function<T, Identity> identity, @Nullable Supplier<T> order) {
+    if (among.size() == 1) {
+      return among.get(0);
+    }
+    T first = order == null ? inOrder(among) : order.get();
+    if (service.lastStandings().isEmpty() || takesTurn(identity.apply(first))) {
+      return first;
+    }
+    for (int i = 0; i < among.size(); i++) {
+      T other = order == null ? inOrder(among) : order.get();
+      if (takesTurn(identity.apply(other))) {
+        return other;
+      }
+    }
+    // Other threads may have had the turns of all sound instances.
+    return among.stream()
+        .filter(each -> !service.lastStandings().containsKey(identity.apply(each)))
+        .findFirst()
+        .orElse(first);
+  }
+
+  /**
+   * Lets one turn pass. An application that makes three calls in a fixed order sends the same
+   * request to the same one of three instances each time; a shift shows whether errors belong to
+   * the request.
+   */
+  void shift() {
+    next.incrementAndGet();
+  }
+
+  private <T> T inOrder(List<T> among) {
+    return among.get((next.getAndIncrement() & Integer.MAX_VALUE) % among.size());
+  }
+
+  private boolean takesTurn(Identity instance) {
+    return !service.lastStandings().containsKey(instance) || service.takesTurn(instance);
+  }
+}

@@ -1,0 +1,25 @@
+package io.gossip.spring.clients;
+
+import io.gossip.spring.calls.Call;
+import io.gossip.spring.calls.ServiceCalls;
+import io.gossip.spring.diagnostics.InstanceLostException;
+import io.gossip.spring.portcheck.LostCalls;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A call for which the load balancer has chosen an instance. */
+public record Attempt(ServiceCalls service, Call call, AttemptRules rules) {
+
+  /** Watches the instance; returns {@code null} if lost calls are not ended. */
+  LostCalls.@Nullable Wait watch(Consumer<InstanceLostException> end) {
+    LostCalls lost = rules.lost();
+    return lost == null ? null : lost.watch(service.name(), call.callee(), end);
+  }
+
+  /** Ends the call because nobody waits for it, unless it has ended. */
+  void abandon() {
+    if (call.end() == null) {
+      service.end(call, Call.End.CANCELLED, "");
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.gossip.spring.clients;
+
+import io.gossip.spring.beans.Declarations;
+import io.gossip.spring.calls.Callee;
+import io.gossip.spring.diagnostics.InstanceLostException;
+import java.io.InputStream;
+import java.net.URI;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.EmptyResponse;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
+import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
+import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.servlet.function.ServerRequest;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/** Repeats and ends the calls of Spring Cloud Gateway for Web MVC, where it sends them. */
+public final class MvcGatewayCalls extends SpringCloudProxies {
+
+  /** Creates the post-processor, which does nothing unless it is needed. */
+  public MvcGatewayCalls(Declarations declarations, boolean isNeeded) {
+    super(declarations, isNeeded);
+  }
+
+  @Override
+  protected boolean isCandidate(Class<?> type) {
+    return ProxyExchange.class.isAssignableFrom(type);
+  }
+
+  @Override
+  MethodInterceptor around(Object bean) {
+    return call ->
+        call.getMethod().getName().equals("exchange")
+                && call.getArguments()[0] instanceof ProxyExchange.Request request
+                && request.getServerRequest().attributes().remove(RoutedCall.ATTRIBUTE)
+                    instanceof RoutedCall routed
+                && goesTo(request.getUri(), routed.attempt().call().callee())
+            ? exchange((ProxyExchange) bean, new RepeatableRequest(request), routed)
+            : call.proceed();
+  }
+
+  /** A route may change the address after the choice. */
+  private static boolean goesTo(@Nullable URI uri, Callee instance) {
+    return uri != null && uri.getPort() == instance.port() && instance.host().equals(uri.getHost());
+  }
+
+  private static ServerResponse exchange(
+      ProxyExchange exchange, RepeatableRequest request, RoutedCall routed) {
+    try (BlockingAttempts attempts = BlockingAttempts.open()) {
+      attempts.began(routed.attempt());
+      while (true) {
+        try {
+          ServerResponse response = exchange.exchange(request);
+          watchBody(request.getServerRequest(), attempts.last());
+          return response;
+        } catch (RuntimeException e) {
+          attempts.throwIfLost(e);
+          routed
+              .tracker()
+              .onComplete(
+                  new CompletionContext<>(
+                      CompletionContext.Status.FAILED, e, routed.request(), new EmptyResponse()));
+          if (request.wasRead() || !attempts.repeats() || !chooseAgain(request, routed)) {
+            throw e;
+          }
+        }
+      }
+    } catch (InstanceLostException e) {
+      throw new ResponseStatusException(HttpStatus.BAD_GATEWAY, e.getMessage(), e);
+    }
+  }
+
+  private static boolean chooseAgain(RepeatableRequest request, RoutedCall routed) {
+    ServiceInstance next =
+        MvcUtils.getApplicationContext(request.getServerRequest())
+            .getBean(LoadBalancerClient.class)
+            .choose(routed.service(), routed.request());
+    if (next == null) {
+      return false;
+    }
+    request.sendTo(LoadBalancerUriTools.reconstructURI(next, request.getUri()));
+    routed.tracker().onStartRequest(routed.request(), new DefaultResponse(next));
+    return true;
+  }
+
+  private static void watchBody(ServerRequest request, @Nullable Attempt attempt) {
+    Object response = MvcUtils.getAttribute(request, MvcUtils.CLIENT_RESPONSE_ATTR);
+    InputStream body = MvcUtils.getAttribute(request, MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR);
+    if (attempt != null && attempt.rules().lost() != null && response != null && body != null) {
+      MvcUtils.putAttribute(
+          request,
+          MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR,
+          new WatchedStream(body, response, attempt));
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package io.gossip.spring.clients;
+
+import io.gossip.spring.beans.Declarations;
+import io.gossip.spring.beans.ProxyingPostProcessor;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a proxy to some beans that Spring Cloud declares. Those of the application stay. */
+abstract class SpringCloudProxies extends ProxyingPostProcessor {
+
+  private final Declarations declarations;
+  private final boolean isNeeded;
+
+  SpringCloudProxies(Declarations declarations, boolean isNeeded) {
+    this.declarations = declarations;
+    this.isNeeded = isNeeded;
+  }
+
+  /** Returns what the proxy of a bean does. */
+  abstract MethodInterceptor around(Object bean);
+
+  @Override
+  protected final @Nullable MethodInterceptor interceptor(Object bean, String name) {
+    return isNeeded && declarations.isSpringClouds(name) ? around(bean) : null;
+  }
+
+  @Override
+  protected final Object withoutSubclass(Object bean, String name, MethodInterceptor interceptor) {
+    return bean; // its calls are neither repeated nor ended
+  }
+}

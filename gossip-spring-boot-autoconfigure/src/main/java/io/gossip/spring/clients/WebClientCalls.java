@@ -1,0 +1,111 @@
+package io.gossip.spring.clients;
+
+import io.gossip.spring.beans.Declarations;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
+import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.web.reactive.function.BodyInserters;
+import org.springframework.web.reactive.function.client.ClientRequest;
+import org.springframework.web.reactive.function.client.ClientResponse;
+import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
+import org.springframework.web.reactive.function.client.ExchangeFunction;
+import org.springframework.web.reactive.function.client.WebClientRequestException;
+import reactor.core.publisher.Mono;
+
+/**
+ * Repeats and ends the calls of {@code WebClient}, and reports those that are cancelled. A filter
+ * of the application stays as it is: {@code @LoadBalanced} clients reach it through Spring Cloud's
+ * deferring filter.
+ */
+public final class WebClientCalls extends SpringCloudProxies {
+
+  private static final int MAX_CAUSES = 20;
+
+  /** Creates the post-processor. */
+  public WebClientCalls(Declarations declarations) {
+    super(declarations, true);
+  }
+
+  @Override
+  protected boolean isCandidate(Class<?> type) {
+    return LoadBalancedExchangeFilterFunction.class.isAssignableFrom(type)
+        || DeferringLoadBalancerExchangeFilterFunction.class.isAssignableFrom(type);
+  }
+
+  @Override
+  MethodInterceptor around(Object bean) {
+    ExchangeFilterFunction watched = watched((ExchangeFilterFunction) bean);
+    // The bean's own andThen and apply would call its filter method without the proxy.
+    return call -> {
+      Object[] arguments = call.getArguments();
+      return switch (call.getMethod().getName()) {
+        case "filter" ->
+            watched.filter((ClientRequest) arguments[0], (ExchangeFunction) arguments[1]);
+        case "andThen" -> watched.andThen((ExchangeFilterFunction) arguments[0]);
+        case "apply" -> watched.apply((ExchangeFunction) arguments[0]);
+        default -> call.proceed();
+      };
+    };
+  }
+
+  static ExchangeFilterFunction watched(ExchangeFilterFunction balancing) {
+    return (request, next) ->
+        request.attributes().containsKey(Attempts.ATTRIBUTE)
+            ? balancing.filter(request, next) // the deferring filter watches it already
+            : Mono.defer(() -> send(balancing, request, next));
+  }
+
+  private static Mono<ClientResponse> send(
+      ExchangeFilterFunction balancing, ClientRequest request, ExchangeFunction next) {
+    ReactiveAttempts attempts = new ReactiveAttempts();
+    ClientRequest marked =
+        ClientRequest.from(request).attribute(Attempts.ATTRIBUTE, attempts).build();
+    return attempts
+        .send(
+            Mono.defer(() -> balancing.filter(marked, next)),
+            failure -> isOfNetty(failure) || Values.INSERTERS.contains(request.body().getClass()),
+            lost ->
+                new WebClientRequestException(
+                    lost, request.method(), request.url(), request.headers()))
+        .map(response -> watchBody(response, attempts.last()));
+  }
+
+  /**
+   * Reactor Netty reads a body only when it has a connection. Other connectors may begin before.
+   */
+  private static boolean isOfNetty(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .anyMatch(each -> each.getClass().getName().startsWith("io.netty."));
+  }
+
+  private static ClientResponse watchBody(ClientResponse response, @Nullable Attempt attempt) {
+    if (attempt == null
+        || attempt.rules().lost() == null
+        || !response.getClass().getSimpleName().equals("DefaultClientResponse")) {
+      return response;
+    }
+    return response
+        .mutate()
+        .body(body -> body.takeUntilOther(ReactiveAttempts.whenLost(attempt, lost -> lost)))
+        .build();
+  }
+
+  /** The classes of the bodies that are values. A publisher may give its data only once. */
+  private static final class Values {
+    static final Set<Class<?>> INSERTERS =
+        Set.copyOf(
+            Stream.of(
+                    BodyInserters.empty(),
+                    BodyInserters.fromValue(""),
+                    BodyInserters.fromValue("", new ParameterizedTypeReference<String>() {}),
+                    BodyInserters.fromFormData("", ""))
+                .<Class<?>>map(Object::getClass)
+                .toList());
+  }
+}

@@ -1,0 +1,91 @@
+package io.gossip.spring.loadbalancer;
+
+import io.gossip.membership.Identity;
+import io.gossip.membership.NodeId;
+import io.gossip.spring.calls.Standing;
+import io.gossip.spring.discovery.CallableInstances;
+import io.gossip.spring.external.WebAddress;
+import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.AvoidedMembers;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+/** The instances of a selection that a caller avoids, and the rest. It is never emptied. */
+final class AvoidedInstances {
+
+  /**
+   * The reasons to avoid instances of one service, as of one moment.
+   *
+   * @param hasSuspects whether there are instances to avoid for a suspicion
+   */
+  record Reasons(
+      Map<Identity, Standing> standings, AvoidedMembers<NodeId> damped, boolean hasSuspects) {
+
+    boolean isEmpty() {
+      return standings.isEmpty() && damped.isEmpty() && !hasSuspects;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each change creates new objects
+    boolean isSameAs(Reasons other) {
+      return standings == other.standings
+          && damped == other.damped
+          && hasSuspects == other.hasSuspects;
+    }
+  }
+
+  private final Function<ServiceInstance, Identity> identity;
+  private final Map<Identity, Avoidance> reasons = new HashMap<>();
+  private List<ServiceInstance> rest;
+
+  AvoidedInstances(
+      List<ServiceInstance> selection,
+      Reasons known,
+      Function<ServiceInstance, Identity> identity) {
+    this.identity = identity;
+    rest = selection;
+    if (known.isEmpty()) {
+      return;
+    }
+    Map<Identity, Standing> standings = known.standings;
+    leaveOut(Avoidance.CLOSED, each -> standings.get(identity.apply(each)) == Standing.CLOSED);
+    leaveOut(
+        Avoidance.QUARANTINED, each -> standings.get(identity.apply(each)) == Standing.QUARANTINED);
+    leaveOut(Avoidance.SUSPECTED, each -> known.hasSuspects && CallableInstances.isSuspect(each));
+    leaveOut(Avoidance.FLAPPING, each -> known.damped.contains(identity.apply(each).id()));
+  }
+
+  List<ServiceInstance> rest() {
+    return rest;
+  }
+
+  /** Returns why an instance was left out; {@code null} if it was not. */
+  @Nullable Avoidance reason(Identity instance) {
+    Avoidance reason = reasons.get(instance);
+    boolean isMember = WebAddress.of(instance) == null;
+    return reason == Avoidance.CLOSED && isMember ? Avoidance.QUARANTINED : reason;
+  }
+
+  /**
+   * Leaves out the instances to which a reason applies, if another one remains. For flapping, half
+   * must remain: such instances do answer at the moment, and a few others should not have to take
+   * all calls.
+   */
+  private void leaveOut(Avoidance reason, Predicate<ServiceInstance> applies) {
+    List<ServiceInstance> avoided = new ArrayList<>();
+    List<ServiceInstance> others = new ArrayList<>();
+    for (ServiceInstance each : rest) {
+      (applies.test(each) ? avoided : others).add(each);
+    }
+    int least = reason == Avoidance.FLAPPING ? avoided.size() : 1;
+    if (!avoided.isEmpty() && others.size() >= least) {
+      avoided.forEach(each -> reasons.put(identity.apply(each), reason));
+      rest = others;
+    }
+  }
+}

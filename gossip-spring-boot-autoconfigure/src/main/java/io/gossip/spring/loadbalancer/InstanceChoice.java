@@ -1,0 +1,149 @@
+package io.gossip.spring.loadbalancer;
+
+import io.gossip.membership.Identity;
+import io.gossip.spring.calls.ServiceCalls;
+import io.gossip.spring.calls.Standing;
+import io.gossip.spring.discovery.CallableInstances;
+import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
+import java.io.Serial;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Narrows the instances of one service that an application has selected to those among which a call
+ * is placed: it leaves out those to avoid, and then prefers the zone. Thread-safe.
+ */
+final class InstanceChoice {
+
+  /** A list that was narrowed. Each call has its own, because a balancer may sort or shorten it. */
+  static final class Narrowed extends ArrayList<ServiceInstance> {
+    @Serial private static final long serialVersionUID = 1;
+
+    Narrowed(List<ServiceInstance> instances) {
+      super(instances);
+    }
+  }
+
+  /** The last result, which holds while selection and reasons are the same objects. */
+  private record Result(
+      List<ServiceInstance> selection,
+      Reasons reasons,
+      @Nullable ZonePreference zone,
+      List<ServiceInstance> rest) {}
+
+  private final ServiceCalls calls;
+  private final InstanceIdentities identities;
+  private final Supplier<CallableInstances> known;
+  private final Function<CallableInstances, Reasons> reasons;
+  private volatile @Nullable CallableInstances listed;
+  private volatile @Nullable Result last;
+
+  /**
+   * Creates the choice.
+   *
+   * @param known returns the instances of the service, without asking other registries
+   * @param reasons returns the present reasons to avoid any of them
+   */
+  InstanceChoice(
+      ServiceCalls calls,
+      InstanceIdentities identities,
+      Supplier<CallableInstances> known,
+      Function<CallableInstances, Reasons> reasons) {
+    this.calls = calls;
+    this.identities = identities;
+    this.known = known;
+    this.reasons = reasons;
+  }
+
+  ServiceCalls calls() {
+    return calls;
+  }
+
+  InstanceIdentities identities() {
+    return identities;
+  }
+
+  /** Tells the records which instances the service has, and returns them. */
+  List<ServiceInstance> list(CallableInstances now) {
+    CallableInstances former = listed;
+    if (former == null
+        || !(now.equals(former) || (now.all().isEmpty() && former.all().isEmpty()))) {
+      synchronized (this) {
+        calls.list(now.all().stream().map(identities::of).toList());
+        listed = now;
+      }
+    }
+    return now.all();
+  }
+
+  /** Narrows a list that is not the starter's. */
+  List<ServiceInstance> narrowOwn(List<ServiceInstance> selection) {
+    list(known.get());
+    return new AvoidedInstances(selection, reasons(), identities::of).rest();
+  }
+
+  /**
+   * Narrows a selection of the {@linkplain #list listed} instances.
+   *
+   * @param failed the instance at which an earlier attempt of the call has failed, if any
+   */
+  @SuppressWarnings("ReferenceEquality") // each change creates new objects
+  Narrowed narrow(
+      List<ServiceInstance> selection,
+      @Nullable ZonePreference zone,
+      @Nullable ServiceInstance failed) {
+    Reasons now = reasons();
+    if (zone != null && failed != null) {
+      return new Narrowed(rest(selection, now, zone, identities.of(failed)));
+    }
+    Result result = last;
+    if (result == null
+        || result.selection != selection
+        || result.zone != zone
+        || !result.reasons.isSameAs(now)) {
+      result = new Result(selection, now, zone, new ArrayList<>(rest(selection, now, zone, null)));
+      last = result;
+    }
+    return new Narrowed(result.rest);
+  }
+
+  /** Returns the instances that accept connections, as far as is known. */
+  List<ServiceInstance> open(List<ServiceInstance> instances) {
+    Map<Identity, Standing> standings = calls.standings();
+    return standings.isEmpty()
+        ? instances
+        : instances.stream()
+            .filter(each -> standings.get(identities.of(each)) != Standing.CLOSED)
+            .toList();
+  }
+
+  private Reasons reasons() {
+    CallableInstances all = listed;
+    calls.noteChoice();
+    return reasons.apply(all == null ? known.get() : all);
+  }
+
+  private List<ServiceInstance> rest(
+      List<ServiceInstance> selection,
+      Reasons now,
+      @Nullable ZonePreference zone,
+      @Nullable Identity failed) {
+    List<ServiceInstance> rest = new AvoidedInstances(selection, now, identities::of).rest();
+    if (zone == null) {
+      return rest;
+    }
+    return zone.apply(
+        selection,
+        rest,
+        each -> {
+          Identity identity = identities.of(each);
+          return !identity.equals(failed)
+              && now.standings().getOrDefault(identity, Standing.NEW) == Standing.NEW;
+        });
+  }
+}

@@ -1,0 +1,73 @@
+package io.gossip.spring.loadbalancer;
+
+import io.gossip.membership.Identity;
+import io.gossip.spring.calls.Callee;
+import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.external.WebAddress;
+import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.ServiceRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Tells under which identity the calls to an instance of one service are recorded. A member is also
+ * found by its address: the gateway for Web MVC and lists of the application wrap or copy
+ * instances.
+ */
+final class InstanceIdentities {
+
+  private record Addresses(List<GossipInstance> from, Map<WebAddress, Identity> members) {}
+
+  private final String service;
+  private final GossipServices services;
+  private volatile Addresses addresses = new Addresses(List.of(), Map.of());
+
+  InstanceIdentities(String service, GossipServices services) {
+    this.service = service.toLowerCase(Locale.ROOT);
+    this.services = services;
+  }
+
+  Identity of(ServiceInstance instance) {
+    GossipServiceInstance ours = GossipServiceInstance.of(instance);
+    if (ours != null) {
+      return ours.instance().member().identity();
+    }
+    WebAddress address = WebAddress.of(instance);
+    Identity member = members().get(address);
+    return member != null ? member : address.identity();
+  }
+
+  Callee callee(ServiceInstance instance) {
+    int port = instance.getPort() > 0 ? instance.getPort() : WebAddress.of(instance).port();
+    return new Callee(
+        of(instance),
+        Objects.requireNonNullElse(instance.getServiceId(), service),
+        instance.getHost(),
+        port);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // each change creates a new list
+  private Map<WebAddress, Identity> members() {
+    List<GossipInstance> now = services.peek().instances(service);
+    Addresses known = addresses;
+    if (known.from != now) {
+      Map<WebAddress, Identity> members = new HashMap<>();
+      for (GossipInstance each : now) {
+        ServiceRecord offer = each.service();
+        members.put(new WebAddress(offer.uriHost(), offer.port()), each.member().identity());
+        if (offer.registeredHost() != null) {
+          members.put(
+              new WebAddress(offer.registeredHost(), offer.port()), each.member().identity());
+        }
+      }
+      known = new Addresses(now, members);
+      addresses = known;
+    }
+    return known.members;
+  }
+}

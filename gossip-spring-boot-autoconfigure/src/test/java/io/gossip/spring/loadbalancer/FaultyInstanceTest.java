@@ -1,0 +1,275 @@
+package io.gossip.spring.loadbalancer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.spring.calls.Call;
+import io.gossip.spring.calls.Rules;
+import io.gossip.spring.calls.Standing;
+import io.gossip.spring.loadbalancer.Fleet.Order;
+import io.gossip.spring.loadbalancer.Fleet.Reply;
+import io.gossip.spring.loadbalancer.Fleet.Server;
+import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.GossipInstance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How many calls fail in virtual time when an instance is faulty, and how it comes back. */
+class FaultyInstanceTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "FAILED, true, false, 12",
+    "FAILED, false, false, 12",
+    "FAILED, true, true, 12",
+    "REJECTED, true, false, 16",
+    "REJECTED, false, false, 20",
+    "REJECTED, true, true, 16",
+    "BROKEN, true, false, 12"
+  })
+  void anInstanceThatAnswersOnlyErrorsLosesItsCalls(
+      Call.End end, boolean isWarm, boolean leastBusy, int most) {
+    Fleet.play(
+        3,
+        fleet -> {
+          if (leastBusy) {
+            fleet.leastBusyFirst();
+          }
+          fleet.steadily(20, isWarm ? 120 : 0);
+          fleet.first().always(new Reply(end, 0.5));
+          fleet.steadily(20, 600);
+          assertThat(fleet.failed).isBetween(1, most);
+          assertThat(fleet.whileBlaming).isPositive();
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 1, 0.02", "2, 1, 20", "4, 2, 20", "10, 4, 1000", "200, 20, 1000"})
+  void soDoUpToHalfOfTheInstancesAtAnyRate(int instances, int bad, double rate) {
+    Fleet.play(
+        instances,
+        fleet -> {
+          fleet.atRandom(rate, 40 * instances);
+          fleet.servers.subList(0, bad).forEach(server -> server.always(Reply.ERROR));
+          fleet.atRandom(rate, 200 * instances);
+          assertThat(fleet.failed).isLessThanOrEqualTo(20 * bad);
+        });
+  }
+
+  @Test
+  void anInstanceThatFailsAThirdOfItsCallsLosesMostOfThem() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.warmUp();
+          fleet.first().replies = order -> fleet.random.nextInt(3) == 0 ? Reply.ERROR : Reply.QUICK;
+          fleet.steadily(20, 6000);
+          assertThat(fleet.failed).as("of 667").isLessThan(80);
+        });
+  }
+
+  @Test
+  void anInstanceThatAnswersNothingIsAvoidedBeforeItsCallsTimeOut() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.warmUp();
+          fleet.first().always(Reply.NONE);
+          fleet.steadily(20, 600);
+          assertThat(fleet.failed).isBetween(2, 8);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 120})
+  void aCallerWithOneWorkerWaitsForItLessAndLess(int callsBefore) {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.steadily(20, callsBefore);
+          fleet.first().always(Reply.NONE);
+          fleet.inWorkers(1, Duration.ofSeconds(30));
+          assertThat(fleet.failed).isBetween(1, 5);
+        });
+  }
+
+  @Test
+  void onlyOneWorkerAtATimeTriesIt() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.timeOut = Duration.ofSeconds(30);
+          fleet.warmUp();
+          List<Integer> underWayLater = new ArrayList<>();
+          fleet.first().replies =
+              order -> {
+                if (fleet.seconds() > 60) {
+                  underWayLater.add(fleet.first().underWay);
+                }
+                return Reply.NONE;
+              };
+          fleet.inWorkers(10, Duration.ofSeconds(200));
+          assertThat(underWayLater).isNotEmpty().containsOnly(1);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 12", "500, 70"})
+  void anInstanceThatLetsHalfOfItsCallsHangIsAvoided(int rate, int most) {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.warmUp();
+          fleet.first().replies = order -> fleet.first().calls % 2 == 0 ? Reply.NONE : Reply.QUICK;
+          fleet.steadily(rate, 30 * rate);
+          assertThat(fleet.failed).isBetween(1, most);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0.01, 3000", "50, 0.01, 3000", "50, 0.3, 30000", "5, 1, 30000"})
+  void aStopIsNoticedAmongRareSlowCallsAndLongPolls(double rate, double share, double millis) {
+    Fleet.play(
+        5,
+        fleet -> {
+          fleet.timeOut = Duration.ofHours(1);
+          fleet.orders =
+              number -> {
+                double usual = fleet.random.nextDouble() < share ? millis : 10;
+                return new Order(Reply.after(usual * fleet.random.nextDouble(0.7, 1)), null);
+              };
+          fleet.atRandom(rate, 5_000);
+          fleet.atRandom(rate, 5_000);
+          assertThat(fleet.whileAvoiding).isZero();
+
+          fleet.first().always(Reply.NONE);
+          fleet.atRandom(rate, 5_000);
+          assertThat(fleet.failed).as("of 1000").isLessThan(100);
+        });
+  }
+
+  @Test
+  void callsThatTheCallerGivesUpLateCountAsTimeOuts() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.timeOut = Duration.ofMillis(250);
+          fleet.endOfTimeOut = Call.End.CANCELLED;
+          fleet.warmUp();
+          fleet.first().always(Reply.NONE);
+          fleet.steadily(20, 300);
+          assertThat(fleet.failed).isBetween(1, 8);
+        });
+  }
+
+  @Test
+  void eachFailedTrialDoublesTheTimeUpToALimit() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.warmUp();
+    List<Double> times = new ArrayList<>();
+    fleet.first().replies =
+        order -> {
+          times.add(fleet.seconds());
+          return Reply.ERROR;
+        };
+    fleet.steadily(20, 20 * 100);
+
+    List<Long> pauses = new ArrayList<>();
+    for (int i = 1; i < times.size(); i++) {
+      pauses.add(Math.round(times.get(i) - times.get(i - 1)));
+    }
+    assertThat(pauses).filteredOn(pause -> pause > 0).containsExactly(2L, 4L, 8L, 16L, 32L, 32L);
+  }
+
+  @Test
+  void anInstanceThatRecoversGetsItsShareAgain() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.warmUp();
+          fleet.first().always(Reply.ERROR);
+          fleet.steadily(20, 1200);
+          fleet.first().always(Reply.QUICK);
+          fleet.steadily(20, 700);
+          fleet.steadily(20, 300);
+          assertThat(fleet.servers).extracting(server -> server.calls).containsOnly(100);
+          assertThat(fleet.table.quarantined()).isEmpty();
+        });
+  }
+
+  @Test
+  void aPauseEndsWithTheFirstLateAnswer() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.warmUp();
+    fleet.first().replies = order -> Reply.after(Math.max(10, (7 - fleet.seconds()) * 1000));
+    fleet.steadily(20, 22);
+
+    assertThat(fleet.whileAvoiding).isPositive();
+    assertThat(fleet.first().standing()).isNull();
+  }
+
+  @Test
+  void aSessionStaysWithAnInstanceThatIsAvoidedButNotWithOneThatRefuses() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.warmUp();
+    Server first = fleet.first();
+    first.always(Reply.ERROR);
+    fleet.steadily(20, 30);
+    assertThat(fleet.choices.whyAvoided(Objects.requireNonNull(GossipInstance.of(first.member))))
+        .isEqualTo(Avoidance.QUARANTINED);
+
+    fleet.orders = number -> new Order(Reply.QUICK, first.id());
+    fleet.steadily(20, 10);
+    assertThat(fleet.movedSessions).isZero();
+
+    first.always(Reply.REFUSAL);
+    fleet.steadily(20, 10);
+    assertThat(fleet.movedSessions).isEqualTo(9);
+
+    fleet.service.portIsOpen(first.member.identity());
+    fleet.steadily(20, 1);
+    assertThat(fleet.movedSessions).isZero();
+  }
+
+  @Test
+  void aClosedPortThatOnlyAProxyCanReachIsTriedByACall() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.first().always(Reply.REFUSAL);
+    fleet.steadily(20, 600);
+    assertThat(fleet.failed).isOne();
+    assertThat(fleet.first().standing()).isEqualTo(Standing.CLOSED);
+
+    fleet.first().always(Reply.QUICK);
+    fleet.steadily(20, 60);
+    assertThat(fleet.first().standing()).isNull();
+  }
+
+  @Test
+  void eachJudgementCanBeSwitchedOff() {
+    Fleet ignoresErrors = new Fleet(1, 3, Rules.of(false, true, Duration.ofMillis(300), 8));
+    ignoresErrors.first().always(Reply.ERROR);
+    ignoresErrors.steadily(20, 600);
+    assertThat(ignoresErrors.failed).isEqualTo(200);
+
+    Fleet ignoresAll = new Fleet(1, 3, Rules.withoutFeedback(Duration.ZERO));
+    ignoresAll.first().always(Reply.NONE);
+    ignoresAll.servers.get(1).always(Reply.REFUSAL);
+    ignoresAll.steadily(20, 600);
+    assertThat(ignoresAll.failed).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, 8, 3", "1000, 8, 8", "0, 8, 15"})
+  void minWaitSetsWhenWaitingCallsCount(int minWait, double threshold, int expected) {
+    Fleet fleet = new Fleet(1, 3, Rules.of(true, true, Duration.ofMillis(minWait), threshold));
+    fleet.warmUp();
+    fleet.first().always(Reply.NONE);
+    fleet.steadily(20, 48);
+    assertThat(fleet.failed).isBetween(expected - 1, expected + 1);
+  }
+}

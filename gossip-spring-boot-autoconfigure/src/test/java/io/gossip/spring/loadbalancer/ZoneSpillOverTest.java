@@ -1,0 +1,91 @@
+package io.gossip.spring.loadbalancer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.spring.loadbalancer.Fleet.Order;
+import io.gossip.spring.loadbalancer.Fleet.Reply;
+import io.gossip.spring.loadbalancer.Fleet.Server;
+import io.gossip.spring.loadbalancer.HealthyFleetTest.Work;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A caller that prefers its zone, in virtual time. */
+class ZoneSpillOverTest {
+
+  @ParameterizedTest
+  @CsvSource({"1, 4, 0, 12", "1, 4, 120, 12", "1, 1, 120, 12", "3, 3, 120, 40", "3, 3, 0, 60"})
+  void callsLeaveAZoneWhoseInstancesFailAndReturn(int near, int far, int callsBefore, int most) {
+    Fleet fleet = fleet(near, far);
+    fleet.steadily(20, callsBefore);
+    List<Server> zone = fleet.servers.subList(0, near);
+    zone.forEach(server -> server.always(Reply.ERROR));
+    fleet.steadily(20, 100 * near);
+    assertThat(fleet.failed).isBetween(1, most);
+
+    zone.forEach(server -> server.always(Reply.QUICK));
+    fleet.steadily(20, 800);
+    fleet.steadily(20, 100);
+    assertThat(farCalls(fleet, near)).isZero();
+  }
+
+  @Test
+  void theyStayWhileHalfOfItsInstancesWork() {
+    Fleet fleet = fleet(2, 2);
+    fleet.warmUp();
+    fleet.first().always(Reply.ERROR);
+    fleet.steadily(20, 600);
+    assertThat(fleet.failed).isLessThanOrEqualTo(12);
+    assertThat(farCalls(fleet, 2)).isZero();
+  }
+
+  @Test
+  void anOverloadedZoneKeepsWhatItCanServe() {
+    Fleet fleet = fleet(1, 4);
+    Server only = fleet.first();
+    only.replies = order -> only.inOneThread(20);
+    fleet.warmUp();
+    fleet.atRandom(150, 9000);
+    assertThat(fleet.failed).isZero();
+    assertThat(only.calls).as("it can serve 3000").isBetween(1500, 3050);
+  }
+
+  @Test
+  void aZoneThatAnswersNothingIsLeft() {
+    Fleet fleet = fleet(1, 2);
+    fleet.first().always(Reply.NONE);
+    fleet.steadily(20, 600);
+    assertThat(fleet.failed).isLessThanOrEqualTo(25);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aSoundZoneKeepsNearlyAllCalls(Work work) {
+    for (int near : List.of(1, 3)) {
+      Fleet fleet = fleet(near, 4);
+      fleet.timeOut = Duration.ofHours(1);
+      fleet.orders = number -> new Order(work.reply(fleet.random), null);
+      fleet.atRandom(50, 5_000); // the first long polls look like a stop
+      assertThat(fleet.whileBlaming).isZero();
+      fleet.atRandom(50, 20_000);
+      assertThat(fleet.whileBlaming).isZero();
+      assertThat(farCalls(fleet, near)).as("%d in the zone", near).isLessThan(400);
+    }
+  }
+
+  private static Fleet fleet(int near, int far) {
+    Fleet fleet = new Fleet(Long.getLong("calls.seed", 1), near);
+    for (int i = 0; i < far; i++) {
+      fleet.add("far");
+    }
+    fleet.preferZone();
+    return fleet;
+  }
+
+  private static int farCalls(Fleet fleet, int near) {
+    return fleet.servers.stream().skip(near).mapToInt(server -> server.calls).sum();
+  }
+}
