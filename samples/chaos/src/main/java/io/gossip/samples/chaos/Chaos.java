@@ -38,6 +38,11 @@ public final class Chaos {
       command.usage(System.out);
       return;
     }
+    if (options.compare != null) {
+      new Comparison(options)
+          .print(options.compare.isEmpty() ? List.of(BadInstance.values()) : options.compare);
+      System.exit(0);
+    }
     Table table = new Table();
     for (Fault fault : options.faults) {
       if (fault == Fault.BLACKHOLE && !NamespacePair.isPossible()) {

@@ -2,6 +2,7 @@ package io.gossip.samples.chaos;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of the command line. */
@@ -20,6 +21,15 @@ final class Options {
           "load balancers: ${COMPLETION-CANDIDATES}; by default all for the fault SLOW, and"
               + " ROUND_ROBIN for the others")
   List<Balancer> balancers = List.of();
+
+  @Option(
+      names = "--compare",
+      arity = "0..*",
+      split = ",",
+      description =
+          "in place of the faults, compare the starter with plain Spring Cloud and HAProxy when one"
+              + " of three instances is bad: ${COMPLETION-CANDIDATES}; all of them by default")
+  @Nullable List<BadInstance> compare;
 
   @Option(names = "--instances", description = "number of instances of the service; 5 by default")
   int instances = 5;
