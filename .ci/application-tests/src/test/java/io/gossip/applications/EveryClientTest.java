@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,6 +130,18 @@ class EveryClientTest {
           .caller()
           .awaitThat(() -> assertThat(service.call().join()).isEqualTo(service.answerOf(0)));
     }
+  }
+
+  @Test
+  void soDoesAWebSocketThroughTheReactiveGateway() {
+    Service service = new Service(Client.GATEWAY, Source.OTHER_REGISTRY, "near", "far");
+    services.add(service);
+    service.first().closePort();
+    URI uri = URI.create(gateway.url("/gateway/" + service.name).replace("http", "ws"));
+
+    HTTP.newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
+
+    gateway.awaitThat(() -> assertThat(service.servers.get(1).received).hasSize(1));
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.clients.FeignCalls;
 import io.gossip.spring.clients.GatewayAnswers;
 import io.gossip.spring.clients.GatewayCalls;
+import io.gossip.spring.clients.GatewayWebSockets;
 import io.gossip.spring.clients.MvcGatewayCalls;
 import io.gossip.spring.clients.RestClientCalls;
 import io.gossip.spring.clients.WebClientCalls;
@@ -75,6 +76,11 @@ class ClientsConfiguration {
     @Bean
     GatewayAnswers gossipGatewayAnswers() {
       return new GatewayAnswers();
+    }
+
+    @Bean
+    GatewayWebSockets gossipGatewayWebSockets() {
+      return new GatewayWebSockets();
     }
   }
 

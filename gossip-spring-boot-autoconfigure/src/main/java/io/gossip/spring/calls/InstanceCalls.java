@@ -149,6 +149,12 @@ final class InstanceCalls {
     return now - failedAt < LATELY_NANOS || callsOfService.getAsLong() - failedAtCall <= 2L * peers;
   }
 
+  /** Returns whether the last two or three calls have failed, which is too few for a verdict. */
+  boolean beginsToFail() {
+    int inARow = Math.max(failures.inARow, rejections.inARow);
+    return inARow == 2 || inARow == 3;
+  }
+
   boolean isOverloaded(long now) {
     return rules.overload() && lateInARow >= LATE_IN_A_ROW && now - lateAt < OVERLOAD_NANOS;
   }

@@ -123,6 +123,7 @@ final class Quarantine {
 
   /** Counts an answer, and returns whether there are enough to end the quarantine. */
   boolean answered() {
+    failedTrials = 0; // the failures may be those of one session
     return ++answers >= ANSWERS + doublings || cause == Cause.CLOSED;
   }
 

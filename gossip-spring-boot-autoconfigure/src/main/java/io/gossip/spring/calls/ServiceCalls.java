@@ -150,10 +150,8 @@ public final class ServiceCalls {
     if (end == End.ANSWERED && standings.get(instance.identity) != Standing.OVERLOADED) {
       times.add(took);
     }
-    if (end != End.ANSWERED
-        && rules.errors()
-        && (instance.failures.inARow == 2 || instance.rejections.inARow == 2)) {
-      turns.shift();
+    if (end != End.ANSWERED && rules.errors() && instance.beginsToFail()) {
+      turns.skipOnce(instance.identity);
     }
     if (rules.feedback() && (end == End.BROKEN || end == End.REFUSED)) {
       doubted.accept(call.callee());

@@ -3,6 +3,7 @@ package io.gossip.spring.calls;
 import io.gossip.membership.Identity;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,15 @@ import org.jspecify.annotations.Nullable;
 /** Gives each call to the next instance of one service that takes its turn. Thread-safe. */
 public final class Turns {
 
+  /** One instance at a time misses a turn, because two shifts may undo each other. */
+  private record Skip(Identity instance, int since) {}
+
+  /** The turns after which an instance that has not had its own no longer holds up others. */
+  private static final int SKIP_TURNS = 1000;
+
   private final ServiceCalls service;
   private final AtomicInteger next;
+  private final AtomicReference<@Nullable Skip> skipped = new AtomicReference<>();
 
   Turns(ServiceCalls service, int first) {
     this.service = service;
@@ -29,6 +37,9 @@ public final class Turns {
       return among.get(0);
     }
     T first = order == null ? inOrder(among) : order.get();
+    if (order == null && skipped.get() != null && isSkipped(identity.apply(first))) {
+      first = inOrder(among);
+    }
     if (service.lastStandings().isEmpty() || takesTurn(identity.apply(first))) {
       return first;
     }
@@ -46,12 +57,21 @@ public final class Turns {
   }
 
   /**
-   * Lets one turn pass. An application that makes three calls in a fixed order sends the same
-   * request to the same one of three instances each time; a shift shows whether errors belong to
-   * the request.
+   * Lets an instance miss its next turn. An application that makes three calls in a fixed order
+   * sends the same request to the same one of three instances each time; a shift of the turns shows
+   * whether errors belong to the request.
    */
-  void shift() {
-    next.incrementAndGet();
+  void skipOnce(Identity instance) {
+    Skip due = skipped.get();
+    int turn = next.get();
+    if (due == null || turn - due.since > SKIP_TURNS) {
+      skipped.set(new Skip(instance, turn));
+    }
+  }
+
+  private boolean isSkipped(Identity instance) {
+    Skip due = skipped.get();
+    return due != null && instance.equals(due.instance) && skipped.compareAndSet(due, null);
   }
 
   private <T> T inOrder(List<T> among) {

@@ -4,6 +4,7 @@ import io.gossip.spring.calls.Call;
 import io.gossip.spring.calls.ServiceCalls;
 import io.gossip.spring.diagnostics.InstanceLostException;
 import io.gossip.spring.portcheck.LostCalls;
+import java.net.URI;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,13 @@ public record Attempt(ServiceCalls service, Call call, AttemptRules rules) {
   LostCalls.@Nullable Wait watch(Consumer<InstanceLostException> end) {
     LostCalls lost = rules.lost();
     return lost == null ? null : lost.watch(service.name(), call.callee(), end);
+  }
+
+  /** Returns whether a URL has the instance's address. A route may change it after the choice. */
+  boolean goesTo(@Nullable URI url) {
+    return url != null
+        && url.getPort() == call.callee().port()
+        && call.callee().host().equals(url.getHost());
   }
 
   /** Ends the call because nobody waits for it, unless it has ended. */

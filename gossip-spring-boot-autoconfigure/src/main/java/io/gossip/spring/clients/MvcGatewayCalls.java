@@ -1,10 +1,8 @@
 package io.gossip.spring.clients;
 
 import io.gossip.spring.beans.Declarations;
-import io.gossip.spring.calls.Callee;
 import io.gossip.spring.diagnostics.InstanceLostException;
 import java.io.InputStream;
-import java.net.URI;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -40,14 +38,9 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
                 && call.getArguments()[0] instanceof ProxyExchange.Request request
                 && request.getServerRequest().attributes().remove(RoutedCall.ATTRIBUTE)
                     instanceof RoutedCall routed
-                && goesTo(request.getUri(), routed.attempt().call().callee())
+                && routed.attempt().goesTo(request.getUri())
             ? exchange((ProxyExchange) bean, new RepeatableRequest(request), routed)
             : call.proceed();
-  }
-
-  /** A route may change the address after the choice. */
-  private static boolean goesTo(@Nullable URI uri, Callee instance) {
-    return uri != null && uri.getPort() == instance.port() && instance.host().equals(uri.getHost());
   }
 
   private static ServerResponse exchange(

@@ -2,6 +2,7 @@ package io.gossip.spring.clients;
 
 import io.gossip.spring.diagnostics.InstanceLostException;
 import io.gossip.spring.portcheck.LostCalls;
+import java.net.ConnectException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,15 @@ import reactor.core.scheduler.Schedulers;
 
 /** The attempts of one subscription to a call. */
 final class ReactiveAttempts extends Attempts {
+
+  /** Ends an attempt for which {@link #repeats} has returned true already. */
+  static final class GrantedRepeat extends ConnectException {
+    private static final long serialVersionUID = 1;
+
+    GrantedRepeat(String message) {
+      super(message);
+    }
+  }
 
   private final Sinks.Empty<Void> lost = Sinks.empty();
   private LostCalls.@Nullable Wait wait;
@@ -54,7 +64,7 @@ final class ReactiveAttempts extends Attempts {
   private <T> Mono<T> repeated(Mono<T> call, Predicate<Throwable> canBeSentAgain) {
     return call.onErrorResume(
         failure ->
-            canBeSentAgain.test(failure) && repeats()
+            failure instanceof GrantedRepeat || (canBeSentAgain.test(failure) && repeats())
                 ? repeated(call, canBeSentAgain)
                 : Mono.error(failure));
   }

@@ -41,6 +41,7 @@ final class AvoidedInstances {
 
   private final Function<ServiceInstance, Identity> identity;
   private final Map<Identity, Avoidance> reasons = new HashMap<>();
+  private final Map<Identity, Standing> standings;
   private List<ServiceInstance> rest;
 
   AvoidedInstances(
@@ -48,11 +49,11 @@ final class AvoidedInstances {
       Reasons known,
       Function<ServiceInstance, Identity> identity) {
     this.identity = identity;
+    standings = known.standings;
     rest = selection;
     if (known.isEmpty()) {
       return;
     }
-    Map<Identity, Standing> standings = known.standings;
     leaveOut(Avoidance.CLOSED, each -> standings.get(identity.apply(each)) == Standing.CLOSED);
     leaveOut(
         Avoidance.QUARANTINED, each -> standings.get(identity.apply(each)) == Standing.QUARANTINED);
@@ -74,7 +75,7 @@ final class AvoidedInstances {
   /**
    * Leaves out the instances to which a reason applies, if another one remains. For flapping, half
    * must remain: such instances do answer at the moment, and a few others should not have to take
-   * all calls.
+   * all calls. Instances whose calls fail are no substitute for one whose calls do not.
    */
   private void leaveOut(Avoidance reason, Predicate<ServiceInstance> applies) {
     List<ServiceInstance> avoided = new ArrayList<>();
@@ -83,9 +84,18 @@ final class AvoidedInstances {
       (applies.test(each) ? avoided : others).add(each);
     }
     int least = reason == Avoidance.FLAPPING ? avoided.size() : 1;
-    if (!avoided.isEmpty() && others.size() >= least) {
+    long remaining =
+        avoided.stream().allMatch(this::fails)
+            ? others.size()
+            : others.stream().filter(each -> !fails(each)).count();
+    if (!avoided.isEmpty() && remaining >= least) {
       avoided.forEach(each -> reasons.put(identity.apply(each), reason));
       rest = others;
     }
+  }
+
+  private boolean fails(ServiceInstance instance) {
+    Standing standing = standings.get(identity.apply(instance));
+    return standing != null && standing != Standing.NEW && standing != Standing.OVERLOADED;
   }
 }

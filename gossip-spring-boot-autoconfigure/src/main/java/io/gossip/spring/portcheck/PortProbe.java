@@ -38,7 +38,7 @@ public final class PortProbe {
   /** The most connections at once. A process may have few file descriptors. */
   private static final int MAX_AT_ONCE = 256;
 
-  /** The time that is added to a call whose own connection has just failed. */
+  /** The time that a check may add to a call. */
   private static final Duration BRIEF_TIMEOUT = Duration.ofMillis(250);
 
   private PortProbe() {}
@@ -47,6 +47,11 @@ public final class PortProbe {
   public static boolean isClosed(Callee instance) {
     return !EventLoops.isCurrentThread()
         && check(List.of(instance), BRIEF_TIMEOUT).values().stream().allMatch(Result::isClosed);
+  }
+
+  /** Returns whether the host of an instance refuses a connection to its port. */
+  public static boolean isRefused(Callee instance) {
+    return check(List.of(instance), BRIEF_TIMEOUT).get(instance) == Result.REFUSED;
   }
 
   /** Returns the result for each instance. */

@@ -61,6 +61,21 @@ class FaultyInstanceTest {
         });
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void theApplicationsRetryNeverGoesToTheInstanceThatHasJustFailed(int instances) {
+    Fleet fleet = new Fleet(1, instances);
+    List<Integer> failedCalls = new ArrayList<>();
+    fleet.first().replies =
+        order -> {
+          failedCalls.add(fleet.calls);
+          return Reply.ERROR;
+        };
+    fleet.inWorkers(1, Duration.ofSeconds(30));
+
+    assertThat(failedCalls).isNotEmpty().noneMatch(call -> failedCalls.contains(call + 1));
+  }
+
   @Test
   void anInstanceThatFailsAThirdOfItsCallsLosesMostOfThem() {
     Fleet.play(

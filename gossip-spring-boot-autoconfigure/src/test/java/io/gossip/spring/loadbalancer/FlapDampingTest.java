@@ -7,6 +7,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.calls.Call;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.discovery.GossipDiscoveryClient;
 import io.gossip.spring.discovery.ServiceInstances;
@@ -68,6 +69,21 @@ class FlapDampingTest {
     flap(A);
     flap(B);
     assertThat(preferred()).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void neitherAFlappingInstanceNorASuspectIsAvoidedWhileTheOthersFail() {
+    flap(A);
+    assertThat(preferred()).containsExactly("b", "c");
+    for (int i = 0; i < 10; i++) {
+      stock.called(B, Call.End.FAILED);
+      stock.called(C, Call.End.FAILED);
+      stock.now.addAndGet(10_000_000);
+    }
+    assertThat(preferred()).contains("a");
+
+    view.set(Members.view(SELF, Members.suspected(A), B, C));
+    assertThat(preferred()).contains("a");
   }
 
   @Test

@@ -150,6 +150,22 @@ class HealthyFleetTest {
   }
 
   @ParameterizedTest
+  @ValueSource(ints = {2, 3, 5})
+  void norDoesOneThatAlwaysHasTheSameTurnWhileOthersAreUnderWay(int instances) {
+    Fleet fleet = new Fleet(1, instances);
+    fleet.steadily(200, 1000);
+    fleet.orders =
+        number ->
+            new Order(
+                new Reply(number % instances == 0 ? Call.End.FAILED : Call.End.ANSWERED, 20), null);
+    fleet.steadily(200, 20_000);
+
+    assertThat(fleet.whileAvoiding).isZero();
+    assertThat(fleet.servers)
+        .allSatisfy(server -> assertThat(server.calls * instances).isBetween(18_000, 22_000));
+  }
+
+  @ParameterizedTest
   @ValueSource(doubles = {0.1, 0.5, 0.9})
   void errorsThatAreCommonEverywhereTakeOutNoInstance(double share) {
     Fleet.play(
@@ -161,6 +177,21 @@ class HealthyFleetTest {
           fleet.atRandom(100, 20_000);
           assertThat(fleet.whileAvoiding).isZero();
         });
+  }
+
+  @Test
+  void oneSessionWhoseRequestsAllFailDoesNotGetItsInstanceBlamed() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.warmUp();
+    fleet.orders =
+        number ->
+            number % 10 == 0
+                ? new Order(Reply.QUICK, "s" + fleet.random.nextInt(3))
+                : new Order(Reply.ERROR, "s0");
+    fleet.steadily(50, 10_000);
+
+    assertThat(fleet.movedSessions).isZero();
+    assertThat(fleet.whileBlaming).isZero();
   }
 
   @Test
