@@ -75,7 +75,7 @@ class ReadmeTest {
     ManualPage page = ManualPage.read("docs/CALL-SERVICES.md");
     String source =
         Files.readString(Build.MODULE.resolve("src/test/resources/call-services-application.txt"))
-            .formatted(String.join("\n", page.examples("java")));
+            .formatted(String.join("\n", page.examples("java").subList(0, 5))); // the clients
     Pom pom =
         Pom.of(
             Pom.STARTER,

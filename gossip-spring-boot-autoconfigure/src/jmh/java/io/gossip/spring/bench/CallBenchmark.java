@@ -26,6 +26,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.Blackhole;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -45,14 +46,14 @@ import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.mock.http.client.MockClientHttpRequest;
 import org.springframework.mock.http.client.MockClientHttpResponse;
 
-/**
- * All that the load balancer adds to a call of a {@code RestClient}: without URL, socket and body.
- */
+/** All that the load balancer adds to a call of a {@code RestClient}: without socket and body. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(2)
-@Warmup(iterations = 8, time = 1)
+@Fork(
+    value = 2,
+    jvmArgs = {"-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch"})
+@Warmup(iterations = 10, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class CallBenchmark {
 
@@ -113,9 +114,21 @@ public class CallBenchmark {
     context.close();
   }
 
-  /** Chooses an instance, and reports the start and the end of the call. */
+  /** Chooses an instance, puts it into the URL, and reports the start and the end of the call. */
   @Benchmark
-  public ClientHttpResponse call() throws IOException {
+  public ClientHttpResponse call(Blackhole network) throws IOException {
+    return interceptor.intercept(
+        request,
+        BODY,
+        (chosen, body) -> {
+          network.consume(chosen.getURI());
+          return answer;
+        });
+  }
+
+  /** Does the same without the URL. */
+  @Benchmark
+  public ClientHttpResponse withoutUrl() throws IOException {
     return interceptor.intercept(request, BODY, (chosen, body) -> answer);
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.calls;
 
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt to get an answer from an instance. Each retry is a call of its own. */
@@ -39,6 +40,7 @@ public final class Call {
   final boolean wasLastResort;
 
   private final Callee callee;
+  private final int hash = ThreadLocalRandom.current().nextInt();
 
   /** Written under the lock of the service. */
   private volatile @Nullable End end;
@@ -61,6 +63,17 @@ public final class Call {
   /** Returns how the call ended; {@code null} while it is under way. */
   public @Nullable End end() {
     return end;
+  }
+
+  /** Returns a random number: the first identity hash of an object is a slow call into the JVM. */
+  @Override
+  public int hashCode() {
+    return hash;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other;
   }
 
   void ended(End how) {

@@ -11,7 +11,7 @@ final class BlockingAttempts extends Attempts implements AutoCloseable {
     T send() throws E;
   }
 
-  private static final ThreadLocal<BlockingAttempts> OF_THREAD = new ThreadLocal<>();
+  private static final ThreadLocal<@Nullable BlockingAttempts> OF_THREAD = new ThreadLocal<>();
 
   /** The call in whose interceptor this one is made. */
   private final @Nullable BlockingAttempts outer = OF_THREAD.get();
@@ -70,10 +70,7 @@ final class BlockingAttempts extends Attempts implements AutoCloseable {
   @Override
   public void close() {
     stopWatching();
-    if (outer == null) {
-      OF_THREAD.remove();
-    } else {
-      OF_THREAD.set(outer);
-    }
+    OF_THREAD.set(
+        outer); // an empty entry holds no class, and costs less than a new one for each call
   }
 }

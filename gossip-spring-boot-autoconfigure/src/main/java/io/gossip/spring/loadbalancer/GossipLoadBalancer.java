@@ -68,7 +68,7 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
       return new EmptyResponse();
     }
     List<ServiceInstance> rest =
-        selection instanceof InstanceChoice.Narrowed ? selection : choice.narrowOwn(selection);
+        selection instanceof NarrowedList ? selection : choice.narrowOwn(selection);
     ServiceCalls calls = choice.calls();
     ServiceInstance chosen =
         calls

@@ -5,8 +5,6 @@ import io.gossip.spring.calls.ServiceCalls;
 import io.gossip.spring.calls.Standing;
 import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
-import java.io.Serial;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -19,15 +17,6 @@ import org.springframework.cloud.client.ServiceInstance;
  * is placed: it leaves out those to avoid, and then prefers the zone. Thread-safe.
  */
 final class InstanceChoice {
-
-  /** A list that was narrowed. Each call has its own, because a balancer may sort or shorten it. */
-  static final class Narrowed extends ArrayList<ServiceInstance> {
-    @Serial private static final long serialVersionUID = 1;
-
-    Narrowed(List<ServiceInstance> instances) {
-      super(instances);
-    }
-  }
 
   /** The last result, which holds while selection and reasons are the same objects. */
   private record Result(
@@ -93,23 +82,23 @@ final class InstanceChoice {
    * @param failed the instance at which an earlier attempt of the call has failed, if any
    */
   @SuppressWarnings("ReferenceEquality") // each change creates new objects
-  Narrowed narrow(
+  NarrowedList narrow(
       List<ServiceInstance> selection,
       @Nullable ZonePreference zone,
       @Nullable ServiceInstance failed) {
     Reasons now = reasons();
     if (zone != null && failed != null) {
-      return new Narrowed(rest(selection, now, zone, identities.of(failed)));
+      return new NarrowedList(rest(selection, now, zone, identities.of(failed)));
     }
     Result result = last;
     if (result == null
         || result.selection != selection
         || result.zone != zone
         || !result.reasons.isSameAs(now)) {
-      result = new Result(selection, now, zone, new ArrayList<>(rest(selection, now, zone, null)));
+      result = new Result(selection, now, zone, rest(selection, now, zone, null));
       last = result;
     }
-    return new Narrowed(result.rest);
+    return new NarrowedList(result.rest);
   }
 
   /** Returns the instances that accept connections, as far as is known. */

@@ -6,8 +6,10 @@ import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.calls.Call;
 import io.gossip.spring.service.Members;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.DefaultServiceInstance;
@@ -63,6 +65,18 @@ class GossipServiceInstanceListSupplierTest {
     assertThat(stock.preferred()).containsExactly("b");
     stock.called(B, Call.End.REFUSED);
     assertThat(stock.preferred()).containsExactly("a");
+  }
+
+  @Test
+  void aBalancerMayChangeItsListWithoutChangingThatOfTheNextCall() {
+    List<ServiceInstance> list =
+        Objects.requireNonNull(stock.list(new EmptySupplier("stock")).get().blockFirst());
+    list.add(FOREIGN);
+    list.sort(Comparator.comparing(ServiceInstance::getPort).reversed());
+    list.removeIf(each -> each.getPort() == 82);
+
+    assertThat(list).extracting(ServiceInstance::getInstanceId).containsExactly("foreign", "a");
+    assertThat(stock.preferred()).containsExactly("a", "b");
   }
 
   @Test
