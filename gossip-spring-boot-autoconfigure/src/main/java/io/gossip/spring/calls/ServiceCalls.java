@@ -146,8 +146,11 @@ public final class ServiceCalls {
     boolean wasOverloaded = instance.isOverloaded(now);
     instance.ended(
         now, call, end, took < InstanceCalls.BRIEF_NANOS ? 1 : times.shareAsSlowAs(took), error);
+    // The first calls load classes and connect, which does not happen again.
     // The times of an overload must not become the usual ones, unless most instances share it.
-    if (end == End.ANSWERED && standings.get(instance.identity) != Standing.OVERLOADED) {
+    if (end == End.ANSWERED
+        && call.answersBefore > 0
+        && standings.get(instance.identity) != Standing.OVERLOADED) {
       times.add(took);
     }
     if (end != End.ANSWERED && rules.errors() && instance.beginsToFail()) {

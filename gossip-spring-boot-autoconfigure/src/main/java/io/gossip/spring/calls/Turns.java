@@ -2,6 +2,7 @@ package io.gossip.spring.calls;
 
 import io.gossip.membership.Identity;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -49,11 +50,7 @@ public final class Turns {
         return other;
       }
     }
-    // Other threads may have had the turns of all sound instances.
-    return among.stream()
-        .filter(each -> !service.lastStandings().containsKey(identity.apply(each)))
-        .findFirst()
-        .orElse(first);
+    return leastBad(first, among, identity);
   }
 
   /**
@@ -72,6 +69,29 @@ public final class Turns {
   private boolean isSkipped(Identity instance) {
     Skip due = skipped.get();
     return due != null && instance.equals(due.instance) && skipped.compareAndSet(due, null);
+  }
+
+  /** Other threads may have had the turns of all sound instances, or there may be none. */
+  private <T> T leastBad(T first, List<T> among, Function<T, Identity> identity) {
+    Map<Identity, Standing> standings = service.lastStandings();
+    T best = first;
+    for (T each : among) {
+      if (rank(standings.get(identity.apply(each))) < rank(standings.get(identity.apply(best)))) {
+        best = each;
+      }
+    }
+    return best;
+  }
+
+  private static int rank(@Nullable Standing standing) {
+    if (standing == null) {
+      return 0;
+    }
+    return switch (standing) {
+      case NEW, OVERLOADED, FAILING -> 1;
+      case ON_TRIAL, QUARANTINED -> 2;
+      case CLOSED -> 3;
+    };
   }
 
   private <T> T inOrder(List<T> among) {

@@ -23,9 +23,13 @@ final class AvoidedInstances {
    * The reasons to avoid instances of one service, as of one moment.
    *
    * @param hasSuspects whether there are instances to avoid for a suspicion
+   * @param withQuarantine whether to leave out instances in quarantine whose port is open
    */
   record Reasons(
-      Map<Identity, Standing> standings, AvoidedMembers<NodeId> damped, boolean hasSuspects) {
+      Map<Identity, Standing> standings,
+      AvoidedMembers<NodeId> damped,
+      boolean hasSuspects,
+      boolean withQuarantine) {
 
     boolean isEmpty() {
       return standings.isEmpty() && damped.isEmpty() && !hasSuspects;
@@ -35,7 +39,8 @@ final class AvoidedInstances {
     boolean isSameAs(Reasons other) {
       return standings == other.standings
           && damped == other.damped
-          && hasSuspects == other.hasSuspects;
+          && hasSuspects == other.hasSuspects
+          && withQuarantine == other.withQuarantine;
     }
   }
 
@@ -56,7 +61,9 @@ final class AvoidedInstances {
     }
     leaveOut(Avoidance.CLOSED, each -> standings.get(identity.apply(each)) == Standing.CLOSED);
     leaveOut(
-        Avoidance.QUARANTINED, each -> standings.get(identity.apply(each)) == Standing.QUARANTINED);
+        Avoidance.QUARANTINED,
+        each ->
+            known.withQuarantine && standings.get(identity.apply(each)) == Standing.QUARANTINED);
     leaveOut(Avoidance.SUSPECTED, each -> known.hasSuspects && CallableInstances.isSuspect(each));
     leaveOut(Avoidance.FLAPPING, each -> known.damped.contains(identity.apply(each).id()));
   }

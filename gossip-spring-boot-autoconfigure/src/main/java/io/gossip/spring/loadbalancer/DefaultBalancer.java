@@ -4,7 +4,9 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.calls.LeastBusy;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;
+import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -23,12 +25,18 @@ final class DefaultBalancer implements BeanPostProcessor {
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    if (!(bean instanceof ReactorServiceInstanceLoadBalancer)
-        || !new Declarations(context.getBeanFactory()).isLoadBalancers(beanName)) {
+    if (!(bean instanceof ReactorServiceInstanceLoadBalancer)) {
       return bean;
     }
     String service =
         context.getEnvironment().getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME);
+    if (!new Declarations(context.getBeanFactory()).isLoadBalancers(beanName)) {
+      if (bean.getClass() == RoundRobinLoadBalancer.class
+          || bean.getClass() == RandomLoadBalancer.class) {
+        context.getBean(InstanceChoices.class).of(service).hideQuarantineInLists();
+      }
+      return bean;
+    }
     GossipProperties.Strategy strategy =
         context.getBean(GossipProperties.class).loadbalancer().strategy();
     return new GossipLoadBalancer(

@@ -23,8 +23,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * The default load balancer of one service. It takes the instances in turn, or the least busy
- * first, and lets those pass a turn that are on trial, overloaded or new. It extends the balancer
- * that it replaces, so that an application still finds that class.
+ * first, and lets those pass a turn that are in quarantine, overloaded or new. It extends the
+ * balancer that it replaces, so that an application still finds that class.
  */
 class GossipLoadBalancer extends RoundRobinLoadBalancer {
 
@@ -68,7 +68,10 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
       return new EmptyResponse();
     }
     List<ServiceInstance> rest =
-        selection instanceof NarrowedList ? selection : choice.narrowOwn(selection);
+        selection instanceof NarrowedList && leastBusy == null
+            ? selection
+            : choice.narrowOwn(selection);
+    choice.noteStartersBalancer();
     ServiceCalls calls = choice.calls();
     ServiceInstance chosen =
         calls

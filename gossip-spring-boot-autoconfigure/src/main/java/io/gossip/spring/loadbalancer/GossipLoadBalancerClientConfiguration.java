@@ -85,6 +85,9 @@ public final class GossipLoadBalancerClientConfiguration {
       ZonePreference zone = new ZonePreference(context.getBean(LoadBalancerZoneConfig.class));
       return new GossipServiceInstanceListSupplier(fallback, choices, null, zone);
     }
+    if (decoration == Decoration.SAME_INSTANCE_PREFERENCE) { // which gives the balancer no choice
+      choices.of(fallback.getServiceId()).hideQuarantineInLists();
+    }
     return decoration.selects()
         ? new GossipServiceInstanceListSupplier(fallback, choices, decorate, null)
         : decorate.apply(new GossipServiceInstanceListSupplier(fallback, choices, null, null));

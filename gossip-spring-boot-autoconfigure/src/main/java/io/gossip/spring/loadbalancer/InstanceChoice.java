@@ -7,7 +7,7 @@ import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -28,21 +28,23 @@ final class InstanceChoice {
   private final ServiceCalls calls;
   private final InstanceIdentities identities;
   private final Supplier<CallableInstances> known;
-  private final Function<CallableInstances, Reasons> reasons;
+  private final BiFunction<CallableInstances, Boolean, Reasons> reasons;
   private volatile @Nullable CallableInstances listed;
   private volatile @Nullable Result last;
+  private volatile boolean listsHideQuarantine;
+  private volatile boolean balancerSkipsQuarantine;
 
   /**
    * Creates the choice.
    *
    * @param known returns the instances of the service, without asking other registries
-   * @param reasons returns the present reasons to avoid any of them
+   * @param reasons returns the present reasons to avoid any of them, with or without the quarantine
    */
   InstanceChoice(
       ServiceCalls calls,
       InstanceIdentities identities,
       Supplier<CallableInstances> known,
-      Function<CallableInstances, Reasons> reasons) {
+      BiFunction<CallableInstances, Boolean, Reasons> reasons) {
     this.calls = calls;
     this.identities = identities;
     this.known = known;
@@ -70,10 +72,29 @@ final class InstanceChoice {
     return now.all();
   }
 
-  /** Narrows a list that is not the starter's. */
+  /**
+   * Leaves instances in quarantine out of the list as well, for a balancer that takes any of them.
+   * Other balancers may select by metadata or by a key, and would then miss their instance.
+   */
+  void hideQuarantineInLists() {
+    listsHideQuarantine = true;
+  }
+
+  /** Notes that the starter's balancer has chosen, which gives these instances no turn. */
+  void noteStartersBalancer() {
+    if (!balancerSkipsQuarantine) {
+      balancerSkipsQuarantine = true;
+    }
+  }
+
+  boolean avoidsQuarantine() {
+    return listsHideQuarantine || balancerSkipsQuarantine;
+  }
+
+  /** Narrows any list for the starter's balancer. */
   List<ServiceInstance> narrowOwn(List<ServiceInstance> selection) {
     list(known.get());
-    return new AvoidedInstances(selection, reasons(), identities::of).rest();
+    return new AvoidedInstances(selection, reasons(true), identities::of).rest();
   }
 
   /**
@@ -86,7 +107,7 @@ final class InstanceChoice {
       List<ServiceInstance> selection,
       @Nullable ZonePreference zone,
       @Nullable ServiceInstance failed) {
-    Reasons now = reasons();
+    Reasons now = reasons(listsHideQuarantine);
     if (zone != null && failed != null) {
       return new NarrowedList(rest(selection, now, zone, identities.of(failed)));
     }
@@ -111,10 +132,10 @@ final class InstanceChoice {
             .toList();
   }
 
-  private Reasons reasons() {
+  private Reasons reasons(boolean withQuarantine) {
     CallableInstances all = listed;
     calls.noteChoice();
-    return reasons.apply(all == null ? known.get() : all);
+    return reasons.apply(all == null ? known.get() : all, withQuarantine);
   }
 
   private List<ServiceInstance> rest(

@@ -111,20 +111,24 @@ public final class InstanceChoices implements CallerChoice {
               calls,
               new InstanceIdentities(name, services),
               () -> instances.known(name),
-              all -> reasons(calls, all));
+              (all, withQuarantine) -> reasons(calls, all, withQuarantine));
         });
   }
 
-  private Reasons reasons(@Nullable ServiceCalls calls, CallableInstances all) {
+  private Reasons reasons(
+      @Nullable ServiceCalls calls, CallableInstances all, boolean withQuarantine) {
     return new Reasons(
         calls == null ? Map.of() : calls.standings(),
         scores == null ? NO_DAMPING : scores.damped(),
-        avoidSuspects && all.hasSuspects());
+        avoidSuspects && all.hasSuspects(),
+        withQuarantine);
   }
 
   private @Nullable Avoidance whyAvoided(String service, Identity instance) {
     CallableInstances all = instances.known(service);
-    Reasons reasons = reasons(table.find(service), all);
+    InstanceChoice choice = choices.get(service.toLowerCase(Locale.ROOT));
+    Reasons reasons =
+        reasons(table.find(service), all, choice != null && choice.avoidsQuarantine());
     if (reasons.isEmpty()) {
       explained.remove(service);
       return null;

@@ -100,6 +100,18 @@ class FaultyInstanceTest {
         });
   }
 
+  @Test
+  void slowFirstAnswersDoNotDelayThat() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.orders = number -> new Order(Reply.after(1500), null);
+    fleet.steadily(1000, 6);
+    fleet.orders = number -> Order.PLAIN;
+    fleet.warmUp();
+    fleet.first().always(Reply.NONE);
+    fleet.steadily(20, 600);
+    assertThat(fleet.failed).isBetween(2, 7);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 120})
   void aCallerWithOneWorkerWaitsForItLessAndLess(int callsBefore) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.calls.Call;
+import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.Members;
 import java.util.Comparator;
 import java.util.List;
@@ -77,6 +79,24 @@ class GossipServiceInstanceListSupplierTest {
 
     assertThat(list).extracting(ServiceInstance::getInstanceId).containsExactly("foreign", "a");
     assertThat(stock.preferred()).containsExactly("a", "b");
+  }
+
+  @Test
+  void aBalancerThatMaySelectByItselfStillFindsAnInstanceInQuarantine() {
+    GossipInstance a = Objects.requireNonNull(GossipInstance.of(A));
+    stock.preferred();
+    for (int i = 0; i < 10; i++) {
+      stock.called(A, Call.End.FAILED);
+      stock.called(B, Call.End.ANSWERED);
+      stock.now.addAndGet(10_000_000);
+    }
+    assertThat(stock.table.avoided()).isOne();
+    assertThat(stock.preferred()).containsExactly("a", "b");
+    assertThat(stock.choices.whyAvoided(a)).isNull();
+
+    stock.choices.of("stock").hideQuarantineInLists();
+    assertThat(stock.preferred()).containsExactly("b");
+    assertThat(stock.choices.whyAvoided(a)).isEqualTo(Avoidance.QUARANTINED);
   }
 
   @Test

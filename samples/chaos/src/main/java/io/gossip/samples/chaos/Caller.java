@@ -1,5 +1,8 @@
 package io.gossip.samples.chaos;
 
+import io.gossip.spring.calls.CallTable;
+import io.gossip.spring.calls.Standing;
+import io.gossip.spring.discovery.ServiceInstances;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -64,16 +67,26 @@ public class Caller {
     LoadBalancerClientFactory clients = context.getBean(LoadBalancerClientFactory.class);
     ServiceInstanceListSupplier supplier =
         Objects.requireNonNull(clients.getInstance(SERVICE, ServiceInstanceListSupplier.class));
+    CallTable calls = context.getBean(CallTable.class);
     List<String> before = List.of();
     while (true) {
       List<ServiceInstance> found = Objects.requireNonNull(supplier.get().blockFirst());
-      List<String> now = found.stream().map(ServiceInstance::getInstanceId).toList();
+      List<String> now =
+          found.stream()
+              .filter(each -> !isQuarantined(calls, each))
+              .map(ServiceInstance::getInstanceId)
+              .toList();
       if (!now.equals(before)) {
         before = now;
         Line.report(Line.ROTATION, Line.now(), String.join(" ", now));
       }
       pause(CHECK_MILLIS * 1_000_000);
     }
+  }
+
+  private static boolean isQuarantined(CallTable calls, ServiceInstance instance) {
+    return calls.of(SERVICE).standings().get(ServiceInstances.identity(instance))
+        == Standing.QUARANTINED;
   }
 
   private static void call(RestClient client, double rate) {
