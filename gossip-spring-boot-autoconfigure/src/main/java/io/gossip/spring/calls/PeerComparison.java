@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * worse than their peers.
  *
  * <p>When a database stalls, one instance is the first to have enough {@link Evidence} against it.
- * So nobody goes into quarantine while most instances are <i>doubtful</i>, which takes few
+ * So no instance goes into quarantine while most instances are <i>doubtful</i>, which takes few
  * failures. If most <i>look bad</i>, which takes more, those in quarantine are called again as
  * well.
  */

@@ -24,7 +24,7 @@ public record Attempt(ServiceCalls service, Call call, AttemptRules rules) {
         && call.callee().host().equals(url.getHost());
   }
 
-  /** Ends the call because nobody waits for it, unless it has ended. */
+  /** Ends the call because its caller no longer waits, unless it has ended. */
   void abandon() {
     if (call.end() == null) {
       service.end(call, Call.End.CANCELLED, "");

@@ -16,7 +16,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.web.servlet.function.ServerRequest;
 
 /**
- * A request of the gateway for Web MVC that can go to another address while nobody has read its
+ * A request of the gateway for Web MVC that can go to another address while no client has read its
  * body. Some HTTP clients begin to read before they have a connection.
  */
 final class RepeatableRequest implements ProxyExchange.Request {

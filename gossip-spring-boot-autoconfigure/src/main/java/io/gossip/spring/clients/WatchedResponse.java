@@ -19,7 +19,8 @@ final class WatchedResponse implements ClientHttpResponse {
   }
 
   /**
-   * Returns the answer itself unless it is of Spring's hidden classes, to which nobody can cast.
+   * Returns the answer itself unless it is of Spring's hidden classes, to which no application can
+   * cast.
    */
   static ClientHttpResponse of(ClientHttpResponse response, @Nullable Attempt attempt) {
     return attempt != null

@@ -50,7 +50,7 @@ final class ListedMembers {
     if (!(registry.equals(EUREKA) || registry.equals(CONSUL)) || !asks.test(registry)) {
       return member;
     }
-    // If the registry lists nothing, it may be unused, and nobody may ever have resolved that host.
+    // If the registry lists nothing, it may be unused, and that host may not resolve.
     GossipServiceInstance early = entries.isEmpty() ? member : member.atRegisteredHost();
     entry = registry.equals(EUREKA) ? EarlyEurekaInstance.of(early) : EarlyConsulInstance.of(early);
     return entry == null ? early : ListedMemberProxy.of(early, entry);
