@@ -213,6 +213,26 @@ class EveryClientTest {
   }
 
   @ParameterizedTest
+  @EnumSource
+  void aNewInstanceThatIsSlowGetsFewCalls(Source source) {
+    List<Service> all = services(source, "near");
+    all.forEach(service -> service.first().mode = Mode.SLOW); // so the next one is a second younger
+    all.stream().map(Service::call).toList().forEach(CompletableFuture::join);
+    for (Service service : all) {
+      service.first().mode = Mode.WELL;
+      service.calls(6);
+      StockServer cold = service.add("near", Mode.SLOW);
+      service
+          .caller()
+          .awaitThat(() -> assertThat(service.call().join()).isEqualTo(service.answerOf(1)));
+      cold.received.clear();
+
+      assertThat(service.calls(20)).as(service.name).allMatch(each -> each.startsWith("200"));
+      assertThat(cold.received).as(service.name).hasSizeLessThan(8);
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"HOLD", "HOLD_BODY"})
   void aCallToAVanishedHostEndsAndOtherLongCallsGoOn(Mode mode) {
     List<Service> left = holding(mode);
@@ -272,31 +292,37 @@ class EveryClientTest {
   /** A service that one client calls, so that no client profits from the failures of another. */
   private static final class Service {
     final Client client;
+    final Source source;
     final String path;
     final String name;
     final List<StockServer> servers = new ArrayList<>();
     final List<GossipNode> nodes = new ArrayList<>();
+    final List<String> entries = new ArrayList<>();
     CompletableFuture<String> held = new CompletableFuture<>();
 
     Service(Client client, Source source, String... zones) {
       this.client = client;
+      this.source = source;
       path = client.name().toLowerCase(Locale.ROOT).replace('_', '-');
       name = path + "-" + NUMBERS.incrementAndGet();
-      List<String> entries = new ArrayList<>();
-      for (String zone : zones) {
-        StockServer server = new StockServer(name + "-" + servers.size());
-        servers.add(server);
-        if (source == Source.MEMBERS) {
-          nodes.add(member(server, zone));
-        } else {
-          entries.add(server.id + " " + server.port + " " + zone);
-        }
+      Stream.of(zones).forEach(zone -> add(zone, Mode.WELL));
+    }
+
+    StockServer add(String zone, Mode mode) {
+      StockServer server = new StockServer(name + "-" + servers.size());
+      server.mode = mode;
+      servers.add(server);
+      if (source == Source.MEMBERS) {
+        nodes.add(member(server, zone));
+      } else {
+        entries.add(server.id + " " + server.port + " " + zone);
       }
       try {
         Files.write(registry.resolve(name), entries);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+      return server;
     }
 
     ApplicationProcess caller() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 /** A web server in the tests' process that can misbehave in ways that real ones do not offer. */
 final class StockServer implements AutoCloseable {
@@ -21,6 +22,8 @@ final class StockServer implements AutoCloseable {
   enum Mode {
     /** Answers with its id, a colon and the request's body. */
     WELL,
+    /** Does that after a second. */
+    SLOW,
     ERROR,
     NOT_FOUND,
     /** Closes the connection without an answer. */
@@ -103,6 +106,9 @@ final class StockServer implements AutoCloseable {
       String body = readBody(in);
       Mode now = mode;
       received.add(body);
+      if (now == Mode.SLOW) {
+        new CompletableFuture<>().completeOnTimeout(true, 1, TimeUnit.SECONDS).join();
+      }
       String text = id + ":" + body;
       String answer =
           "HTTP/1.1 %s\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: %s\r\n\r\n%s"
