@@ -72,10 +72,11 @@ final class Comparison {
                       ports.subList(i * ComparisonRun.PORTS, (i + 1) * ComparisonRun.PORTS),
                       options.quiet));
       try {
+        started.forEach(ComparisonRun::warmUp);
         together(
             count,
             i -> {
-              started.get(i).warmUp();
+              started.get(i).settle();
               return true;
             });
         results.addAll(together(count, i -> started.get(i).measure()));

@@ -60,9 +60,13 @@ final class ComparisonRun implements AutoCloseable {
             : null;
   }
 
-  /** Calls until five seconds pass without a failure. */
+  /** Makes calls as fast as it can, which loads and compiles the code. It needs all cores. */
   void warmUp() {
     calls("worker 2");
+  }
+
+  /** Calls until five seconds pass without a failure. */
+  void settle() {
     for (int i = 0; calls(fault == BadInstance.KILLED ? fault.calls() : "20 100").failed > 0; i++) {
       if (i == WARM_UPS) {
         throw new IllegalStateException(
