@@ -70,7 +70,8 @@ class AheadOfTimeTest {
     String built = jars(build() + File.pathSeparator + CLASSES);
     int first = freePort();
     int second = freePort();
-    start(CLASSES, List.of(), InventoryApplication.class, freePort(), first, second);
+    int inventory = freePort();
+    start(CLASSES, List.of(), InventoryApplication.class, inventory, first, second);
     int pricing = freePort();
     start(CLASSES, List.of(), PricingApplication.class, pricing, second, first);
 
@@ -94,10 +95,7 @@ class AheadOfTimeTest {
     assertThat(get(port, "/actuator/gossipkeys")).contains("\"settled\":true");
 
     assertThat(get(port, "/prices")).contains("\"apple\":5.99");
-    URI change = URI.create("http://127.0.0.1:" + pricing + "/price/apple/0.49");
-    HTTP.send(
-        HttpRequest.newBuilder(change).PUT(HttpRequest.BodyPublishers.noBody()).build(),
-        BodyHandlers.discarding());
+    put(pricing, "/price/apple/0.49");
     await().until(() -> get(port, "/prices").contains("\"apple\":0.49"));
 
     assertThat(get(port, "/order/apple")).contains("\"freeShipping\":false");
@@ -110,6 +108,9 @@ class AheadOfTimeTest {
         BodyHandlers.discarding());
     assertThat(get(port, "/order/apple")).contains("\"freeShipping\":true");
     await().until(() -> get(port, "/inventories").contains(":1.0}"));
+
+    put(inventory, "/status/500");
+    assertThat(get(port, "/order/apple")).isEqualTo("An inventory answered with status 500\n");
   }
 
   /**
@@ -213,6 +214,13 @@ class AheadOfTimeTest {
     } catch (IOException e) {
       return ""; // not available yet
     }
+  }
+
+  private static void put(int port, String path) throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + port + path);
+    HTTP.send(
+        HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.noBody()).build(),
+        BodyHandlers.discarding());
   }
 
   private static int freePort() throws IOException {

@@ -5,11 +5,15 @@ import dev.openfeature.sdk.ImmutableContext;
 import java.math.BigDecimal;
 import java.util.Objects;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientResponseException;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;
 
@@ -52,6 +56,13 @@ class OrderController {
                     freeShipping,
                     stock.instance(),
                     price.instance()));
+  }
+
+  /** Answers in one line, so that no stack trace hides what the starter logs about it. */
+  @ExceptionHandler
+  ResponseEntity<String> inventoryFailed(RestClientResponseException failure) {
+    return ResponseEntity.status(HttpStatus.BAD_GATEWAY)
+        .body("An inventory answered with status " + failure.getStatusCode().value() + "\n");
   }
 
   /** The answer that the customer gets. */
