@@ -1,5 +1,6 @@
 package fluxgateway;
 
+import common.CallsUnderWay;
 import common.FolderRegistry;
 import common.Members;
 import java.net.URI;
@@ -15,7 +16,7 @@ import org.springframework.context.annotation.Import;
 
 /** A reactive gateway to the service that the path names. */
 @SpringBootApplication
-@Import({FolderRegistry.class, Members.class})
+@Import({CallsUnderWay.class, FolderRegistry.class, Members.class})
 public class FluxGateway {
 
   public static void main(String[] args) {

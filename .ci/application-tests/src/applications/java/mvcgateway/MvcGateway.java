@@ -1,5 +1,6 @@
 package mvcgateway;
 
+import common.CallsUnderWay;
 import common.FolderRegistry;
 import common.Members;
 import org.springframework.boot.SpringApplication;
@@ -14,7 +15,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 /** A gateway for Web MVC to the service that the path names. */
 @SpringBootApplication
-@Import({FolderRegistry.class, Members.class})
+@Import({CallsUnderWay.class, FolderRegistry.class, Members.class})
 public class MvcGateway {
 
   public static void main(String[] args) {

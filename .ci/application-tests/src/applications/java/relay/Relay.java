@@ -1,12 +1,15 @@
 package relay;
 
+import common.CallsUnderWay;
 import common.FolderRegistry;
 import common.Members;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.util.Map;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.restclient.RestTemplateBuilder;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.openfeign.EnableFeignClients;
@@ -15,6 +18,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.client.reactive.HttpComponentsClientHttpConnector;
+import org.springframework.http.client.reactive.JettyClientHttpConnector;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -29,7 +34,7 @@ import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 /** Passes a POST on to a service with the client that its path names. */
 @SpringBootApplication
 @EnableFeignClients
-@Import({FolderRegistry.class, Members.class})
+@Import({CallsUnderWay.class, FolderRegistry.class, Members.class})
 @SuppressWarnings("removal")
 public class Relay {
 
@@ -40,7 +45,7 @@ public class Relay {
   @Bean
   @LoadBalanced
   RestTemplate restTemplate(RestTemplateBuilder builder) {
-    return builder.build(); // with Reactor Netty, which is on the class path
+    return builder.requestFactoryBuilder(ClientHttpRequestFactoryBuilder.reactor()).build();
   }
 
   @Bean
@@ -74,6 +79,8 @@ public class Relay {
     private final WebClient web;
     private final Exchange exchange;
     private final Feign feign;
+    private final Map<String, RestClient> otherRests;
+    private final Map<String, WebClient> otherWebs;
 
     Web(
         RestTemplate template,
@@ -88,6 +95,19 @@ public class Relay {
               .build()
               .createClient(Exchange.class);
       this.feign = feign;
+      otherRests =
+          Map.of(
+              "jetty", rest.requestFactory(ClientHttpRequestFactoryBuilder.jetty().build()).build(),
+              "apache",
+                  rest.requestFactory(ClientHttpRequestFactoryBuilder.httpComponents().build())
+                      .build(),
+              "url-connection",
+                  rest.requestFactory(ClientHttpRequestFactoryBuilder.simple().build()).build());
+      otherWebs =
+          Map.of(
+              "jetty-web-client", web.clientConnector(new JettyClientHttpConnector()).build(),
+              "apache-web-client",
+                  web.clientConnector(new HttpComponentsClientHttpConnector()).build());
     }
 
     @PostMapping("/{client}/{service}")
@@ -98,9 +118,23 @@ public class Relay {
         return ResponseEntity.ok(
             switch (client) {
               case "rest-template" -> template.postForObject(uri, body, String.class);
-              case "rest-client" -> rest.post().uri(uri).body(body).retrieve().body(String.class);
-              case "web-client" ->
-                  web.post().uri(uri).bodyValue(body).retrieve().bodyToMono(String.class).block();
+              case "rest-client", "jetty", "apache", "url-connection" ->
+                  otherRests
+                      .getOrDefault(client, rest)
+                      .post()
+                      .uri(uri)
+                      .body(body)
+                      .retrieve()
+                      .body(String.class);
+              case "web-client", "jetty-web-client", "apache-web-client" ->
+                  otherWebs
+                      .getOrDefault(client, web)
+                      .post()
+                      .uri(uri)
+                      .bodyValue(body)
+                      .retrieve()
+                      .bodyToMono(String.class)
+                      .block();
               case "http-interface" -> exchange.post(uri, body);
               default -> feign.post(URI.create("http://" + service), body);
             });

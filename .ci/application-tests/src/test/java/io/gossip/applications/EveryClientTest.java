@@ -15,9 +15,11 @@ import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +44,15 @@ class EveryClientTest {
     HTTP_INTERFACE,
     FEIGN,
     GATEWAY,
-    MVC_GATEWAY;
+    MVC_GATEWAY,
+    JETTY,
+    // These are other connections of the same clients, and differ in how they report a refusal.
+    APACHE,
+    URL_CONNECTION,
+    JETTY_WEB_CLIENT,
+    APACHE_WEB_CLIENT;
+
+    static final Set<Client> MAIN = EnumSet.range(REST_TEMPLATE, JETTY);
 
     ApplicationProcess process() {
       return this == GATEWAY ? gateway : this == MVC_GATEWAY ? mvcGateway : relay;
@@ -77,7 +87,10 @@ class EveryClientTest {
             Pom.boot("restclient"),
             Pom.boot("webclient"),
             Pom.cloud("openfeign"),
-            "io.github.openfeign:feign-java11:13.6");
+            "io.github.openfeign:feign-java11:13.6",
+            "org.eclipse.jetty:jetty-reactive-httpclient",
+            "org.apache.httpcomponents.client5:httpclient5",
+            "org.apache.httpcomponents.core5:httpcore5-reactive");
     relay = start("relay.Relay", clients, "--spring.cloud.openfeign.http2client.enabled=true");
     gateway =
         start(
@@ -118,7 +131,7 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource
   void aPostThatIsRefusedGoesToAnotherInstanceEvenInAnotherZone(Source source) {
-    List<Service> all = services(source, "near", "near", "far");
+    List<Service> all = services(EnumSet.allOf(Client.class), source, "near", "near", "far");
     for (Service service : all) {
       service.servers.subList(0, 2).forEach(StockServer::closePort);
       assertThat(service.calls(4)).as(service.name).containsOnly(service.answerOf(2));
@@ -147,7 +160,8 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource(names = {"BREAK", "REDIRECT", "ERROR"})
   void aPostThatWasReceivedIsNotRepeated(Mode mode) {
-    for (Service service : services(Source.OTHER_REGISTRY, "near", "near")) {
+    for (Service service :
+        services(EnumSet.allOf(Client.class), Source.OTHER_REGISTRY, "near", "near")) {
       service.servers.forEach(server -> server.mode = mode);
       service.calls(1);
       assertThat(service.servers.stream().flatMap(server -> server.received.stream()))
@@ -260,6 +274,9 @@ class EveryClientTest {
             .as(service.name)
             .contains("instance " + service.first().id, "declared dead");
       }
+      assertThat(service.caller().get("/under-way/" + service.name))
+          .as(service.name)
+          .isEqualTo("0");
     }
     for (Service service : Stream.concat(left.stream(), accepting.stream()).toList()) {
       service.first().release();
@@ -282,8 +299,11 @@ class EveryClientTest {
 
   /** Returns a service for each client, with an instance in each of these zones. */
   private List<Service> services(Source source, String... zones) {
-    List<Service> all =
-        Stream.of(Client.values()).map(client -> new Service(client, source, zones)).toList();
+    return services(Client.MAIN, source, zones);
+  }
+
+  private List<Service> services(Set<Client> clients, Source source, String... zones) {
+    List<Service> all = clients.stream().map(client -> new Service(client, source, zones)).toList();
     services.addAll(all);
     all.forEach(service -> service.awaitMembers(service.nodes.size()));
     return all;

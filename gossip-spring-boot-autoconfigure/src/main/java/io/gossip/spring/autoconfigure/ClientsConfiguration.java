@@ -4,6 +4,7 @@ import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.clients.FeignCalls;
 import io.gossip.spring.clients.GatewayAnswers;
 import io.gossip.spring.clients.GatewayCalls;
+import io.gossip.spring.clients.GatewayLostCalls;
 import io.gossip.spring.clients.GatewayWebSockets;
 import io.gossip.spring.clients.MvcGatewayCalls;
 import io.gossip.spring.clients.RestClientCalls;
@@ -71,6 +72,11 @@ class ClientsConfiguration {
     @Bean
     GatewayCalls gossipGatewayCalls() {
       return new GatewayCalls();
+    }
+
+    @Bean
+    GatewayLostCalls gossipGatewayLostCalls() {
+      return new GatewayLostCalls();
     }
 
     @Bean

@@ -44,6 +44,11 @@ final class BlockingAttempts extends Attempts implements AutoCloseable {
     }
   }
 
+  /** Returns whether the last attempt was interrupted from here. */
+  boolean wasInterrupted() {
+    return interruption != null && interruption.lost() != null;
+  }
+
   /** Throws the reason if the last attempt has failed because it was interrupted from here. */
   void throwIfLost(Exception failure) throws InstanceLostException {
     stopWatching();

@@ -4,7 +4,6 @@ import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.G
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR;
 
-import io.gossip.spring.diagnostics.InstanceLostException;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
@@ -13,16 +12,14 @@ import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.Ordered;
 import org.springframework.core.io.buffer.DataBuffer;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
-import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Repeats and ends the calls of the reactive Spring Cloud Gateway, and reports those that are
- * cancelled: because the browser has closed its connection, or a circuit breaker has answered.
+ * Repeats the calls of the reactive Spring Cloud Gateway, and reports those that are cancelled:
+ * because the browser has closed its connection, or a circuit breaker has answered.
  */
 public final class GatewayCalls implements GlobalFilter, Ordered {
 
@@ -57,15 +54,8 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
               return chain.filter(watched);
             });
     return attempts
-        .send(
-            call,
-            failure -> !wasRead.get() && !exchange.getResponse().isCommitted(),
-            GatewayCalls::badGateway)
+        .send(call, failure -> !wasRead.get() && !exchange.getResponse().isCommitted())
         .doOnSuccess(nothing -> GatewayAnswers.watch(exchange, attempts.last()));
-  }
-
-  static ResponseStatusException badGateway(InstanceLostException lost) {
-    return new ResponseStatusException(HttpStatus.BAD_GATEWAY, lost.getMessage(), lost);
   }
 
   private static ServerWebExchange notingRead(ServerWebExchange exchange, AtomicBoolean wasRead) {

@@ -5,7 +5,6 @@ import io.gossip.spring.portcheck.LostCalls;
 import java.net.ConnectException;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
@@ -22,8 +21,6 @@ final class ReactiveAttempts extends Attempts {
     }
   }
 
-  private final Sinks.Empty<Void> lost = Sinks.empty();
-  private LostCalls.@Nullable Wait wait;
   private boolean isOver;
 
   /**
@@ -31,15 +28,26 @@ final class ReactiveAttempts extends Attempts {
    *
    * @param call goes through the load balancer at each subscription
    * @param canBeSentAgain returns whether the request can be sent again after this failure
+   */
+  <T> Mono<T> send(Mono<T> call, Predicate<Throwable> canBeSentAgain) {
+    return repeated(call, canBeSentAgain).doFinally(signal -> close());
+  }
+
+  /**
+   * Lets the last attempt fail when its instance is lost. It is used behind the load balancer,
+   * which then reports the failure to the application's meters, and may retry.
+   *
    * @param wrap makes the exception that the client's users expect
    */
-  <T> Mono<T> send(
-      Mono<T> call,
-      Predicate<Throwable> canBeSentAgain,
-      Function<InstanceLostException, Throwable> wrap) {
-    return repeated(call, canBeSentAgain)
-        .takeUntilOther(ending(lost, wrap))
-        .doFinally(signal -> close());
+  <T> Mono<T> endedWhenLost(Mono<T> sending, Function<InstanceLostException, Throwable> wrap) {
+    return Mono.defer(
+        () -> {
+          Attempt attempt = last();
+          return attempt == null
+                  || attempt.call().end() != null // as for a fallback after a failure
+              ? sending
+              : sending.takeUntilOther(whenLost(attempt, wrap));
+        });
   }
 
   /** Returns a signal that fails when the instance of an attempt is lost, and never completes. */
@@ -73,23 +81,15 @@ final class ReactiveAttempts extends Attempts {
   synchronized void watch(Attempt attempt) {
     if (isOver) { // cancelled while the instance was chosen
       attempt.abandon();
-    } else {
-      wait = attempt.watch(lost::tryEmitError);
     }
   }
 
   @Override
-  public synchronized void stopWatching() {
-    if (wait != null) {
-      wait.close();
-      wait = null;
-    }
-  }
+  public void stopWatching() {} // the watch of an attempt ends with its subscription
 
   /** The load balancer does not report that a call was cancelled. */
   private synchronized void close() {
     isOver = true;
-    stopWatching();
     Attempt attempt = last();
     if (attempt != null) {
       attempt.abandon();

@@ -1,6 +1,7 @@
 package io.gossip.spring.clients;
 
 import io.gossip.spring.beans.Declarations;
+import java.io.IOException;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
 import org.springframework.http.HttpHeaders;
@@ -41,7 +42,7 @@ public final class RestClientCalls extends SpringCloudProxies {
     };
   }
 
-  private static ClientHttpRequestInterceptor watched(ClientHttpRequestInterceptor balancing) {
+  static ClientHttpRequestInterceptor watched(ClientHttpRequestInterceptor balancing) {
     return (request, body, execution) -> {
       try (BlockingAttempts attempts = BlockingAttempts.open()) {
         HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
@@ -54,8 +55,22 @@ public final class RestClientCalls extends SpringCloudProxies {
                   }
                   return balancing.intercept(request, body, execution);
                 });
+        if (attempts.wasInterrupted()) {
+          throwIfUnreadable(response, attempts);
+        }
         return WatchedResponse.of(response, attempts.last());
       }
     };
+  }
+
+  /** {@code HttpURLConnection} waits when the status is read. Spring Cloud hides that failure. */
+  private static void throwIfUnreadable(ClientHttpResponse response, BlockingAttempts attempts)
+      throws IOException {
+    try {
+      response.getStatusCode();
+    } catch (IOException e) {
+      response.close();
+      attempts.throwIfLost(e);
+    }
   }
 }

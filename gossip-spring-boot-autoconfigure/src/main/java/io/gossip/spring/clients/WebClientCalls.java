@@ -65,13 +65,16 @@ public final class WebClientCalls extends SpringCloudProxies {
     ReactiveAttempts attempts = new ReactiveAttempts();
     ClientRequest marked =
         ClientRequest.from(request).attribute(Attempts.ATTRIBUTE, attempts).build();
+    ExchangeFunction ending =
+        sent ->
+            attempts.endedWhenLost(
+                next.exchange(sent),
+                lost ->
+                    new WebClientRequestException(lost, sent.method(), sent.url(), sent.headers()));
     return attempts
         .send(
-            Mono.defer(() -> balancing.filter(marked, next)),
-            failure -> isOfNetty(failure) || Values.INSERTERS.contains(request.body().getClass()),
-            lost ->
-                new WebClientRequestException(
-                    lost, request.method(), request.url(), request.headers()))
+            Mono.defer(() -> balancing.filter(marked, ending)),
+            failure -> isOfNetty(failure) || Values.INSERTERS.contains(request.body().getClass()))
         .map(response -> watchBody(response, attempts.last()));
   }
 

@@ -93,12 +93,19 @@ enum CallFailure {
     return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 
-  /** {@code HttpURLConnection} and OkHttp connect again by themselves when a connection breaks. */
+  /**
+   * {@code HttpURLConnection} and OkHttp connect again by themselves when a connection breaks.
+   * Jetty only suppresses the same refusal again, which the stream of the body has thrown.
+   */
   private static boolean wasSentBefore(Throwable cause) {
     return Stream.of(cause.getStackTrace())
             .anyMatch(frame -> frame.getMethodName().equals("parseHTTP"))
         || Stream.of(cause.getSuppressed())
-            .anyMatch(each -> each instanceof IOException && !isUnreachable(each));
+            .anyMatch(
+                each ->
+                    each instanceof IOException
+                        && !isUnreachable(each)
+                        && !cause.toString().equals(each.getMessage()));
   }
 
   private static String whyUnreachable(@Nullable Throwable thrown) {

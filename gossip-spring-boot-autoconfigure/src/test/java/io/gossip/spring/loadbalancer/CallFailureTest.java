@@ -43,6 +43,9 @@ class CallFailureTest {
         Arguments.of(refusedAfter(new EOFException()), CallFailure.BROKEN),
         Arguments.of(
             refusedAfter(new ConnectException("at its other address")), CallFailure.UNREACHABLE),
+        Arguments.of(
+            refusedAfter(new IOException("java.net.ConnectException: refused")),
+            CallFailure.UNREACHABLE),
         Arguments.of(new NoRouteToHostException(), CallFailure.UNREACHABLE),
         Arguments.of(new UnknownHostException("stock-1"), CallFailure.UNREACHABLE),
         Arguments.of(timeoutIn("java.net.Socket", "connect"), CallFailure.UNREACHABLE),

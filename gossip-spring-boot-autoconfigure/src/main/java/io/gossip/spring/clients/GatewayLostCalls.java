@@ -1,0 +1,34 @@
+package io.gossip.spring.clients;
+
+import io.gossip.spring.diagnostics.InstanceLostException;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
+import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter;
+import org.springframework.core.Ordered;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/** Ends a call of the reactive Spring Cloud Gateway whose instance is lost before it answers. */
+public final class GatewayLostCalls implements GlobalFilter, Ordered {
+
+  /** Creates the filter. */
+  public GatewayLostCalls() {}
+
+  @Override
+  public int getOrder() {
+    return ReactiveLoadBalancerClientFilter.LOAD_BALANCER_CLIENT_FILTER_ORDER + 1;
+  }
+
+  @Override
+  public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+    return exchange.getAttribute(Attempts.ATTRIBUTE) instanceof ReactiveAttempts attempts
+        ? attempts.endedWhenLost(chain.filter(exchange), GatewayLostCalls::badGateway)
+        : chain.filter(exchange);
+  }
+
+  static ResponseStatusException badGateway(InstanceLostException lost) {
+    return new ResponseStatusException(HttpStatus.BAD_GATEWAY, lost.getMessage(), lost);
+  }
+}
