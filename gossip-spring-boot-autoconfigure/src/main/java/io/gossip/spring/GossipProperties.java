@@ -312,6 +312,8 @@ public record GossipProperties(
    *     turns this off.
    * @param zoneSpillOver Whether zone-preference also calls other zones while the instances of this
    *     one fail or are overloaded.
+   * @param avoidInLists Whether a load balancer of your own class does not get instances that are
+   *     in quarantine, are suspected or flap. Only for one that can take any instance.
    */
   public record Loadbalancer(
       @DefaultValue("true") boolean enabled,
@@ -324,7 +326,8 @@ public record GossipProperties(
       @DefaultValue("true") boolean repeatUnsentCalls,
       @DefaultValue("true") boolean endLostCalls,
       @DefaultValue("1m") Duration slowStart,
-      @DefaultValue("true") boolean zoneSpillOver) {}
+      @DefaultValue("true") boolean zoneSpillOver,
+      @DefaultValue("false") boolean avoidInLists) {}
 
   /** How the load balancer chooses an instance. */
   public enum Strategy {

@@ -23,13 +23,17 @@ final class AvoidedInstances {
    * The reasons to avoid instances of one service, as of one moment.
    *
    * @param hasSuspects whether there are instances to avoid for a suspicion
-   * @param withQuarantine whether to leave out instances in quarantine whose port is open
+   * @param withGuesses whether to leave out instances whose port is open
    */
   record Reasons(
       Map<Identity, Standing> standings,
       AvoidedMembers<NodeId> damped,
       boolean hasSuspects,
-      boolean withQuarantine) {
+      boolean withGuesses) {
+
+    Reasons withoutGuesses() {
+      return new Reasons(standings, damped, hasSuspects, false);
+    }
 
     boolean isEmpty() {
       return standings.isEmpty() && damped.isEmpty() && !hasSuspects;
@@ -40,7 +44,7 @@ final class AvoidedInstances {
       return standings == other.standings
           && damped == other.damped
           && hasSuspects == other.hasSuspects
-          && withQuarantine == other.withQuarantine;
+          && withGuesses == other.withGuesses;
     }
   }
 
@@ -60,10 +64,11 @@ final class AvoidedInstances {
       return;
     }
     leaveOut(Avoidance.CLOSED, each -> standings.get(identity.apply(each)) == Standing.CLOSED);
+    if (!known.withGuesses) {
+      return;
+    }
     leaveOut(
-        Avoidance.QUARANTINED,
-        each ->
-            known.withQuarantine && standings.get(identity.apply(each)) == Standing.QUARANTINED);
+        Avoidance.QUARANTINED, each -> standings.get(identity.apply(each)) == Standing.QUARANTINED);
     leaveOut(Avoidance.SUSPECTED, each -> known.hasSuspects && CallableInstances.isSuspect(each));
     leaveOut(Avoidance.FLAPPING, each -> known.damped.contains(identity.apply(each).id()));
   }

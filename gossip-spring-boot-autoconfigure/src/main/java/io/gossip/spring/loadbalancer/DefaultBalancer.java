@@ -33,7 +33,7 @@ final class DefaultBalancer implements BeanPostProcessor {
     if (!new Declarations(context.getBeanFactory()).isLoadBalancers(beanName)) {
       if (bean.getClass() == RoundRobinLoadBalancer.class
           || bean.getClass() == RandomLoadBalancer.class) {
-        context.getBean(InstanceChoices.class).of(service).hideQuarantineInLists();
+        context.getBean(InstanceChoices.class).of(service).avoidInLists();
       }
       return bean;
     }

@@ -67,11 +67,7 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
       log.warn("No servers available for service: {}", service);
       return new EmptyResponse();
     }
-    List<ServiceInstance> rest =
-        selection instanceof NarrowedList && leastBusy == null
-            ? selection
-            : choice.narrowOwn(selection);
-    choice.noteStartersBalancer();
+    List<ServiceInstance> rest = choice.preferred(selection);
     ServiceCalls calls = choice.calls();
     ServiceInstance chosen =
         calls

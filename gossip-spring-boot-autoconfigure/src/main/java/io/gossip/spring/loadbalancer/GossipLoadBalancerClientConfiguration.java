@@ -81,12 +81,13 @@ public final class GossipLoadBalancerClientConfiguration {
         choices.instances().hasOthers()
             ? emptySupplier(context)
             : discoveryClientSupplier(context, reactive);
+    if (properties.loadbalancer().avoidInLists()
+        || decoration == Decoration.SAME_INSTANCE_PREFERENCE) { // which leaves no choice
+      choices.of(fallback.getServiceId()).avoidInLists();
+    }
     if (decoration == Decoration.ZONE_PREFERENCE && properties.loadbalancer().zoneSpillOver()) {
       ZonePreference zone = new ZonePreference(context.getBean(LoadBalancerZoneConfig.class));
       return new GossipServiceInstanceListSupplier(fallback, choices, null, zone);
-    }
-    if (decoration == Decoration.SAME_INSTANCE_PREFERENCE) { // which gives the balancer no choice
-      choices.of(fallback.getServiceId()).hideQuarantineInLists();
     }
     return decoration.selects()
         ? new GossipServiceInstanceListSupplier(fallback, choices, decorate, null)

@@ -17,8 +17,8 @@ import reactor.core.publisher.Flux;
  *
  * <p>The list begins with the instances that may be called, also those that only other registries
  * know. It selects what the application has asked for, such as a version or a session. Only then it
- * leaves out instances to avoid, and never all of them. Instances in quarantine may remain: the
- * default load balancer gives them no turn.
+ * leaves out instances that accept no connections, and never all of them. Other instances to avoid
+ * remain, because a load balancer may select further; the default one gives them no turn.
  */
 public final class GossipServiceInstanceListSupplier extends DelegatingServiceInstanceListSupplier {
 

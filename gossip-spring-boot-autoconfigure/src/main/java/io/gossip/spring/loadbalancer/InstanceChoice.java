@@ -7,7 +7,8 @@ import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -23,28 +24,29 @@ final class InstanceChoice {
       List<ServiceInstance> selection,
       Reasons reasons,
       @Nullable ZonePreference zone,
-      List<ServiceInstance> rest) {}
+      List<ServiceInstance> open,
+      List<ServiceInstance> preferred) {}
 
   private final ServiceCalls calls;
   private final InstanceIdentities identities;
   private final Supplier<CallableInstances> known;
-  private final BiFunction<CallableInstances, Boolean, Reasons> reasons;
+  private final Function<CallableInstances, Reasons> reasons;
   private volatile @Nullable CallableInstances listed;
   private volatile @Nullable Result last;
-  private volatile boolean listsHideQuarantine;
-  private volatile boolean balancerSkipsQuarantine;
+  private volatile boolean avoidsInLists;
+  private volatile boolean hasStartersBalancer;
 
   /**
    * Creates the choice.
    *
    * @param known returns the instances of the service, without asking other registries
-   * @param reasons returns the present reasons to avoid any of them, with or without the quarantine
+   * @param reasons returns the present reasons to avoid any of them
    */
   InstanceChoice(
       ServiceCalls calls,
       InstanceIdentities identities,
       Supplier<CallableInstances> known,
-      BiFunction<CallableInstances, Boolean, Reasons> reasons) {
+      Function<CallableInstances, Reasons> reasons) {
     this.calls = calls;
     this.identities = identities;
     this.known = known;
@@ -73,28 +75,28 @@ final class InstanceChoice {
   }
 
   /**
-   * Leaves instances in quarantine out of the list as well, for a balancer that takes any of them.
-   * Other balancers may select by metadata or by a key, and would then miss their instance.
+   * Leaves all instances to avoid out of the list, for a balancer that takes any instance. Other
+   * balancers may select by metadata or by a key, so their lists lack only closed ports.
    */
-  void hideQuarantineInLists() {
-    listsHideQuarantine = true;
+  void avoidInLists() {
+    avoidsInLists = true;
   }
 
-  /** Notes that the starter's balancer has chosen, which gives these instances no turn. */
-  void noteStartersBalancer() {
-    if (!balancerSkipsQuarantine) {
-      balancerSkipsQuarantine = true;
+  /** Returns whether the calls to this service keep away from instances whose port is open. */
+  boolean followsGuesses() {
+    return avoidsInLists || hasStartersBalancer;
+  }
+
+  /** Returns the instances of any list among which the starter's balancer chooses. */
+  List<ServiceInstance> preferred(List<ServiceInstance> selection) {
+    if (!hasStartersBalancer) {
+      hasStartersBalancer = true;
     }
-  }
-
-  boolean avoidsQuarantine() {
-    return listsHideQuarantine || balancerSkipsQuarantine;
-  }
-
-  /** Narrows any list for the starter's balancer. */
-  List<ServiceInstance> narrowOwn(List<ServiceInstance> selection) {
+    if (selection instanceof NarrowedList narrowed && narrowed.isUnchanged()) {
+      return narrowed.preferred();
+    }
     list(known.get());
-    return new AvoidedInstances(selection, reasons(true), identities::of).rest();
+    return new AvoidedInstances(selection, reasons(), identities::of).rest();
   }
 
   /**
@@ -107,19 +109,44 @@ final class InstanceChoice {
       List<ServiceInstance> selection,
       @Nullable ZonePreference zone,
       @Nullable ServiceInstance failed) {
-    Reasons now = reasons(listsHideQuarantine);
-    if (zone != null && failed != null) {
-      return new NarrowedList(rest(selection, now, zone, identities.of(failed)));
-    }
+    Reasons now = reasons();
     Result result = last;
-    if (result == null
+    if (zone != null && failed != null) {
+      result = narrow(selection, now, zone, identities.of(failed));
+    } else if (result == null
         || result.selection != selection
         || result.zone != zone
         || !result.reasons.isSameAs(now)) {
-      result = new Result(selection, now, zone, rest(selection, now, zone, null));
+      result = narrow(selection, now, zone, null);
       last = result;
     }
-    return new NarrowedList(result.rest);
+    return new NarrowedList(avoidsInLists ? result.preferred : result.open, result.preferred);
+  }
+
+  private Result narrow(
+      List<ServiceInstance> selection,
+      Reasons now,
+      @Nullable ZonePreference zone,
+      @Nullable Identity failed) {
+    AvoidedInstances avoided = new AvoidedInstances(selection, now, identities::of);
+    List<ServiceInstance> open =
+        new AvoidedInstances(selection, now.withoutGuesses(), identities::of).rest();
+    if (zone == null) {
+      return new Result(selection, now, null, open, avoided.rest());
+    }
+    Predicate<ServiceInstance> isSound =
+        each -> {
+          Identity identity = identities.of(each);
+          return !identity.equals(failed)
+              && avoided.reason(identity) == null
+              && now.standings().getOrDefault(identity, Standing.NEW) == Standing.NEW;
+        };
+    return new Result(
+        selection,
+        now,
+        zone,
+        zone.apply(selection, open, isSound),
+        zone.apply(selection, avoided.rest(), isSound));
   }
 
   /** Returns the instances that accept connections, as far as is known. */
@@ -132,28 +159,9 @@ final class InstanceChoice {
             .toList();
   }
 
-  private Reasons reasons(boolean withQuarantine) {
+  private Reasons reasons() {
     CallableInstances all = listed;
     calls.noteChoice();
-    return reasons.apply(all == null ? known.get() : all, withQuarantine);
-  }
-
-  private List<ServiceInstance> rest(
-      List<ServiceInstance> selection,
-      Reasons now,
-      @Nullable ZonePreference zone,
-      @Nullable Identity failed) {
-    List<ServiceInstance> rest = new AvoidedInstances(selection, now, identities::of).rest();
-    if (zone == null) {
-      return rest;
-    }
-    return zone.apply(
-        selection,
-        rest,
-        each -> {
-          Identity identity = identities.of(each);
-          return !identity.equals(failed)
-              && now.standings().getOrDefault(identity, Standing.NEW) == Standing.NEW;
-        });
+    return reasons.apply(all == null ? known.get() : all);
   }
 }

@@ -111,24 +111,23 @@ public final class InstanceChoices implements CallerChoice {
               calls,
               new InstanceIdentities(name, services),
               () -> instances.known(name),
-              (all, withQuarantine) -> reasons(calls, all, withQuarantine));
+              all -> reasons(calls, all, true));
         });
   }
 
   private Reasons reasons(
-      @Nullable ServiceCalls calls, CallableInstances all, boolean withQuarantine) {
+      @Nullable ServiceCalls calls, CallableInstances all, boolean withGuesses) {
     return new Reasons(
         calls == null ? Map.of() : calls.standings(),
         scores == null ? NO_DAMPING : scores.damped(),
         avoidSuspects && all.hasSuspects(),
-        withQuarantine);
+        withGuesses);
   }
 
   private @Nullable Avoidance whyAvoided(String service, Identity instance) {
     CallableInstances all = instances.known(service);
     InstanceChoice choice = choices.get(service.toLowerCase(Locale.ROOT));
-    Reasons reasons =
-        reasons(table.find(service), all, choice != null && choice.avoidsQuarantine());
+    Reasons reasons = reasons(table.find(service), all, choice == null || choice.followsGuesses());
     if (reasons.isEmpty()) {
       explained.remove(service);
       return null;

@@ -12,11 +12,22 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class NarrowedList extends AbstractList<ServiceInstance> implements RandomAccess {
 
+  private final List<ServiceInstance> preferred;
   private List<ServiceInstance> instances;
   private boolean isShared = true;
 
-  NarrowedList(List<ServiceInstance> shared) {
+  NarrowedList(List<ServiceInstance> shared, List<ServiceInstance> preferred) {
     instances = shared;
+    this.preferred = preferred;
+  }
+
+  boolean isUnchanged() {
+    return isShared;
+  }
+
+  /** Returns the instances that are not avoided for any reason. */
+  List<ServiceInstance> preferred() {
+    return preferred;
   }
 
   @Override

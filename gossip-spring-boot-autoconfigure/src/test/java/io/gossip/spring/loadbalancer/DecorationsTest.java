@@ -127,6 +127,27 @@ class DecorationsTest {
   }
 
   @Test
+  void theListKeepsASuspectForBalancersThatSelectUnlessAPropertySaysOtherwise() {
+    VIEW.set(Members.view(SELF, Members.suspected(NEAR), FAR));
+    for (String configuration : List.of("default", "weighted", "zone-preference")) {
+      ApplicationContextRunner configured =
+          runner.withPropertyValues("spring.cloud.loadbalancer.configurations=" + configuration);
+      configured.run(
+          context -> {
+            assertThat(supplier(context).get().blockFirst()).as(configuration).hasSize(2);
+            assertThat(picks(context, 4)).as(configuration).containsOnly("far");
+          });
+      configured
+          .withPropertyValues("gossip.loadbalancer.avoid-in-lists=true")
+          .run(
+              context ->
+                  assertThat(supplier(context).get().blockFirst())
+                      .extracting(ServiceInstance::getInstanceId)
+                      .containsExactly("far"));
+    }
+  }
+
+  @Test
   void theSameInstanceIsPreferred() {
     VIEW.set(Members.view(SELF, NEAR, FAR));
     runner

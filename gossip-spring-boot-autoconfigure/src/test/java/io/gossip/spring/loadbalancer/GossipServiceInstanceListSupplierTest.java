@@ -32,7 +32,7 @@ class GossipServiceInstanceListSupplierTest {
 
   @Test
   void eachCallSeesTheCurrentView() {
-    ServiceInstanceListSupplier supplier = supplier(true);
+    ServiceInstanceListSupplier supplier = supplier();
     Flux<List<ServiceInstance>> list = supplier.get();
     assertThat(ids(list)).containsExactly("a", "b");
     view.set(Members.view(SELF, B));
@@ -43,10 +43,22 @@ class GossipServiceInstanceListSupplierTest {
   @Test
   void suspectsAreTheLastResortUnlessTheyAreIncluded() {
     view.set(Members.view(SELF, Members.suspected(A), B));
-    assertThat(ids(supplier(true).get())).containsExactly("b");
-    assertThat(ids(supplier(false).get())).containsExactly("a", "b");
+    assertThat(stock.preferred()).containsExactly("b");
+    assertThat(new Stock(view::get, null, false).preferred()).containsExactly("a", "b");
     view.set(Members.view(SELF, Members.suspected(A)));
-    assertThat(ids(supplier(true).get())).containsExactly("a");
+    assertThat(stock.preferred()).containsExactly("a");
+  }
+
+  @Test
+  void aBalancerThatMaySelectByItselfStillFindsASuspectButNoClosedPort() {
+    Member suspect = Members.suspected(A);
+    view.set(Members.view(SELF, suspect, B));
+    assertThat(stock.listed()).containsExactly("a", "b");
+    assertThat(stock.choices.whyAvoided(Objects.requireNonNull(GossipInstance.of(suspect))))
+        .isNull();
+
+    stock.called(A, Call.End.REFUSED);
+    assertThat(stock.listed()).containsExactly("b");
   }
 
   @Test
@@ -84,18 +96,18 @@ class GossipServiceInstanceListSupplierTest {
   @Test
   void aBalancerThatMaySelectByItselfStillFindsAnInstanceInQuarantine() {
     GossipInstance a = Objects.requireNonNull(GossipInstance.of(A));
-    stock.preferred();
+    stock.listed();
     for (int i = 0; i < 10; i++) {
       stock.called(A, Call.End.FAILED);
       stock.called(B, Call.End.ANSWERED);
       stock.now.addAndGet(10_000_000);
     }
     assertThat(stock.table.avoided()).isOne();
-    assertThat(stock.preferred()).containsExactly("a", "b");
+    assertThat(stock.listed()).containsExactly("a", "b");
     assertThat(stock.choices.whyAvoided(a)).isNull();
 
-    stock.choices.of("stock").hideQuarantineInLists();
-    assertThat(stock.preferred()).containsExactly("b");
+    stock.choices.of("stock").avoidInLists();
+    assertThat(stock.listed()).containsExactly("b");
     assertThat(stock.choices.whyAvoided(a)).isEqualTo(Avoidance.QUARANTINED);
   }
 
@@ -110,7 +122,7 @@ class GossipServiceInstanceListSupplierTest {
   @Test
   void aServiceThatTheClusterDoesNotHaveIsLookedUpElsewhere() {
     view.set(Members.view(SELF));
-    assertThat(ids(supplier(true).get())).containsExactly("foreign");
+    assertThat(ids(supplier().get())).containsExactly("foreign");
   }
 
   @Test
@@ -128,8 +140,8 @@ class GossipServiceInstanceListSupplierTest {
     assertThat(ids(supplier.get())).isEmpty();
   }
 
-  private ServiceInstanceListSupplier supplier(boolean avoidSuspects) {
-    return new Stock(view::get, null, avoidSuspects).list(new Elsewhere(List.of(FOREIGN)));
+  private ServiceInstanceListSupplier supplier() {
+    return stock.list(new Elsewhere(List.of(FOREIGN)));
   }
 
   private static List<String> ids(Flux<List<ServiceInstance>> list) {

@@ -43,9 +43,20 @@ final class Stock {
 
   /** Returns the ids of the instances among which a call is placed. */
   List<String> preferred() {
-    return Objects.requireNonNull(list(new EmptySupplier("stock")).get().blockFirst()).stream()
-        .map(ServiceInstance::getInstanceId)
-        .toList();
+    return ids(choices.of("stock").preferred(read()));
+  }
+
+  /** Returns the ids of the instances that a balancer of the application gets. */
+  List<String> listed() {
+    return ids(read());
+  }
+
+  private List<ServiceInstance> read() {
+    return Objects.requireNonNull(list(new EmptySupplier("stock")).get().blockFirst());
+  }
+
+  private static List<String> ids(List<ServiceInstance> instances) {
+    return instances.stream().map(ServiceInstance::getInstanceId).toList();
   }
 
   /** Records a whole call to a member. */
