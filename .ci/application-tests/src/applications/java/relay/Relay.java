@@ -126,7 +126,7 @@ public class Relay {
                       .body(body)
                       .retrieve()
                       .body(String.class);
-              case "web-client", "jetty-web-client", "apache-web-client" ->
+              case "web-client", "retrying-web-client", "jetty-web-client", "apache-web-client" ->
                   otherWebs
                       .getOrDefault(client, web)
                       .post()

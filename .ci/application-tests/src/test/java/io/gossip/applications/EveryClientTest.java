@@ -50,12 +50,20 @@ class EveryClientTest {
     APACHE,
     URL_CONNECTION,
     JETTY_WEB_CLIENT,
-    APACHE_WEB_CLIENT;
+    APACHE_WEB_CLIENT,
+    /** It has Spring Cloud's retry. */
+    RETRYING_WEB_CLIENT;
 
+    static final Set<Client> WITHOUT_RETRY = EnumSet.range(REST_TEMPLATE, APACHE_WEB_CLIENT);
     static final Set<Client> MAIN = EnumSet.range(REST_TEMPLATE, JETTY);
 
     ApplicationProcess process() {
-      return this == GATEWAY ? gateway : this == MVC_GATEWAY ? mvcGateway : relay;
+      return switch (this) {
+        case GATEWAY -> gateway;
+        case MVC_GATEWAY -> mvcGateway;
+        case RETRYING_WEB_CLIENT -> retrying;
+        default -> relay;
+      };
     }
   }
 
@@ -72,6 +80,7 @@ class EveryClientTest {
 
   private static Path registry;
   private static ApplicationProcess relay;
+  private static ApplicationProcess retrying;
   private static ApplicationProcess gateway;
   private static ApplicationProcess mvcGateway;
 
@@ -92,6 +101,7 @@ class EveryClientTest {
             "org.apache.httpcomponents.client5:httpclient5",
             "org.apache.httpcomponents.core5:httpcore5-reactive");
     relay = start("relay.Relay", clients, "--spring.cloud.openfeign.http2client.enabled=true");
+    retrying = start("relay.Relay", clients, "--spring.cloud.loadbalancer.retry.enabled=true");
     gateway =
         start(
             "fluxgateway.FluxGateway",
@@ -102,7 +112,7 @@ class EveryClientTest {
             "mvcgateway.MvcGateway",
             Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webmvc")),
             relay.asSeed());
-    Stream.of(relay, gateway, mvcGateway).forEach(ApplicationProcess::awaitStarted);
+    Stream.of(relay, retrying, gateway, mvcGateway).forEach(ApplicationProcess::awaitStarted);
   }
 
   private static ApplicationProcess start(String mainClass, Pom pom, String argument) {
@@ -120,7 +130,7 @@ class EveryClientTest {
 
   @AfterAll
   static void stop() {
-    Stream.of(relay, gateway, mvcGateway).forEach(ApplicationProcess::close);
+    Stream.of(relay, retrying, gateway, mvcGateway).forEach(ApplicationProcess::close);
   }
 
   @AfterEach
@@ -131,7 +141,7 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource
   void aPostThatIsRefusedGoesToAnotherInstanceEvenInAnotherZone(Source source) {
-    List<Service> all = services(EnumSet.allOf(Client.class), source, "near", "near", "far");
+    List<Service> all = services(Client.WITHOUT_RETRY, source, "near", "near", "far");
     for (Service service : all) {
       service.servers.subList(0, 2).forEach(StockServer::closePort);
       assertThat(service.calls(4)).as(service.name).containsOnly(service.answerOf(2));
@@ -160,8 +170,7 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource(names = {"BREAK", "REDIRECT", "ERROR"})
   void aPostThatWasReceivedIsNotRepeated(Mode mode) {
-    for (Service service :
-        services(EnumSet.allOf(Client.class), Source.OTHER_REGISTRY, "near", "near")) {
+    for (Service service : services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "near")) {
       service.servers.forEach(server -> server.mode = mode);
       service.calls(1);
       assertThat(service.servers.stream().flatMap(server -> server.received.stream()))
@@ -284,9 +293,43 @@ class EveryClientTest {
     }
   }
 
+  @Test
+  void theReactiveGatewayRepeatsAPostThatStillConnectsToAVanishedHost() throws IOException {
+    Service service = services(Set.of(Client.GATEWAY), Source.MEMBERS, "near", "far").get(0);
+    service.first().silencePort();
+    CompletableFuture<String> call = service.call();
+    gateway.awaitThat(() -> assertThat(gateway.get("/under-way/" + service.name)).isEqualTo("1"));
+
+    service.nodes.get(0).stop();
+
+    assertThat(call.join()).isEqualTo(service.answerOf(1));
+  }
+
+  @Test
+  void noClientRepeatsAPostThatAVanishedHostHasReceived() {
+    Set<Client> clients = EnumSet.of(Client.RETRYING_WEB_CLIENT);
+    clients.addAll(Client.MAIN);
+    List<Service> all = services(clients, Source.MEMBERS, "near", "far");
+    hold(all, Mode.HOLD);
+    for (Service service : all) {
+      service.first().closePort();
+      service.nodes.get(0).stop();
+    }
+
+    for (Service service : all) {
+      assertThat(service.held.join()).as(service.name).contains("declared dead");
+      assertThat(service.servers.get(1).received).as(service.name).isEmpty();
+    }
+  }
+
   /** Returns a service for each client, whose only instance holds a call. */
   private List<Service> holding(Mode mode) {
     List<Service> all = services(Source.MEMBERS, "near");
+    hold(all, mode);
+    return all;
+  }
+
+  private static void hold(List<Service> all, Mode mode) {
     for (Service service : all) {
       service.first().mode = mode;
       service.held = service.call();
@@ -294,7 +337,6 @@ class EveryClientTest {
     all.forEach(
         service ->
             service.caller().awaitThat(() -> assertThat(service.first().received).hasSize(1)));
-    return all;
   }
 
   /** Returns a service for each client, with an instance in each of these zones. */

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,7 @@ final class StockServer implements AutoCloseable {
 
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private volatile ServerSocket listener;
+  private volatile CompletableFuture<Boolean> portIsFree = new CompletableFuture<>();
 
   StockServer(String id) {
     this.id = id;
@@ -56,8 +58,24 @@ final class StockServer implements AutoCloseable {
   void closePort() {
     try {
       listener.close();
+      portIsFree.join(); // the system keeps it while a thread waits for connections
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Lets attempts to connect go unanswered, by a queue of connections that is full. */
+  void silencePort() throws IOException {
+    closePort();
+    listener = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+    try {
+      while (true) {
+        try (Socket queued = new Socket()) {
+          queued.connect(listener.getLocalSocketAddress(), 500);
+        }
+      }
+    } catch (SocketTimeoutException full) {
+      // as intended
     }
   }
 
@@ -78,6 +96,7 @@ final class StockServer implements AutoCloseable {
   private ServerSocket listen() {
     try {
       ServerSocket socket = new ServerSocket(port, 100, InetAddress.getLoopbackAddress());
+      portIsFree = new CompletableFuture<>();
       inBackground(() -> accept(socket));
       return socket;
     } catch (IOException e) {
@@ -92,7 +111,7 @@ final class StockServer implements AutoCloseable {
         inBackground(() -> serve(connection));
       }
     } catch (IOException closed) {
-      // by closePort
+      portIsFree.complete(true);
     }
   }
 

@@ -4,6 +4,7 @@ import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.clients.FeignCalls;
 import io.gossip.spring.clients.GatewayAnswers;
 import io.gossip.spring.clients.GatewayCalls;
+import io.gossip.spring.clients.GatewayConnection;
 import io.gossip.spring.clients.GatewayLostCalls;
 import io.gossip.spring.clients.GatewayWebSockets;
 import io.gossip.spring.clients.MvcGatewayCalls;
@@ -16,6 +17,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.gateway.config.HttpClientCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -87,6 +89,16 @@ class ClientsConfiguration {
     @Bean
     GatewayWebSockets gossipGatewayWebSockets() {
       return new GatewayWebSockets();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "reactor.netty.http.client.HttpClient")
+    static class NettyConfiguration {
+
+      @Bean
+      HttpClientCustomizer gossipGatewayConnections() {
+        return GatewayConnection::reporting;
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.clients;
 
+import io.gossip.spring.calls.Call;
 import io.gossip.spring.diagnostics.InstanceLostException;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
@@ -10,7 +11,10 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Ends a call of the reactive Spring Cloud Gateway whose instance is lost before it answers. */
+/**
+ * Ends a call of the reactive Spring Cloud Gateway whose instance is lost before it answers. One
+ * that still waits for a connection counts as refused, so {@link GatewayCalls} repeats it.
+ */
 public final class GatewayLostCalls implements GlobalFilter, Ordered {
 
   /** Creates the filter. */
@@ -23,9 +27,21 @@ public final class GatewayLostCalls implements GlobalFilter, Ordered {
 
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
-    return exchange.getAttribute(Attempts.ATTRIBUTE) instanceof ReactiveAttempts attempts
-        ? attempts.endedWhenLost(chain.filter(exchange), GatewayLostCalls::badGateway)
-        : chain.filter(exchange);
+    if (!(exchange.getAttribute(Attempts.ATTRIBUTE) instanceof ReactiveAttempts attempts)) {
+      return chain.filter(exchange);
+    }
+    Attempt attempt = attempts.last();
+    GatewayConnection connection = new GatewayConnection();
+    return attempts.endedWhenLost(
+        chain
+            .filter(exchange)
+            .contextWrite(context -> context.put(GatewayConnection.class, connection)),
+        lost -> {
+          if (attempt != null && connection.giveUp()) {
+            attempt.service().end(attempt.call(), Call.End.REFUSED, "no connection");
+          }
+          return badGateway(lost);
+        });
   }
 
   static ResponseStatusException badGateway(InstanceLostException lost) {

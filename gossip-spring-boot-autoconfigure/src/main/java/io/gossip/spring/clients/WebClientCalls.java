@@ -1,6 +1,7 @@
 package io.gossip.spring.clients;
 
 import io.gossip.spring.beans.Declarations;
+import io.gossip.spring.diagnostics.InstanceLostException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
 import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.http.HttpMethod;
 import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
@@ -66,16 +68,19 @@ public final class WebClientCalls extends SpringCloudProxies {
     ClientRequest marked =
         ClientRequest.from(request).attribute(Attempts.ATTRIBUTE, attempts).build();
     ExchangeFunction ending =
-        sent ->
-            attempts.endedWhenLost(
-                next.exchange(sent),
-                lost ->
-                    new WebClientRequestException(lost, sent.method(), sent.url(), sent.headers()));
+        sent -> attempts.endedWhenLost(next.exchange(sent), lost -> failure(sent, lost));
     return attempts
         .send(
             Mono.defer(() -> balancing.filter(marked, ending)),
             failure -> isOfNetty(failure) || Values.INSERTERS.contains(request.body().getClass()))
+        .onErrorMap(NoRetry.class, hidden -> hidden.failure)
         .map(response -> watchBody(response, attempts.last()));
+  }
+
+  private static RuntimeException failure(ClientRequest request, InstanceLostException lost) {
+    WebClientRequestException failure =
+        new WebClientRequestException(lost, request.method(), request.url(), request.headers());
+    return HttpMethod.GET.equals(request.method()) ? failure : new NoRetry(failure);
   }
 
   /**
@@ -97,6 +102,21 @@ public final class WebClientCalls extends SpringCloudProxies {
         .mutate()
         .body(body -> body.takeUntilOther(ReactiveAttempts.whenLost(attempt, lost -> lost)))
         .build();
+  }
+
+  /**
+   * Takes a failure past Spring Cloud's reactive retry, which repeats a request of any method if it
+   * finds an {@code IOException} among the causes.
+   */
+  private static final class NoRetry extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    final WebClientRequestException failure;
+
+    NoRetry(WebClientRequestException failure) {
+      super(failure.getMessage());
+      this.failure = failure;
+    }
   }
 
   /** The classes of the bodies that are values. A publisher may give its data only once. */
