@@ -208,6 +208,7 @@ final class InstanceCalls {
   void reopen(long now) {
     release(now);
     slowStart.since = now; // probably a new process
+    busyness.time.clear(); // its failures would make it look slow
   }
 
   void close(long now, String what) {

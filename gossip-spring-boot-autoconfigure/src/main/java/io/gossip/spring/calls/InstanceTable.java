@@ -53,8 +53,12 @@ final class InstanceTable {
     listed = known.size();
     all.forEach(each -> instances.computeIfAbsent(each, identity -> create(now, identity)));
     for (InstanceCalls each : instances.values()) {
+      boolean isListed = known.contains(each.identity);
+      if (isListed && !each.isListed && each.hasLeftList) {
+        each.reopen(now); // whatever took it out of the list explains its failures, and is over
+      }
       each.hasLeftList |= each.isListed;
-      each.isListed = known.contains(each.identity);
+      each.isListed = isListed;
     }
   }
 

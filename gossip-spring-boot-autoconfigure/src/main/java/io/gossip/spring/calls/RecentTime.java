@@ -18,6 +18,11 @@ final class RecentTime {
     count = Math.min(count + 1, memory);
   }
 
+  void clear() {
+    count = 0;
+    nanos = 0;
+  }
+
   boolean isKnown() {
     return count > 0;
   }

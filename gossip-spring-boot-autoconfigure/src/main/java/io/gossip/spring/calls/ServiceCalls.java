@@ -115,7 +115,11 @@ public final class ServiceCalls {
     Call call = new Call(instance, callee, key, now, isLastResort);
     instances.add(call);
     budget.callBegan();
+    boolean wasInUse = now - calledAt < IN_USE_NANOS;
     calledAt = now;
+    if (!wasInUse) {
+      closed().forEach(doubted); // their ports were not checked meanwhile
+    }
     if (now - compareAt >= 0 || call.equals(instance.quarantine.trial)) {
       compare(now);
     } else if (rules.judgesWaiting()) {

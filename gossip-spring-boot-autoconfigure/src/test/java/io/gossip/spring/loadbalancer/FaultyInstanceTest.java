@@ -3,6 +3,7 @@ package io.gossip.spring.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.calls.Call;
+import io.gossip.spring.calls.Callee;
 import io.gossip.spring.calls.Rules;
 import io.gossip.spring.calls.Standing;
 import io.gossip.spring.loadbalancer.Fleet.Order;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How many calls fail in virtual time when an instance is faulty, and how it comes back. */
@@ -274,6 +276,41 @@ class FaultyInstanceTest {
     fleet.first().always(Reply.QUICK);
     fleet.steadily(20, 60);
     assertThat(fleet.first().standing()).isNull();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REFUSED", "BROKEN"})
+  void aMemberThatReturnsAfterItsDeathIsCalledAtOnce(Call.End end) {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.warmUp();
+    Server cutOff = fleet.first();
+    cutOff.always(new Reply(end, 1000));
+    fleet.steadily(20, 400);
+    fleet.remove(cutOff);
+    fleet.steadily(20, 20);
+
+    cutOff.always(Reply.QUICK);
+    fleet.enter(cutOff);
+    fleet.steadily(20, 30);
+    assertThat(cutOff.calls).isBetween(9, 10);
+  }
+
+  @Test
+  void aClosedPortIsCheckedAgainWhenItsServiceIsUsedAfterAPause() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.first().always(Reply.REFUSAL);
+    fleet.steadily(20, 3);
+    fleet.pass(Duration.ofSeconds(60));
+    fleet.service.portIsClosed(fleet.first().member.identity(), true);
+    fleet.pass(Duration.ofSeconds(10));
+    assertThat(fleet.service.closed()).as("so the checks have ended").isEmpty();
+
+    List<Callee> checked = new ArrayList<>();
+    fleet.table.whenDoubted(checked::add);
+    fleet.steadily(20, 10);
+    assertThat(checked)
+        .extracting(Callee::identity)
+        .containsExactly(fleet.first().member.identity());
   }
 
   @Test

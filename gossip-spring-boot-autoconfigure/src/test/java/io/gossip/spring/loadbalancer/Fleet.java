@@ -168,11 +168,15 @@ final class Fleet {
     Member member =
         Members.with(Members.serving("s" + number, "stock", 81 + number), "meta.zone", zone);
     Server server = new Server(member);
-    servers.add(server);
     byId.put(server.id(), server);
-    members.add(member);
-    view = Members.view(view.self(), members.toArray(Member[]::new));
+    enter(server);
     return server;
+  }
+
+  void enter(Server server) {
+    servers.add(server);
+    members.add(server.member);
+    view = Members.view(view.self(), members.toArray(Member[]::new));
   }
 
   void remove(Server server) {
