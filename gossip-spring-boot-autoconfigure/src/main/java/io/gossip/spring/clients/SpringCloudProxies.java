@@ -2,6 +2,7 @@ package io.gossip.spring.clients;
 
 import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.beans.ProxyingPostProcessor;
+import java.util.Arrays;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,13 @@ abstract class SpringCloudProxies extends ProxyingPostProcessor {
 
   @Override
   protected final @Nullable MethodInterceptor interceptor(Object bean, String name) {
-    return isNeeded && declarations.isSpringClouds(name) ? around(bean) : null;
+    if (!isNeeded || !declarations.isSpringClouds(name)) {
+      return null;
+    }
+    MethodInterceptor around = around(bean);
+    // No real call lacks an argument, but one does that stubs or verifies a spy in a test.
+    return call ->
+        Arrays.asList(call.getArguments()).contains(null) ? call.proceed() : around.invoke(call);
   }
 
   @Override

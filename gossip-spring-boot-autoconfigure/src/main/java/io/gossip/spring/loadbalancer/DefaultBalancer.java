@@ -10,12 +10,13 @@ import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.PriorityOrdered;
 
 /**
  * Replaces Spring Cloud's default load balancer of a service. A load balancer that the application
  * defines stays. A conditional bean would depend on the order of the default configurations.
  */
-final class DefaultBalancer implements BeanPostProcessor {
+final class DefaultBalancer implements BeanPostProcessor, PriorityOrdered {
 
   private final ConfigurableApplicationContext context;
 
@@ -23,8 +24,14 @@ final class DefaultBalancer implements BeanPostProcessor {
     this.context = context;
   }
 
+  /** Returns the first place, so that the application's post-processors wrap the replacement. */
   @Override
-  public Object postProcessAfterInitialization(Object bean, String beanName) {
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String beanName) {
     if (!(bean instanceof ReactorServiceInstanceLoadBalancer)) {
       return bean;
     }

@@ -2,6 +2,10 @@ package io.gossip.spring.loadbalancer;
 
 import static io.gossip.spring.loadbalancer.Caller.bean;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.verify;
 
 import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.calls.CalledInstance;
@@ -36,9 +40,11 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.reactive.function.client.ClientResponse;
+import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -69,6 +75,35 @@ class OwnBeansTest {
             context ->
                 assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
                     .isInstanceOf(RoundRobinLoadBalancer.class));
+  }
+
+  @Test
+  void aWrapperAroundTheDefaultBalancerStays() {
+    Caller.with(Wrapping.class)
+        .run(
+            context ->
+                assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
+                    .isInstanceOfSatisfying(
+                        Wrapper.class,
+                        wrapper ->
+                            assertThat(wrapper.inner()).isInstanceOf(GossipLoadBalancer.class)));
+  }
+
+  @Test
+  void aSpyOfABeanThatGetsAProxyCanBeStubbed() {
+    Caller.with()
+        .withBean(FilterSpies.class)
+        .run(
+            context -> {
+              ExchangeFilterFunction filter =
+                  context.getBean(ReactorLoadBalancerExchangeFilterFunction.class);
+              ClientResponse stubbed = ClientResponse.create(HttpStatus.OK).body("stubbed").build();
+              doReturn(Mono.just(stubbed)).when(filter).filter(any(), any());
+
+              assertThat(call(WebClient.builder().filter(filter), answer()).block())
+                  .isEqualTo("stubbed");
+              verify(filter).filter(any(), any());
+            });
   }
 
   @Test
@@ -257,6 +292,40 @@ class OwnBeansTest {
     @Override
     public int getOrder() {
       return HIGHEST_PRECEDENCE;
+    }
+  }
+
+  private record Wrapper(RoundRobinLoadBalancer inner)
+      implements ReactorServiceInstanceLoadBalancer {
+    @Override
+    @SuppressWarnings("rawtypes") // as inherited
+    public Mono<Response<ServiceInstance>> choose(Request request) {
+      return inner.choose(request);
+    }
+  }
+
+  static class Wrapping implements BeanPostProcessor, Ordered {
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      return bean instanceof RoundRobinLoadBalancer inner ? new Wrapper(inner) : bean;
+    }
+  }
+
+  /** Does what {@code @MockitoSpyBean} does. */
+  static class FilterSpies implements BeanPostProcessor, PriorityOrdered {
+    @Override
+    public int getOrder() {
+      return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      return bean instanceof ReactorLoadBalancerExchangeFilterFunction ? spy(bean) : bean;
     }
   }
 }
