@@ -154,19 +154,28 @@ class ConsulTest {
   }
 
   @Test
-  void aGatewayThatCannotReachConsulFindsMembersWithoutTags() {
-    try (ApplicationProcess gateway =
-        startGateway(
-            "tags.empty",
-            "--spring.cloud.consul.port=" + Ports.next(),
-            DISCOVERY + "fail-fast=false")) {
+  void aGatewayThatCannotReachConsulKnowsTheTagsOfMembers() {
+    try (ApplicationProcess ledger =
+            movers.start(mover, "ledger", DISCOVERY + "tags[0]=internal,5%2C");
+        ApplicationProcess gateway =
+            startGateway(
+                "tags.?[#this == 'internal,5%2C'].empty",
+                "--spring.cloud.consul.port=" + Ports.next(), DISCOVERY + "fail-fast=false")) {
       desk.awaitStarted();
+      ledger.awaitStarted().awaitLine("Service ledger is announced as UP");
       gateway.awaitStarted();
 
       gateway.awaitThat(
           () ->
               assertThat(gateway.get("/desk/property/server.port"))
                   .isEqualTo(Integer.toString(desk.ports().http())));
+      try (ApplicationProcess later = movers.start(mover, "later")) {
+        later.awaitStarted();
+        gateway.awaitThat(
+            () -> assertThat(gateway.get("/later/property/server.port")).containsOnlyDigits());
+      }
+      URI hidden = URI.create(gateway.url("/ledger/property/server.port"));
+      assertThat(gateway.send(HttpRequest.newBuilder(hidden)).statusCode()).isEqualTo(404);
     }
   }
 

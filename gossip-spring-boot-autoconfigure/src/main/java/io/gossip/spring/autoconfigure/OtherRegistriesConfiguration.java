@@ -5,6 +5,7 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.discovery.GatewayPaths;
+import io.gossip.spring.discovery.HeartbeatPublisher;
 import io.gossip.spring.discovery.MergedDiscoveryClients;
 import io.gossip.spring.discovery.MergedReactiveDiscoveryClients;
 import io.gossip.spring.discovery.OtherHeartbeats;
@@ -61,7 +62,17 @@ class OtherRegistriesConfiguration {
 
   private static OtherClients clients(
       ConfigurableListableBeanFactory beans, GossipProperties properties) {
-    return new OtherClients(() -> EurekaRefresh.awaitEnd(beans), properties.discovery().order());
+    return new OtherClients(
+        () -> EurekaRefresh.awaitEnd(beans),
+        () -> publishHeartbeat(beans),
+        properties.discovery().order());
+  }
+
+  /** A publisher that does not exist yet publishes when the context has started. */
+  private static void publishHeartbeat(ConfigurableListableBeanFactory beans) {
+    if (beans.getSingleton("gossipHeartbeatPublisher") instanceof HeartbeatPublisher publisher) {
+      publisher.otherInstancesChanged();
+    }
   }
 
   /** Reads the other registries through their blocking clients, which they usually have. */

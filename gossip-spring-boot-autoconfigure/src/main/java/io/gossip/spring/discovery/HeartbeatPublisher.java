@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -47,6 +48,7 @@ public final class HeartbeatPublisher
 
   private Map<String, List<Object>> published = Map.of();
   private long count;
+  private final AtomicBoolean haveOthersChanged = new AtomicBoolean();
   private volatile boolean open;
 
   /**
@@ -100,6 +102,12 @@ public final class HeartbeatPublisher
     changed();
   }
 
+  /** Publishes an event soon, because readers have missed a change in another registry. */
+  public void otherInstancesChanged() {
+    haveOthersChanged.set(true);
+    changed();
+  }
+
   private void changed() {
     if (open) {
       debouncer.trigger();
@@ -108,7 +116,7 @@ public final class HeartbeatPublisher
 
   private void publishIfChanged() {
     Map<String, List<Object>> now = visibleInstances();
-    if (!open || now.equals(published)) {
+    if (!open || (!haveOthersChanged.getAndSet(false) && now.equals(published))) {
       return;
     }
     String value = "gossip:" + node.id() + ":" + ++count;

@@ -33,7 +33,7 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
   public Object postProcessBeforeInitialization(Object bean, String beanName) {
     return bean.getClass() == ReactiveCompositeDiscoveryClient.class
             && declarations.isSpringClouds(beanName)
-        ? new MergingReactiveDiscoveryClient(
+        ? new io.gossip.spring.discovery.ReactiveCompositeDiscoveryClient(
             ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(),
             others::getObject,
             paths)

@@ -25,6 +25,7 @@ public final class OtherClients {
       List.of("org.springframework.cloud.", "com.alibaba.cloud.");
 
   private final Runnable beforeRequest;
+  private final Runnable afterLateNews;
   private final int clusterOrder;
   private final Map<DiscoveryClient, RegistryClient> clients = new ConcurrentHashMap<>();
 
@@ -32,9 +33,11 @@ public final class OtherClients {
    * Creates it without asking.
    *
    * @param beforeRequest runs before each request, and may delay it
+   * @param afterLateNews runs when an answer differs from the one that a caller got in its place
    * @param clusterOrder the order of the cluster's own client
    */
-  public OtherClients(Runnable beforeRequest, int clusterOrder) {
+  public OtherClients(Runnable beforeRequest, Runnable afterLateNews, int clusterOrder) {
+    this.afterLateNews = afterLateNews;
     this.clusterOrder = clusterOrder;
     this.beforeRequest = beforeRequest;
   }
@@ -140,6 +143,6 @@ public final class OtherClients {
 
   private RegistryClient client(DiscoveryClient registry) {
     return clients.computeIfAbsent(
-        registry, key -> new RegistryClient(key, beforeRequest, System::nanoTime));
+        registry, key -> new RegistryClient(key, beforeRequest, afterLateNews, System::nanoTime));
   }
 }

@@ -58,7 +58,7 @@ public final class OtherRegistries implements DisposableBean {
    * time.
    */
   public OtherRegistries(Supplier<List<DiscoveryClient>> lookUp) {
-    this(lookUp, new OtherClients(() -> {}, 0), null);
+    this(lookUp, new OtherClients(() -> {}, () -> {}, 0), null);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -12,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,16 +58,27 @@ final class RegistryClient {
 
   private final DiscoveryClient registry;
   private final Runnable beforeRequest;
+  private final Runnable afterLateNews;
   private final LongSupplier nanoTime;
   private final ThreadPoolExecutor threads;
   private final Question<String> names;
   private final Map<String, Question<ServiceInstance>> services =
       new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Whether a caller has waited in vain, and no request has ended since. */
-  private volatile boolean hangs;
+  /** The first request for which a caller has waited in vain, until any request ends. */
+  private volatile @Nullable Request overdue;
 
-  RegistryClient(DiscoveryClient registry, Runnable beforeRequest, LongSupplier nanoTime) {
+  /**
+   * Creates the client.
+   *
+   * @param afterLateNews runs when an answer differs from the one that a caller got in its place
+   */
+  RegistryClient(
+      DiscoveryClient registry,
+      Runnable beforeRequest,
+      Runnable afterLateNews,
+      LongSupplier nanoTime) {
+    this.afterLateNews = afterLateNews;
     this.beforeRequest = beforeRequest;
     this.registry = registry;
     this.nanoTime = nanoTime;
@@ -133,6 +146,12 @@ final class RegistryClient {
     return question;
   }
 
+  private static Set<Object> keys(List<?> values) {
+    return values.stream()
+        .map(each -> each instanceof ServiceInstance instance ? WebAddress.of(instance) : each)
+        .collect(Collectors.toSet());
+  }
+
   private record Request(long began, CountDownLatch ended) {}
 
   /** One question to the registry. Callers that ask it at the same time share a request. */
@@ -147,6 +166,7 @@ final class RegistryClient {
     private volatile long asked;
     private volatile @Nullable Request underWay;
     private volatile Duration shortWait = FIRST_WAIT;
+    private boolean wasLate;
     private boolean wasLogged;
 
     Question(String subject, Supplier<@Nullable List<T>> call) {
@@ -171,7 +191,7 @@ final class RegistryClient {
 
     /** Returns whether the request has ended in the time that this caller can wait. */
     private boolean await(Request request, boolean hasOthers) {
-      Duration wait = hasOthers || wasAnswered ? (hangs ? Duration.ZERO : shortWait) : LONG_WAIT;
+      Duration wait = hasOthers || wasAnswered ? (hangs() ? Duration.ZERO : shortWait) : LONG_WAIT;
       long left = request.began + wait.toNanos() - nanoTime.getAsLong();
       try {
         if (request.ended.await(left, TimeUnit.NANOSECONDS)) {
@@ -182,6 +202,12 @@ final class RegistryClient {
         Thread.currentThread().interrupt();
       }
       return false;
+    }
+
+    /** Returns whether the registry has been silent for longer than this question would wait. */
+    private boolean hangs() {
+      Request request = overdue;
+      return request != null && nanoTime.getAsLong() - request.began >= shortWait.toNanos();
     }
 
     private synchronized Request request() {
@@ -209,17 +235,26 @@ final class RegistryClient {
       try {
         beforeRequest.run();
         List<T> values = call.get();
-        end(request, values == null ? List.of() : List.copyOf(values), null);
+        if (end(request, values == null ? List.of() : List.copyOf(values), null)) {
+          afterLateNews.run();
+        }
       } catch (Throwable e) { // a caller waits for it
         end(request, null, e instanceof RuntimeException same ? same : new RuntimeException(e));
       }
     }
 
-    private synchronized void end(
+    /** Returns whether a caller has got other values instead of these. */
+    private synchronized boolean end(
         Request request, @Nullable List<T> values, @Nullable RuntimeException failure) {
+      boolean isLateNews = false;
       if (request.equals(underWay)) {
+        isLateNews =
+            wasLate
+                && values != null
+                && (!wasAnswered || !keys(values).equals(keys(answer.values())));
+        wasLate = false;
         underWay = null;
-        hangs = false;
+        overdue = null;
         shortWait = SHORT_WAIT;
         answer = new Answer<>(values == null ? answer.values() : values, failure);
         if (values != null) {
@@ -233,11 +268,15 @@ final class RegistryClient {
         }
       }
       request.ended.countDown();
+      return isLateNews;
     }
 
     private synchronized void late(Request request) {
       if (request.equals(underWay)) {
-        hangs = true;
+        wasLate = true;
+        if (overdue == null) {
+          overdue = request;
+        }
         if (nanoTime.getAsLong() - request.began >= WARN_AFTER.toNanos()) {
           log("no answer within " + WARN_AFTER.toSeconds() + " s", null);
         }

@@ -4,6 +4,7 @@ import io.gossip.membership.AddressText;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.lifecycle.InheritedValues;
 import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.service.ConsulTags;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.StatusCause;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.serviceregistry.Registration;
@@ -43,7 +46,10 @@ public final class Inheritance {
           "secure",
           ServiceRecord.REGISTERED_IN,
           ServiceRecord.REGISTERED_HOST,
-          ServiceRecord.REGISTERED_ID);
+          ServiceRecord.REGISTERED_ID,
+          ServiceRecord.REGISTERED_TAGS);
+
+  private static final String CONSUL_TAGS = "service.tags";
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -147,6 +153,10 @@ public final class Inheritance {
     if (EurekaInstance.of(first) != null && first.getInstanceId() != null) {
       metadata.put(ServiceRecord.REGISTERED_ID, first.getInstanceId());
     }
+    List<?> tags = tags(first);
+    if (!tags.isEmpty()) {
+      metadata.put(ServiceRecord.REGISTERED_TAGS, ConsulTags.join(tags));
+    }
     String host = otherHost(first, own);
     boolean isSecure = "https".equals(scheme == null ? own.scheme() : scheme);
     // With HTTPS all callers need even a detected host, because the certificate may name it.
@@ -161,6 +171,18 @@ public final class Inheritance {
         version == null || version.equals(own.version()) ? null : version,
         metadata,
         addresses);
+  }
+
+  /** Returns the tags of Consul's registration, without depending on its class. */
+  private static List<?> tags(Registration other) {
+    if (!other.getClass().getName().contains("Consul")) {
+      return List.of();
+    }
+    BeanWrapper bean = new BeanWrapperImpl(other);
+    return bean.isReadableProperty(CONSUL_TAGS)
+            && bean.getPropertyValue(CONSUL_TAGS) instanceof List<?> tags
+        ? tags
+        : List.of();
   }
 
   /** Returns the host in the other registry, if it differs and no property has priority. */

@@ -67,6 +67,11 @@ public record ServiceRecord(
   /** Metadata entry with the id that the instance has in Eureka, which lists it only later. */
   public static final String REGISTERED_ID = "registered-id";
 
+  /**
+   * Metadata entry with the {@link ConsulTags} of the instance, for callers cut off from Consul.
+   */
+  public static final String REGISTERED_TAGS = "registered-tags";
+
   private static final String PREFIX = "service.";
   private static final String ID = PREFIX + "id";
   private static final String INSTANCE = PREFIX + "instance";

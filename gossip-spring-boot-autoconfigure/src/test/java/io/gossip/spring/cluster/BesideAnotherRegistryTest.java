@@ -73,6 +73,12 @@ class BesideAnotherRegistryTest {
   }
 
   @Test
+  void aGatewayGetsTheSameNameForTheIdsOfItsRoutes() {
+    assertThat(shop.getBean(ReactiveDiscoveryClient.class).getClass().getSimpleName())
+        .isEqualTo("ReactiveCompositeDiscoveryClient");
+  }
+
+  @Test
   void bothDiscoveryClientsShowOneList() {
     List<ServiceInstance> shown = shop.getBean(DiscoveryClient.class).getInstances("STOCK");
     assertThat(shown)

@@ -7,6 +7,7 @@ import io.gossip.spring.Cluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,9 @@ class RegistryClientTest {
 
   private final AtomicLong now = new AtomicLong();
   private final Registry eureka = new Registry();
-  private final RegistryClient client = new RegistryClient(eureka, () -> {}, now::get);
+  private final AtomicInteger lateNews = new AtomicInteger();
+  private final RegistryClient client =
+      new RegistryClient(eureka, () -> {}, lateNews::incrementAndGet, now::get);
   private final CompletableFuture<Boolean> never = new CompletableFuture<>();
 
   @AfterEach
@@ -57,6 +60,31 @@ class RegistryClientTest {
     client.services(true);
 
     theFirstRequestMayTakeLongerThanLaterOnes();
+  }
+
+  @Test
+  void andAlsoWhileTheRegistryIsLateWithAnotherService() {
+    client.instances("books", true);
+    eureka.gate = never;
+    client.instances("books", true);
+    await().atMost(Cluster.PATIENCE).until(() -> never.getNumberOfDependents() > 0);
+
+    theFirstRequestMayTakeLongerThanLaterOnes();
+  }
+
+  @Test
+  void aChangeThatACallerHasMissedIsAnnouncedWhenItArrives() {
+    client.instances("stock", true);
+    eureka.addInstances("10.0.0.1:81");
+    client.instances("stock", true);
+    eureka.gate = new CompletableFuture<>();
+    eureka.addInstances("10.0.0.1:82");
+    assertThat(client.instances("stock", true).values()).hasSize(1);
+    assertThat(lateNews).hasValue(0);
+
+    eureka.gate.complete(true);
+    await().atMost(Cluster.PATIENCE).until(() -> lateNews.get() == 1);
+    assertThat(client.lastInstances("stock")).hasSize(2);
   }
 
   @Test

@@ -1,0 +1,18 @@
+package io.gossip.spring.discovery;
+
+import io.gossip.spring.external.OtherInstances;
+import java.util.List;
+import java.util.function.Supplier;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+
+/**
+ * The merging client under the simple name of the class that it replaces. A gateway puts that name
+ * into the ids of its routes, by which meters and circuit breakers know them.
+ */
+class ReactiveCompositeDiscoveryClient extends MergingReactiveDiscoveryClient {
+
+  ReactiveCompositeDiscoveryClient(
+      List<ReactiveDiscoveryClient> clients, Supplier<OtherInstances> others, GatewayPaths paths) {
+    super(clients, others, paths);
+  }
+}
