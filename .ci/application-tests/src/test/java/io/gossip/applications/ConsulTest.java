@@ -141,6 +141,23 @@ class ConsulTest {
   }
 
   @Test
+  void callsGoOnForATimeWhenConsulForgetsAService() {
+    try (ApplicationProcess maps = movers.start(mover, "maps", DISCOVERY + "instance-id=maps-1");
+        ApplicationProcess caller =
+            movers.start(mover, "atlas", "--spring.cloud.loadbalancer.cache.ttl=10m")) {
+      maps.awaitStarted();
+      awaitCalls(caller.awaitStarted(), "maps", maps);
+      awaitCalls(desk.awaitStarted(), "maps", maps);
+      String answer = caller.get("/call/maps");
+
+      put("deregister/maps-1");
+
+      desk.awaitLine("(maps) is not called because it is not among the instances");
+      assertThat(caller.get("/call/maps")).isEqualTo(answer);
+    }
+  }
+
+  @Test
   void aCallerThatCannotReachConsulCallsTheMembers() {
     try (ApplicationProcess cutOff =
         movers.start(

@@ -29,6 +29,9 @@ public final class OtherRegistries implements DisposableBean {
 
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
+  /** How long Spring Cloud's load balancer uses an answer, unless the application says. */
+  private static final Duration USUAL_AGE = Duration.ofSeconds(35);
+
   /** Time without a call after which the registries are no longer asked for a service. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
 
@@ -37,6 +40,7 @@ public final class OtherRegistries implements DisposableBean {
   /** What the registries list for one service. */
   private static final class Service {
     volatile Listing found = Listing.NONE;
+    long wasListedAt;
     volatile long called;
     volatile @Nullable Long asked;
     final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -47,6 +51,9 @@ public final class OtherRegistries implements DisposableBean {
 
   /** The age at which a call asks again; {@code null} if the separate thread asks often enough. */
   private final @Nullable Duration maxAge;
+
+  /** How long instances stay in use after their registry has dropped all of them. */
+  private final Duration keptFor;
 
   private final Map<String, Service> services = new ConcurrentHashMap<>();
   private final Background background = new Background("gossip-other-registries");
@@ -69,6 +76,7 @@ public final class OtherRegistries implements DisposableBean {
   public OtherRegistries(
       Supplier<List<DiscoveryClient>> lookUp, OtherClients clients, @Nullable Duration maxAge) {
     this.maxAge = maxAge != null && maxAge.compareTo(PAUSE) < 0 ? maxAge : null;
+    this.keptFor = Objects.requireNonNullElse(maxAge, USUAL_AGE);
     this.clients = clients;
     this.lookUp = lookUp;
   }
@@ -258,6 +266,11 @@ public final class OtherRegistries implements DisposableBean {
       try {
         Listing now = clients.lastInstances(registries(), serviceId);
         Listing former = service.found;
+        if (!now.instances().isEmpty()) {
+          service.wasListedAt = began;
+        } else if (mayBeForgotten(service, began)) {
+          return;
+        }
         if (!visibleData(now.instances()).equals(visibleData(former.instances()))) {
           service.found = now;
         } else if (now.selects() != former.selects() || now.isRecent() != former.isRecent()) {
@@ -267,6 +280,13 @@ public final class OtherRegistries implements DisposableBean {
         service.asked = began;
       }
     }
+  }
+
+  /** A registry that has restarted lists nothing until the instances have registered again. */
+  private boolean mayBeForgotten(Service service, long now) {
+    return !service.found.instances().isEmpty()
+        && service.found.selects() == Listing.Selects.NO_MEMBER
+        && now - service.wasListedAt < keptFor.toNanos();
   }
 
   /**
