@@ -15,13 +15,9 @@ import org.springframework.boot.logging.LoggingSystem;
 
 /**
  * Counts the failed calls to a service with one bad instance: with the starter, with plain Spring
- * Cloud, and through HAProxy. Runs with few calls leave the machine idle, so those of a row take
- * place at the same time.
+ * Cloud, and through HAProxy. Several runs of a row take place at the same time.
  */
 final class Comparison {
-
-  /** The most runs at the same time. Each has two JVMs. */
-  private static final int AT_ONCE = 9;
 
   private final Options options;
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -56,7 +52,7 @@ final class Comparison {
   /** Returns the results of all runs, ordered by contender. */
   private List<Result> measure(BadInstance row) {
     int runs = contenders.size() * options.repeat;
-    int atOnce = row == BadInstance.KILLED ? 1 : AT_ONCE;
+    int atOnce = atOnce(row);
     List<Result> results = new ArrayList<>();
     for (int done = 0; done < runs; done += atOnce) {
       int first = done;
@@ -85,6 +81,18 @@ final class Comparison {
       }
     }
     return results;
+  }
+
+  /**
+   * Returns the most runs at the same time. Each has two JVMs, and nine slow down the answers of
+   * sound instances, against which hanging calls are judged.
+   */
+  private static int atOnce(BadInstance row) {
+    return switch (row) {
+      case KILLED -> 1;
+      case SILENT, SILENT_ONE_WORKER, HALF_HANG -> 3;
+      default -> 9;
+    };
   }
 
   private <T> List<T> together(int count, IntFunction<T> task) {
