@@ -29,9 +29,6 @@ public final class OtherRegistries implements DisposableBean {
 
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** How long Spring Cloud's load balancer uses an answer, unless the application says. */
-  private static final Duration USUAL_AGE = Duration.ofSeconds(35);
-
   /** Time without a call after which the registries are no longer asked for a service. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
 
@@ -76,7 +73,7 @@ public final class OtherRegistries implements DisposableBean {
   public OtherRegistries(
       Supplier<List<DiscoveryClient>> lookUp, OtherClients clients, @Nullable Duration maxAge) {
     this.maxAge = maxAge != null && maxAge.compareTo(PAUSE) < 0 ? maxAge : null;
-    this.keptFor = Objects.requireNonNullElse(maxAge, USUAL_AGE);
+    this.keptFor = Objects.requireNonNullElse(maxAge, RegistryClient.RECENT);
     this.clients = clients;
     this.lookUp = lookUp;
   }
@@ -268,7 +265,7 @@ public final class OtherRegistries implements DisposableBean {
         Listing former = service.found;
         if (!now.instances().isEmpty()) {
           service.wasListedAt = began;
-        } else if (mayBeForgotten(service, began)) {
+        } else if (keepsLastInstances(service, began)) {
           return;
         }
         if (!visibleData(now.instances()).equals(visibleData(former.instances()))) {
@@ -283,7 +280,7 @@ public final class OtherRegistries implements DisposableBean {
   }
 
   /** A registry that has restarted lists nothing until the instances have registered again. */
-  private boolean mayBeForgotten(Service service, long now) {
+  private boolean keepsLastInstances(Service service, long now) {
     return !service.found.instances().isEmpty()
         && service.found.selects() == Listing.Selects.NO_MEMBER
         && now - service.wasListedAt < keptFor.toNanos();

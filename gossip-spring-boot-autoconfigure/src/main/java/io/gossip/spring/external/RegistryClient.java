@@ -40,7 +40,7 @@ final class RegistryClient {
   private static final Duration WARN_AFTER = Duration.ofSeconds(10);
 
   /** How long an answer is recent. Spring Cloud's load balancer uses one for this time. */
-  private static final Duration RECENT = Duration.ofSeconds(35);
+  static final Duration RECENT = Duration.ofSeconds(35);
 
   /** Callers can ask for any name. Beyond this number, the one asked longest ago is forgotten. */
   private static final int MAX_SERVICES = 10_000;
