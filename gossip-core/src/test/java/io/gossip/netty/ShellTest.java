@@ -275,14 +275,17 @@ class ShellTest {
     start(transport, new StreamLimits(10, 10, LONG, LONG, LONG));
     Socket stream = connect();
     exchange(stream, ping());
+    CountDownLatch held = new CountDownLatch(1);
     CountDownLatch sent = new CountDownLatch(1);
     CompletableFuture<Long> frames = new CompletableFuture<>();
     shell.driver.execute(
         () -> {
+          held.countDown();
           awaitUninterruptibly(sent);
           whenDatagramsHaveCome(
               () -> frames.complete(shell.swimStats().count(SwimStats.Counter.FRAMES_RECEIVED)));
         });
+    held.await(); // or the loop may read from the stream before the datagram is sent
 
     int frame = Integer.BYTES + ping().length;
     ByteBuffer many = ByteBuffer.allocate(200 * frame);
