@@ -80,6 +80,14 @@ final class Busyness {
     }
   }
 
+  /** Ends a call whose time says nothing about the instance. */
+  void endUnmeasured(Call.End end) {
+    underWay--;
+    if (end == Call.End.FAILED || end == Call.End.BROKEN || end == Call.End.REFUSED) {
+      failed++;
+    }
+  }
+
   void forget() {
     underWay--;
   }

@@ -114,7 +114,11 @@ final class InstanceCalls {
   void ended(long now, Call call, End end, double shareAsSlow, String what) {
     long took = now - call.since;
     boolean isLate = took >= BRIEF_NANOS && shareAsSlow < LATE_SHARE;
-    busyness.end(now, took, end);
+    if (isOfThisStart(call)) {
+      busyness.end(now, took, end);
+    } else {
+      busyness.endUnmeasured(end);
+    }
     boolean wasTrial = quarantine.callEnded(call);
     if (end == End.CANCELLED && !isLate) {
       return;
@@ -187,9 +191,7 @@ final class InstanceCalls {
       case ON_TRIAL -> quarantine.claimTrial(now);
       case FAILING -> true;
       case OVERLOADED -> underWay.size() < CALLS_IN_OVERLOAD;
-      case NEW ->
-          slowStart.takesTurn(
-              now, rules.slowStart(), Math.max(busyness.time.nanos(), (double) longestWait(now)));
+      case NEW -> slowStart.takesTurn(now, rules.slowStart(), timeOrWait(now));
     };
   }
 
@@ -215,6 +217,21 @@ final class InstanceCalls {
     if (rules.feedback()) {
       quarantine.begin(now, Cause.CLOSED, what);
     }
+  }
+
+  /** A call that began before the instance returned has waited for the network, not for it. */
+  private boolean isOfThisStart(Call call) {
+    return call.since - slowStart.since >= 0;
+  }
+
+  /** Returns the recent answer time, or the wait of the oldest call if that is longer. */
+  private double timeOrWait(long now) {
+    for (Call call : underWay) {
+      if (isOfThisStart(call)) {
+        return Math.max(busyness.time.nanos(), (double) (now - call.since));
+      }
+    }
+    return busyness.time.nanos();
   }
 
   /** Ends the quarantine. The failures so far must not make errors look usual to the peers. */

@@ -72,6 +72,24 @@ class SlowInstanceTest {
   }
 
   @Test
+  void callsThatHungInAPartitionDoNotMakeTheReturnedInstanceLookCold() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.timeOut = Duration.ofMinutes(1);
+    fleet.warmUp();
+    Server parted = fleet.first();
+    parted.always(Reply.after(15_000));
+    callSteadily(fleet, 6);
+    fleet.remove(parted);
+    callSteadily(fleet, 240);
+    parted.always(Reply.QUICK);
+    fleet.enter(parted);
+
+    fleet.steadily(20, 300); // the old calls are answered meanwhile
+
+    assertThat(fleet.servers).extracting(server -> server.calls).containsOnly(100);
+  }
+
+  @Test
   void ifAllAreNewTheyShareEqually() {
     Fleet fleet = new Fleet(1, 3);
     fleet.warmUp();
@@ -92,6 +110,14 @@ class SlowInstanceTest {
     fleet.atRandom(150, 9000);
     assertThat(fleet.failed).isZero();
     assertThat(weak.calls).as("it can serve 1200").isBetween(600, 1250);
+  }
+
+  /** Makes 20 calls a second, and does not wait for their end. */
+  private static void callSteadily(Fleet fleet, int count) {
+    for (int i = 0; i < count; i++) {
+      fleet.call(() -> {});
+      fleet.pass(Duration.ofMillis(50));
+    }
   }
 
   /** It has one thread, and its time falls from 300 ms to 10 ms in 20 s. */
