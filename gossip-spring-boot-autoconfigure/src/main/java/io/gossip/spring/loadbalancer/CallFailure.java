@@ -37,6 +37,9 @@ enum CallFailure {
   private static final Pattern FULL_POOL =
       Pattern.compile("^PoolAcquire|^ConnectionRequestTimeout");
 
+  /** Reactor Netty gives up so when two connections of its pool in a row have just been closed. */
+  private static final Pattern CLOSED_IN_POOL = Pattern.compile("Error while acquiring from \\S+");
+
   /**
    * Returns the kind of a failure. Checks all causes, the outermost first, because HTTP clients
    * wrap them in many ways.
@@ -115,7 +118,9 @@ enum CallFailure {
       if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
         return "its host name does not resolve";
       }
-      if (isUnreachable(cause) && cause.getMessage() != null) {
+      if (wasClosedInPool(cause)) {
+        text = "no connection (those in the pool were closed)";
+      } else if (isUnreachable(cause) && cause.getMessage() != null) {
         text = "no connection (" + StatusCause.plain(cause.getMessage()) + ")";
       } else if (cause instanceof ClosedChannelException) { // all that the JDK's client keeps of it
         text = "no connection (refused by its host)";
@@ -146,7 +151,13 @@ enum CallFailure {
         || cause instanceof PortUnreachableException
         || cause instanceof UnknownHostException
         || cause.getClass().getSimpleName().contains("ConnectTimeout") // the JDK's and Apache's
-        || (cause instanceof SocketTimeoutException && wasThrownWhileConnecting(cause));
+        || (cause instanceof SocketTimeoutException && wasThrownWhileConnecting(cause))
+        || wasClosedInPool(cause);
+  }
+
+  private static boolean wasClosedInPool(Throwable cause) {
+    return cause.getClass() == IOException.class
+        && CLOSED_IN_POOL.matcher(String.valueOf(cause.getMessage())).matches();
   }
 
   /**

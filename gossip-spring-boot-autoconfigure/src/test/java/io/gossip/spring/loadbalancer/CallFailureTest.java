@@ -46,6 +46,13 @@ class CallFailureTest {
         Arguments.of(
             refusedAfter(new IOException("java.net.ConnectException: refused")),
             CallFailure.UNREACHABLE),
+        Arguments.of(
+            new IOException("Error while acquiring from reactor.pool.SimpleDequePool@3e7d0aaa"),
+            CallFailure.UNREACHABLE),
+        Arguments.of(
+            new IOException(
+                "Error while acquiring from Http2Pool@1. Max active streams is reached."),
+            CallFailure.BROKEN),
         Arguments.of(new NoRouteToHostException(), CallFailure.UNREACHABLE),
         Arguments.of(new UnknownHostException("stock-1"), CallFailure.UNREACHABLE),
         Arguments.of(timeoutIn("java.net.Socket", "connect"), CallFailure.UNREACHABLE),
