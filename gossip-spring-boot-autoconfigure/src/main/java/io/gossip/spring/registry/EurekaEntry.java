@@ -1,6 +1,7 @@
 package io.gossip.spring.registry;
 
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An application's entry in Eureka, as its client or the server has it.
@@ -11,12 +12,17 @@ import java.util.Map;
 record EurekaEntry(String status, String override, long changed, Map<String, String> metadata) {
 
   /**
-   * Returns whether an operator keeps calls away. A DOWN without an override only repeats what the
-   * client has reported up to a minute ago.
+   * Returns the status by which an operator keeps calls away; {@code null} if there is none. A DOWN
+   * or STARTING only repeats what the client has reported up to a minute ago. It hides an override,
+   * which holds again as soon as the client reports UP.
    */
-  boolean isHeldBack() {
-    return status.equals("OUT_OF_SERVICE")
-        || (!status.equals("UP") && !status.equals("UNKNOWN") && status.equals(override));
+  @Nullable String heldBackAs() {
+    if (status.equals("OUT_OF_SERVICE")) {
+      return status;
+    }
+    return status.equals("UP") || override.equals("UP") || override.equals("UNKNOWN")
+        ? null
+        : override;
   }
 
   /**

@@ -90,10 +90,11 @@ public final class EurekaStatus {
       if (server.awaitsFirstAnswer()) {
         return;
       }
+      String heldBackAs = atServer == null ? null : atServer.heldBackAs();
       if (atServer != null && atServer.isForcedUpAgainst(followed.ownEntry())) {
         set("UP", "");
-      } else if (atServer != null && atServer.isHeldBack()) {
-        set(atServer.status(), "at Eureka's server it has the status ");
+      } else if (heldBackAs != null) {
+        set(heldBackAs, "at Eureka's server it has the status ");
       } else if (!followed.hasHealthCheck()) {
         String own = ownStatus(followed);
         hasLeftInitialStatus |= !own.equals(followed.initialStatus().name());
