@@ -172,6 +172,12 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- The body of an answer. -->
+      <groupId>io.github.openfeign</groupId>
+      <artifactId>feign-core</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- One event of it, which tells the port. -->
       <groupId>org.springframework.grpc</groupId>
       <artifactId>spring-grpc-core</artifactId>

@@ -168,7 +168,7 @@ class EveryClientTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"BREAK", "REDIRECT", "ERROR"})
+  @EnumSource(names = {"BREAK", "BREAK_BODY", "REDIRECT", "ERROR"})
   void aPostThatWasReceivedIsNotRepeated(Mode mode) {
     for (Service service : services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "near")) {
       service.servers.forEach(server -> server.mode = mode);
@@ -199,6 +199,19 @@ class EveryClientTest {
       service.first().mode = Mode.NOT_FOUND;
       service.calls(44);
       assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
+    }
+  }
+
+  @Test
+  void soDoesOneWhoseAnswersBreakOff() {
+    for (Service service : services(Source.MEMBERS, "near", "near")) {
+      service.first().mode = Mode.BREAK_BODY;
+      service.calls(30);
+      assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
+      service
+          .caller()
+          .awaitLine(
+              "(" + service.name + ") is not called because a call to it failed: the answer");
     }
   }
 
@@ -269,9 +282,6 @@ class EveryClientTest {
     }
 
     for (Service service : vanished) {
-      if (mode == Mode.HOLD_BODY && service.client == Client.FEIGN) {
-        continue; // it reads the body by itself, until its read time-out
-      }
       String result = service.held.join();
       assertThat(result)
           .as(service.name)

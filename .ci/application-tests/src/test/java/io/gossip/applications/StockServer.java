@@ -29,6 +29,8 @@ final class StockServer implements AutoCloseable {
     NOT_FOUND,
     /** Closes the connection without an answer. */
     BREAK,
+    /** Closes the connection after the first chunk of the body. */
+    BREAK_BODY,
     /** Sends the client to a port that refuses connections. */
     REDIRECT,
     /** Answers when it is {@linkplain #release released}. */
@@ -36,6 +38,9 @@ final class StockServer implements AutoCloseable {
     /** Sends the headers and the first byte at once, and the rest when it is released. */
     HOLD_BODY
   }
+
+  private static final String FIRST_CHUNK =
+      "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n";
 
   final String id;
   final int port = Ports.next();
@@ -127,6 +132,10 @@ final class StockServer implements AutoCloseable {
       received.add(body);
       if (now == Mode.SLOW) {
         new CompletableFuture<>().completeOnTimeout(true, 1, TimeUnit.SECONDS).join();
+      }
+      if (now == Mode.BREAK_BODY) {
+        connection.getOutputStream().write(FIRST_CHUNK.getBytes(ISO_8859_1));
+        return;
       }
       String text = id + ":" + body;
       String answer =

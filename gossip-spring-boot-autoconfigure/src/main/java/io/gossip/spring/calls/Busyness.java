@@ -65,19 +65,21 @@ final class Busyness {
         measure((double) tookNanos);
       }
       case REJECTED -> {} // often quick, which must not attract calls
-      case FAILED, BROKEN, REFUSED -> {
-        failures = failuresUnderWay(now) + 1;
-        failedAt = now;
-        failed++;
-        measure(Math.max((double) tookNanos, FAILURE_FACTOR * usualNanos()));
-        improving = false;
-      }
+      case FAILED, BROKEN, REFUSED -> fail(now, tookNanos);
       case CANCELLED -> {
         if (tookNanos > answerNanos(now)) { // the answer would have taken at least this long
           measure((double) tookNanos);
         }
       }
     }
+  }
+
+  void fail(long now, long tookNanos) {
+    failures = failuresUnderWay(now) + 1;
+    failedAt = now;
+    failed++;
+    measure(Math.max((double) tookNanos, FAILURE_FACTOR * usualNanos()));
+    improving = false;
   }
 
   /** Ends a call whose time says nothing about the instance. */

@@ -45,6 +45,11 @@ public final class Call {
   /** Written under the lock of the service. */
   private volatile @Nullable End end;
 
+  /** Whether it has ended as the trial of an instance in quarantine. Guarded by that lock. */
+  boolean wasTrial;
+
+  private volatile boolean hasBodyEnded;
+
   Call(InstanceCalls instance, Callee callee, Object key, long since, boolean wasLastResort) {
     this.instance = instance;
     this.callee = callee;
@@ -63,6 +68,15 @@ public final class Call {
   /** Returns how the call ended; {@code null} while it is under way. */
   public @Nullable End end() {
     return end;
+  }
+
+  /** Notes that the body of the answer has ended or is closed, so that it can no longer break. */
+  public void endBody() {
+    hasBodyEnded = true;
+  }
+
+  boolean hasBodyEnded() {
+    return hasBodyEnded;
   }
 
   /** Returns a random number: the first identity hash of an object is a slow call into the JVM. */

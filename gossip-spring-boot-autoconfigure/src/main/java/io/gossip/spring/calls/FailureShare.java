@@ -24,6 +24,21 @@ final class FailureShare {
     }
   }
 
+  /** Counts a call as failed that was counted as answered. */
+  void correct() {
+    failures = Math.min(calls, failures + 1);
+    recentFailures = Math.min(recentCalls, recentFailures + 1);
+  }
+
+  /** Returns how many of the last 8 to 16 calls have failed. */
+  double recentFailures() {
+    return recentFailures;
+  }
+
+  double recentShare() {
+    return recentFailures / Math.max(1, recentCalls);
+  }
+
   /** Adds the counts of another instance. */
   void add(FailureShare other) {
     calls += other.calls;

@@ -37,6 +37,21 @@ final class Failures {
     }
   }
 
+  /** Takes back an answer, which then is no evidence for the instance. */
+  void takeBackAnswer() {
+    answered = Math.max(0, answered - 1);
+  }
+
+  /** Adds the evidence of a call that was counted as answered. */
+  void addFailure() {
+    failed++;
+  }
+
+  /** Returns whether the failures since the evidence was zero are two, four, six and so on. */
+  boolean areEven() {
+    return failed > 0 && failed % 2 == 0;
+  }
+
   /** Returns the evidence. It falls at once when the peers begin to fail too. */
   double evidence() {
     return failed == 0 ? 0 : (double) failed * ofFailure() - (double) answered * Evidence.OF_ANSWER;

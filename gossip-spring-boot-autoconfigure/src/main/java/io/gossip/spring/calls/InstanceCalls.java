@@ -41,6 +41,7 @@ final class InstanceCalls {
   final Quarantine quarantine;
   final Busyness busyness;
   final SlowStart slowStart;
+  final BrokenBodies brokenBodies = new BrokenBodies();
   Failures failures = new Failures();
   Failures rejections = new Failures();
   FailureShare timeOuts = new FailureShare();
@@ -119,15 +120,14 @@ final class InstanceCalls {
     } else {
       busyness.endUnmeasured(end);
     }
-    boolean wasTrial = quarantine.callEnded(call);
+    call.wasTrial = quarantine.callEnded(call);
     if (end == End.CANCELLED && !isLate) {
       return;
     }
     boolean hasTimedOut = isLate && (end == End.BROKEN || end == End.CANCELLED);
     if (end != End.ANSWERED) {
-      error = hasTimedOut ? "no answer within " + took / 1_000_000 + " ms" : what;
-      failedAt = now;
-      failedAtCall = callsOfService.getAsLong();
+      noteFailure(now, hasTimedOut ? "no answer within " + took / 1_000_000 + " ms" : what);
+      quarantine.pauseNanos = 0;
     }
     count(end, hasTimedOut ? phiOfWait(shareAsSlow) : -1);
     if (end == End.ANSWERED && (!isLate || call.hadCompany)) {
@@ -137,9 +137,24 @@ final class InstanceCalls {
     if (end == End.REFUSED && !isClosed()) {
       close(now, what);
     } else if (quarantine.isOn() && call.since - quarantine.since >= 0) {
-      tried(now, end, wasTrial);
+      tried(now, end, call.wasTrial);
     } else if (quarantine.cause == Cause.WAITING && took >= rules.minWait().toNanos()) {
       waitEnded(now, end);
+    }
+  }
+
+  /** Records that the body of an answer has broken off. */
+  void bodyBroke(long now, Call call, String what) {
+    long took = now - call.since;
+    if (call.since - judgedSince < 0 || took > InstanceTable.LONGEST_CALL.toNanos()) {
+      return;
+    }
+    noteFailure(now, what);
+    busyness.fail(now, 0);
+    brokenBodies.count(now, call, failures);
+    quarantine.pauseNanos = BrokenBodies.pauseAfter(took);
+    if (rules.errors() && quarantine.isOn() && !isClosed() && call.since - quarantine.since >= 0) {
+      tried(now, End.BROKEN, call.wasTrial);
     }
   }
 
@@ -219,6 +234,12 @@ final class InstanceCalls {
     }
   }
 
+  private void noteFailure(long now, String what) {
+    error = what;
+    failedAt = now;
+    failedAtCall = callsOfService.getAsLong();
+  }
+
   /** A call that began before the instance returned has waited for the network, not for it. */
   private boolean isOfThisStart(Call call) {
     return call.since - slowStart.since >= 0;
@@ -267,7 +288,7 @@ final class InstanceCalls {
             || (end == End.REJECTED && !isOfRejections)
             || (end == End.FAILED && !countsErrors);
     if (hasPassed) {
-      if (quarantine.answered()) {
+      if (quarantine.answered(now)) {
         release(now);
       }
       return;

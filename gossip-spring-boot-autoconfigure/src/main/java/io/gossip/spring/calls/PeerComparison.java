@@ -96,9 +96,11 @@ final class PeerComparison {
     return standings;
   }
 
-  /** Returns whether the last calls to an instance have all failed. */
+  /** Returns whether the last calls to an instance have all failed, or most of their bodies. */
   private boolean isFailing(InstanceCalls instance) {
-    return rules.errors() && instance.failures.inARow >= BAD_IN_A_ROW && hasFailedLately(instance);
+    return rules.errors()
+        && ((instance.failures.inARow >= BAD_IN_A_ROW && hasFailedLately(instance))
+            || instance.brokenBodies.mostBreak(now, instance.failures));
   }
 
   private void weighWaitingCalls() {
@@ -219,7 +221,8 @@ final class PeerComparison {
   private boolean isDoubtful(InstanceCalls instance) {
     return instance.quarantine.isOn()
         || (instance.failures.inARow >= DOUBTFUL_IN_A_ROW && hasFailedLately(instance))
-        || recentPhi(instance) >= rules.phiOfOneCall() / 2;
+        || recentPhi(instance) >= rules.phiOfOneCall() / 2
+        || instance.brokenBodies.someBreak(now, instance.failures);
   }
 
   private boolean looksBad(InstanceCalls instance) {

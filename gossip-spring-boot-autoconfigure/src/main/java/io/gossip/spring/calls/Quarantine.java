@@ -52,6 +52,9 @@ final class Quarantine {
   int failedTrials;
   @Nullable Call trial;
 
+  /** The pause after the first answer, whose body may still break; zero if bodies do not break. */
+  long pauseNanos;
+
   private final long firstNanos;
   private final LongSupplier callsOfService;
   private long untilCall;
@@ -122,8 +125,12 @@ final class Quarantine {
   }
 
   /** Counts an answer, and returns whether there are enough to end the quarantine. */
-  boolean answered() {
-    failedTrials = 0; // the failures may be those of one session
+  boolean answered(long now) {
+    if (pauseNanos == 0 || answers > 0) {
+      failedTrials = 0; // the failures may be those of one session
+    } else if (now + pauseNanos - until > 0) {
+      until = now + pauseNanos;
+    }
     return ++answers >= ANSWERS + doublings || cause == Cause.CLOSED;
   }
 

@@ -170,6 +170,32 @@ public final class ServiceCalls {
     }
   }
 
+  /** Returns whether errors count against an instance. */
+  public boolean countsErrors() {
+    return rules.errors();
+  }
+
+  /**
+   * Records that the body of an answer has broken off, unless it has ended.
+   *
+   * @param error what went wrong, in a few words
+   */
+  public synchronized void breakBody(Call call, String error) {
+    if (call.hasBodyEnded()) {
+      return;
+    }
+    call.endBody();
+    if (call.end() == null) { // a gateway's client may be quicker than its load balancer
+      end(call, End.BROKEN, error);
+    } else if (call.end() == End.ANSWERED) {
+      call.instance.bodyBroke(now(), call, error);
+      if (rules.errors() && call.instance.failures.areEven()) {
+        turns.skipOnce(call.instance.identity);
+      }
+      compareBy(pauseUntil);
+    }
+  }
+
   /** Returns whether a call that got no connection goes to another instance, and counts that. */
   public synchronized boolean repeats(Call call) {
     InstanceCalls called = call.instance;

@@ -8,8 +8,18 @@ import java.net.URI;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A call for which the load balancer has chosen an instance. */
-public record Attempt(ServiceCalls service, Call call, AttemptRules rules) {
+/**
+ * A call for which the load balancer has chosen an instance.
+ *
+ * @param bodyFailures gets what reading the answer's body throws, which the load balancer misses
+ */
+public record Attempt(
+    ServiceCalls service, Call call, AttemptRules rules, Consumer<Throwable> bodyFailures) {
+
+  /** Returns whether there is a reason to watch the body of the answer. */
+  boolean watchesBody() {
+    return rules.lost() != null || service.countsErrors();
+  }
 
   /** Watches the instance; returns {@code null} if lost calls are not ended. */
   LostCalls.@Nullable Wait watch(Consumer<InstanceLostException> end) {

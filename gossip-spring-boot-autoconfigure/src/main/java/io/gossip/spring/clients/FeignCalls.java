@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.ProxyMethodInvocation;
 
-/** Repeats and ends the calls of Feign, without depending on it. */
+/** Repeats and ends the calls of Feign. */
 public final class FeignCalls extends SpringCloudProxies {
 
   private static final String PACKAGE = "org.springframework.cloud.openfeign.loadbalancer.";
@@ -28,9 +28,12 @@ public final class FeignCalls extends SpringCloudProxies {
         return call.proceed();
       }
       try (BlockingAttempts attempts = BlockingAttempts.open()) {
-        return attempts.send(
-            () ->
-                Objects.requireNonNull(((ProxyMethodInvocation) call).invocableClone().proceed()));
+        Object response =
+            attempts.send(
+                () ->
+                    Objects.requireNonNull(
+                        ((ProxyMethodInvocation) call).invocableClone().proceed()));
+        return WatchedFeignBody.addTo(response, attempts.last());
       }
     };
   }

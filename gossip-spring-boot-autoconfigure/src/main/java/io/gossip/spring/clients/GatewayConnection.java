@@ -1,21 +1,27 @@
 package io.gossip.spring.clients;
 
 import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.client.HttpClient;
 import reactor.util.context.ContextView;
 
 /**
- * Knows whether an attempt of the reactive Spring Cloud Gateway still waits for its connection. The
- * gateway's client finds it in Reactor's context. Thread-safe.
+ * The connection of one attempt of the reactive Spring Cloud Gateway. It knows whether the attempt
+ * still waits for it, and reports an answer that breaks off. The gateway's client finds it in
+ * Reactor's context. Thread-safe.
  */
 public final class GatewayConnection {
 
+  private final Consumer<Throwable> bodyFailures;
   private boolean wasAskedFor;
   private boolean wasUsed;
   private boolean isGivenUp;
 
-  GatewayConnection() {}
+  GatewayConnection(@Nullable Attempt attempt) {
+    bodyFailures = attempt == null ? failure -> {} : attempt.bodyFailures();
+  }
 
   /** Returns a client that reports to the object in the context of a call. */
   public static HttpClient reporting(HttpClient client) {
@@ -27,7 +33,9 @@ public final class GatewayConnection {
                       of(context).ask();
                       return connecting;
                     }))
-        .doOnRequest((request, connection) -> of(request.currentContextView()).use());
+        .doOnRequest((request, connection) -> of(request.currentContextView()).use())
+        .doOnResponseError(
+            (response, failure) -> of(response.currentContextView()).bodyFailures.accept(failure));
   }
 
   /** Returns whether the request is certain not to be sent, neither so far nor later. */
@@ -39,7 +47,7 @@ public final class GatewayConnection {
   private static GatewayConnection of(ContextView context) {
     return context
         .<GatewayConnection>getOrEmpty(GatewayConnection.class)
-        .orElseGet(GatewayConnection::new);
+        .orElseGet(() -> new GatewayConnection(null));
   }
 
   private synchronized void ask() {

@@ -31,7 +31,7 @@ public final class GatewayLostCalls implements GlobalFilter, Ordered {
       return chain.filter(exchange);
     }
     Attempt attempt = attempts.last();
-    GatewayConnection connection = new GatewayConnection();
+    GatewayConnection connection = new GatewayConnection(attempt);
     return attempts.endedWhenLost(
         chain
             .filter(exchange)

@@ -85,7 +85,7 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
   private static void watchBody(ServerRequest request, @Nullable Attempt attempt) {
     Object response = MvcUtils.getAttribute(request, MvcUtils.CLIENT_RESPONSE_ATTR);
     InputStream body = MvcUtils.getAttribute(request, MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR);
-    if (attempt != null && attempt.rules().lost() != null && response != null && body != null) {
+    if (attempt != null && attempt.watchesBody() && response != null && body != null) {
       MvcUtils.putAttribute(
           request,
           MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR,

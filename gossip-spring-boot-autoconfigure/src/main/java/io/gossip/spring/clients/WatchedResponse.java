@@ -24,7 +24,7 @@ final class WatchedResponse implements ClientHttpResponse {
    */
   static ClientHttpResponse of(ClientHttpResponse response, @Nullable Attempt attempt) {
     return attempt != null
-            && attempt.rules().lost() != null
+            && attempt.watchesBody()
             && response
                 .getClass()
                 .getPackageName()
@@ -35,7 +35,12 @@ final class WatchedResponse implements ClientHttpResponse {
 
   @Override
   public InputStream getBody() throws IOException {
-    return new WatchedStream(response.getBody(), response, attempt);
+    try {
+      return new WatchedStream(response.getBody(), response, attempt);
+    } catch (IOException | RuntimeException e) { // some clients wait here for the first bytes
+      attempt.bodyFailures().accept(e);
+      throw e;
+    }
   }
 
   @Override
@@ -55,6 +60,7 @@ final class WatchedResponse implements ClientHttpResponse {
 
   @Override
   public void close() {
+    attempt.call().endBody();
     response.close();
   }
 }

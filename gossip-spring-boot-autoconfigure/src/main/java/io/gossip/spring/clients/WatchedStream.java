@@ -5,7 +5,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The body of an answer, whose reads fail when its instance is lost. */
+/** The body of an answer. Its reads fail when its instance is lost, and their failures count. */
 final class WatchedStream extends FilterInputStream {
 
   private final Attempt attempt;
@@ -24,8 +24,13 @@ final class WatchedStream extends FilterInputStream {
 
   @Override
   public int read() throws IOException {
-    if (in.available() > 0) {
-      return in.read();
+    try {
+      if (in.available() > 0) {
+        return in.read();
+      }
+    } catch (IOException | RuntimeException e) {
+      attempt.bodyFailures().accept(e);
+      throw e;
     }
     byte[] one = new byte[1];
     return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
@@ -39,10 +44,17 @@ final class WatchedStream extends FilterInputStream {
       count = in.read(buffer, offset, length);
     } catch (IOException | RuntimeException e) {
       throwIfLost(interruption);
+      attempt.bodyFailures().accept(e);
       throw e;
     }
     throwIfLost(interruption); // a closed stream may look like the end of the answer
     return count;
+  }
+
+  @Override
+  public void close() throws IOException {
+    attempt.call().endBody();
+    in.close();
   }
 
   private static boolean isOfTheJdk(Object part) {

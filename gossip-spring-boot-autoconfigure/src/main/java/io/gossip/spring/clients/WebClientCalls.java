@@ -94,13 +94,16 @@ public final class WebClientCalls extends SpringCloudProxies {
 
   private static ClientResponse watchBody(ClientResponse response, @Nullable Attempt attempt) {
     if (attempt == null
-        || attempt.rules().lost() == null
+        || !attempt.watchesBody()
         || !response.getClass().getSimpleName().equals("DefaultClientResponse")) {
       return response;
     }
     return response
         .mutate()
-        .body(body -> body.takeUntilOther(ReactiveAttempts.whenLost(attempt, lost -> lost)))
+        .body(
+            body ->
+                body.doOnError(attempt.bodyFailures())
+                    .takeUntilOther(ReactiveAttempts.whenLost(attempt, lost -> lost)))
         .build();
   }
 

@@ -61,7 +61,8 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     if (instance == null || instance.getHost() == null) {
       return;
     }
-    Attempt attempt = new Attempt(calls, calls.begin(identities.callee(instance), request), rules);
+    Call call = calls.begin(identities.callee(instance), request);
+    Attempt attempt = new Attempt(calls, call, rules, thrown -> bodyFailed(call, thrown));
     Map<String, Object> attributes = attributes(request);
     Attempts attempts = Attempts.of(attributes);
     if (attempts != null) {
@@ -92,6 +93,12 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     } else {
       Throwable thrown = completion.getThrowable();
       calls.end(call, end(thrown, call.callee()), CallFailure.describe(thrown));
+    }
+  }
+
+  private void bodyFailed(Call call, Throwable thrown) {
+    if (CallFailure.of(thrown) == CallFailure.BROKEN && !Thread.currentThread().isInterrupted()) {
+      calls.breakBody(call, "the answer broke off (" + CallFailure.describe(thrown) + ")");
     }
   }
 

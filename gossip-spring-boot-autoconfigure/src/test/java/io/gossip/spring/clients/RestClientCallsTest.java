@@ -71,7 +71,11 @@ class RestClientCallsTest {
           (request, body, execution) -> {
             Objects.requireNonNull(BlockingAttempts.current())
                 .began(
-                    new Attempt(stock, stock.begin(callee, request), new AttemptRules(true, lost)));
+                    new Attempt(
+                        stock,
+                        stock.begin(callee, request),
+                        new AttemptRules(true, lost),
+                        failure -> {}));
             while (!Thread.currentThread().isInterrupted()) {
               LockSupport.park();
             }

@@ -40,13 +40,25 @@ import reactor.core.publisher.Flux;
  */
 final class Fleet {
 
-  /** What an instance does with a call: it ends like this after this time. */
-  record Reply(Call.End end, double millis) {
+  /**
+   * What an instance does with a call: it ends like this after this time.
+   *
+   * @param breakMillis how much later the body breaks off; negative if it does not
+   */
+  record Reply(Call.End end, double millis, double breakMillis) {
     static final Reply QUICK = new Reply(Call.End.ANSWERED, 10);
     static final Reply ERROR = new Reply(Call.End.FAILED, 2);
     static final Reply NOT_FOUND = new Reply(Call.End.REJECTED, 2);
     static final Reply REFUSAL = new Reply(Call.End.REFUSED, 0.1);
     static final Reply NONE = after(1e9);
+
+    Reply(Call.End end, double millis) {
+      this(end, millis, -1);
+    }
+
+    static Reply breakingAfter(double millis) {
+      return new Reply(Call.End.ANSWERED, 5, millis);
+    }
 
     static Reply after(double millis) {
       return new Reply(Call.End.ANSWERED, millis);
@@ -246,6 +258,14 @@ final class Fleet {
           then.run();
         };
     events.add(new Event(elapsed + (long) (reply.millis * 1e6), ending));
+    if (reply.breakMillis >= 0) {
+      Runnable breaking =
+          () -> {
+            failed++;
+            service.breakBody(call, "broke off");
+          };
+      events.add(new Event(elapsed + (long) ((reply.millis + reply.breakMillis) * 1e6), breaking));
+    }
   }
 
   private void observe(Order order, Server server) {

@@ -36,6 +36,7 @@ class HealthyFleetTest {
     ERRORS,
     TIME_OUTS,
     NOT_FOUND,
+    BROKEN_BODIES,
     ALL;
 
     Reply reply(SplittableRandom random) {
@@ -50,6 +51,8 @@ class HealthyFleetTest {
         case ERRORS -> draw < 0.01 ? Reply.ERROR : Reply.QUICK;
         case TIME_OUTS -> draw < 0.01 ? new Reply(Call.End.BROKEN, 2000) : Reply.QUICK;
         case NOT_FOUND -> draw < 0.4 ? Reply.NOT_FOUND : Reply.QUICK;
+        case BROKEN_BODIES ->
+            draw < 0.02 ? Reply.breakingAfter(draw < 0.01 ? 1 : 30_000) : Reply.QUICK;
         case ALL -> List.of(values()).get(random.nextInt(values().length - 1)).reply(random);
       };
     }
