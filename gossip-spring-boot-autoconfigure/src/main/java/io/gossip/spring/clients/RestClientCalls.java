@@ -58,7 +58,7 @@ public final class RestClientCalls extends SpringCloudProxies {
         if (attempts.wasInterrupted()) {
           throwIfUnreadable(response, attempts);
         }
-        return WatchedResponse.of(response, attempts.last());
+        return WatchedResponse.of(response, request.getMethod(), attempts.last());
       }
     };
   }

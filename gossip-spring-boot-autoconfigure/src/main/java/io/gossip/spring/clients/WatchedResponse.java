@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpResponse;
 
@@ -11,10 +12,15 @@ import org.springframework.http.client.ClientHttpResponse;
 final class WatchedResponse implements ClientHttpResponse {
 
   private final ClientHttpResponse response;
+  private final HttpMethod method;
   private final Attempt attempt;
 
-  private WatchedResponse(ClientHttpResponse response, Attempt attempt) {
+  /** It counts the bytes, so it is kept for an application that asks for the body again. */
+  private @Nullable InputStream checked;
+
+  private WatchedResponse(ClientHttpResponse response, HttpMethod method, Attempt attempt) {
     this.response = response;
+    this.method = method;
     this.attempt = attempt;
   }
 
@@ -22,21 +28,22 @@ final class WatchedResponse implements ClientHttpResponse {
    * Returns the answer itself unless it is of Spring's hidden classes, to which no application can
    * cast.
    */
-  static ClientHttpResponse of(ClientHttpResponse response, @Nullable Attempt attempt) {
+  static ClientHttpResponse of(
+      ClientHttpResponse response, HttpMethod method, @Nullable Attempt attempt) {
     return attempt != null
             && attempt.watchesBody()
             && response
                 .getClass()
                 .getPackageName()
                 .equals(ClientHttpResponse.class.getPackageName())
-        ? new WatchedResponse(response, attempt)
+        ? new WatchedResponse(response, method, attempt)
         : response;
   }
 
   @Override
   public InputStream getBody() throws IOException {
     try {
-      return new WatchedStream(response.getBody(), response, attempt);
+      return new WatchedStream(checked(response.getBody()), response, attempt);
     } catch (IOException | RuntimeException e) { // some clients wait here for the first bytes
       attempt.bodyFailures().accept(e);
       throw e;
@@ -62,5 +69,21 @@ final class WatchedResponse implements ClientHttpResponse {
   public void close() {
     attempt.call().endBody();
     response.close();
+  }
+
+  private InputStream checked(InputStream body) throws IOException {
+    if (checked == null && ShortBodyCheck.isNeeded(body)) {
+      checked =
+          ShortBodyCheck.of(body, method.name(), getStatusCode().value(), contentLength(), attempt);
+    }
+    return checked == null ? body : checked;
+  }
+
+  private long contentLength() {
+    try {
+      return getHeaders().getContentLength();
+    } catch (NumberFormatException e) {
+      return -1;
+    }
   }
 }
