@@ -71,6 +71,19 @@ class ZooKeeperTest {
     }
   }
 
+  @Test
+  void aMembersUriHasThePathOfItsEntry() {
+    String spec = PREFIX + "discovery.uri-spec={scheme}://{address}:{port}/api";
+    try (ApplicationProcess mail = movers.start(mover, "mail", spec)) {
+      awaitKnown(mail);
+
+      desk.awaitThat(
+          () ->
+              assertThat(desk.get("/instances/mail"))
+                  .contains(":" + mail.ports().http() + "/api ", "weight=1")); // a member
+    }
+  }
+
   /** Waits until the desk's view of the cluster has these instances as UP. */
   private static void awaitKnown(ApplicationProcess... members) {
     desk.awaitStarted();

@@ -28,6 +28,7 @@ import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ObjectUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Answers the calls to a {@link ListedMember}. Address and metadata are those of the member; the
@@ -144,7 +145,7 @@ final class ListedMemberProxy implements InvocationHandler {
       case "getPort" -> changes.getOrDefault("Port", member.getPort());
       case "isSecure" -> isSecure();
       case "getScheme" -> isSecure() ? "https" : "http";
-      case "getUri" -> changes.size() == 1 ? member.getUri() : uri((ServiceInstance) proxy);
+      case "getUri" -> changes.size() == 1 ? unchangedUri() : uri((ServiceInstance) proxy);
       case "getMetadata" -> changes.get("Metadata");
       case "hashCode" -> member.hashCode();
       case "toString" -> member.toString();
@@ -171,6 +172,18 @@ final class ListedMemberProxy implements InvocationHandler {
 
   private boolean isSecure() {
     return (Boolean) changes.getOrDefault("Secure", member.isSecure());
+  }
+
+  /** An entry's URI may say more than its address, as with ZooKeeper's {@code uri-spec}. */
+  private URI unchangedUri() {
+    URI listed = entry.getUri();
+    boolean saysMore =
+        listed != null
+            && (StringUtils.hasLength(listed.getRawPath())
+                || (listed.getPort() > 0
+                    && entry.getPort() > 0
+                    && listed.getPort() != entry.getPort()));
+    return saysMore ? listed : member.getUri();
   }
 
   private static URI uri(ServiceInstance changed) {
