@@ -130,6 +130,12 @@ public class Mover {
           .invoke(manager, Map.of(key, value));
     }
 
+    @GetMapping("/leave-eureka")
+    void leaveEureka() throws Exception {
+      Object client = context.getBean("eurekaClient");
+      client.getClass().getMethod("shutdown").invoke(client);
+    }
+
     @GetMapping("/refresh")
     void refresh() {
       context.getBean(ContextRefresher.class).refresh();

@@ -86,6 +86,17 @@ class ConsulTest {
   }
 
   @Test
+  void soDoesOneThatHasNoServiceRegistry() {
+    String off = "spring.cloud.consul.service-registry.enabled";
+    try (ApplicationProcess copy = movers.start(mover, "copy", "--" + off + "=false")) {
+      awaitCalls(copy.awaitStarted(), "desk", desk.awaitStarted());
+
+      assertThat(copy.output()).contains("offers no service in the cluster, because " + off);
+      assertThat(desk.get("/instances/copy")).isEmpty();
+    }
+  }
+
+  @Test
   void nameMetadataHealthAndMaintenanceAreAsInConsul() {
     try (ApplicationProcess books =
         movers.start(

@@ -178,6 +178,8 @@ class EurekaTest {
       awaitNoInstance(desk, "books");
       books.get("/readiness/ACCEPTING_TRAFFIC");
       awaitCalls(desk, "books", books);
+      books.get("/leave-eureka");
+      awaitNoInstance(desk, "books");
       assertThat(books.warnings()).noneMatch(line -> line.contains("Could not"));
     }
   }

@@ -1,11 +1,13 @@
 package io.gossip.spring.registry;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -121,6 +123,19 @@ public final class EurekaInstance {
     return known;
   }
 
+  /** Returns whether the application has shut the client down, which has removed the entry. */
+  boolean hasLeft() {
+    if (!status().name().equals("DOWN")) { // as after a refresh, which replaces the client
+      return false;
+    }
+    Field isShutdown =
+        ReflectionUtils.findField(client().getClass(), "isShutdown", AtomicBoolean.class);
+    return isShutdown != null
+        && isShutdown.trySetAccessible()
+        && ReflectionUtils.getField(isShutdown, client()) instanceof AtomicBoolean flag
+        && flag.get();
+  }
+
   boolean hasHealthCheck() {
     return healthCheck() != null;
   }
@@ -189,6 +204,12 @@ public final class EurekaInstance {
             .reflection()
             .registerTypeIfPresent(loader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
       }
+      hints
+          .reflection()
+          .registerTypeIfPresent(
+              loader,
+              "com.netflix.discovery.DiscoveryClient",
+              MemberCategory.ACCESS_DECLARED_FIELDS);
     }
   }
 }

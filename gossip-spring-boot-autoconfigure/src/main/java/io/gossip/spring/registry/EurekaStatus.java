@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps calls away from the application while Eureka does: its health check fails, its own code has
- * set a status, or an operator has set one at the server. Thread-safe.
+ * set a status or shut the client down, or an operator has set one at the server. Thread-safe.
  */
 public final class EurekaStatus {
 
@@ -91,7 +91,9 @@ public final class EurekaStatus {
         return;
       }
       String heldBackAs = atServer == null ? null : atServer.heldBackAs();
-      if (atServer != null && atServer.isForcedUpAgainst(followed.ownEntry())) {
+      if (followed.hasLeft()) {
+        set("DOWN", "Eureka's client was shut down, and has the status ");
+      } else if (atServer != null && atServer.isForcedUpAgainst(followed.ownEntry())) {
         set("UP", "");
       } else if (heldBackAs != null) {
         set(heldBackAs, "at Eureka's server it has the status ");

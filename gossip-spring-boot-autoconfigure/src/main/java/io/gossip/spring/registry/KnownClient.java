@@ -16,8 +16,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 enum KnownClient {
   EUREKA("eurekaServiceRegistry", "eureka.instance.") {
     @Override
-    String registerProperty() {
-      return "eureka.client.register-with-eureka";
+    List<String> registerProperties() {
+      return List.of("eureka.client.register-with-eureka");
     }
 
     /** Callers look up the virtual host names, not {@code appname}. */
@@ -39,6 +39,15 @@ enum KnownClient {
   },
 
   CONSUL("consulServiceRegistry", "spring.cloud.consul.discovery.") {
+    @Override
+    List<String> registerProperties() {
+      return List.of(
+          prefix + "register",
+          "spring.cloud.consul.service-registry.enabled",
+          "spring.cloud.consul.service-registry.auto-registration.enabled",
+          "spring.cloud.service-registry.enabled");
+    }
+
     @Override
     String serviceName(Binder properties, String application) {
       String name = text(properties, "service-name");
@@ -90,8 +99,8 @@ enum KnownClient {
 
   NACOS("nacosServiceRegistry", "spring.cloud.nacos.discovery.") {
     @Override
-    String registerProperty() {
-      return prefix + "register-enabled";
+    List<String> registerProperties() {
+      return List.of(prefix + "register-enabled");
     }
 
     @Override
@@ -131,13 +140,26 @@ enum KnownClient {
     this.prefix = prefix;
   }
 
-  /** Returns the property that is {@code false} if the client only looks others up. */
-  String registerProperty() {
-    return prefix + "register";
+  /** Returns the properties of which one is {@code false} if the client only looks others up. */
+  List<String> registerProperties() {
+    return List.of(prefix + "register");
   }
 
-  boolean registers(Binder properties) {
-    return properties.bind(registerProperty(), Boolean.class).orElse(true);
+  /** Returns the first of these that is {@code false}, if any. */
+  final @Nullable String whyNotRegistered(Binder properties) {
+    return registerProperties().stream()
+        .filter(each -> !properties.bind(each, Boolean.class).orElse(true))
+        .findFirst()
+        .orElse(null);
+  }
+
+  final boolean registers(Binder properties) {
+    return whyNotRegistered(properties) == null;
+  }
+
+  /** Some of these properties remove the client's {@code ServiceRegistry}. */
+  final boolean isEnabled(BeanFactory beans, Binder properties) {
+    return beans.containsBean(bean) || (looksUp(beans) && !registers(properties));
   }
 
   /** Returns the name by which the registry's callers call the application. */

@@ -48,7 +48,9 @@ public final class RegistrySettings implements InitializingBean {
   /** Reads the properties of the clients that are enabled among these beans. */
   public RegistrySettings(BeanFactory beans, Environment environment) {
     this.clients =
-        Arrays.stream(KnownClient.values()).filter(each -> beans.containsBean(each.bean)).toList();
+        Arrays.stream(KnownClient.values())
+            .filter(each -> each.isEnabled(beans, Binder.get(environment)))
+            .toList();
     this.selecting =
         Arrays.stream(KnownClient.values())
             .filter(each -> each.selects() && each.looksUp(beans))
@@ -201,7 +203,7 @@ public final class RegistrySettings implements InitializingBean {
       return isHiddenFromEureka() ? DISCOVERY + " is false" : null;
     }
     if (clients.stream().noneMatch(client -> client.registers(properties()))) {
-      return clients.get(0).registerProperty() + " is false";
+      return clients.get(0).whyNotRegistered(properties()) + " is false";
     }
     String name = serviceId();
     // Under its own name it would get calls that the other registry keeps away from it.

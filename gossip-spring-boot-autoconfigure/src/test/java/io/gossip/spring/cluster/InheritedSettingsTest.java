@@ -163,6 +163,7 @@ class InheritedSettingsTest {
   @CsvSource({
     "eurekaServiceRegistry, eureka.client.register-with-eureka",
     "consulServiceRegistry, spring.cloud.consul.discovery.register",
+    "consulServiceRegistry, spring.cloud.consul.service-registry.auto-registration.enabled",
     "zookeeperServiceRegistry, spring.cloud.zookeeper.discovery.register",
     "nacosServiceRegistry, spring.cloud.nacos.discovery.register-enabled"
   })
