@@ -75,7 +75,8 @@ public final class Call {
     hasBodyEnded = true;
   }
 
-  boolean hasBodyEnded() {
+  /** Returns whether the body has ended, is closed, or has broken. */
+  public boolean hasBodyEnded() {
     return hasBodyEnded;
   }
 

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 
 /**
  * Reports a body that ends before its {@code Content-Length}. Other clients throw then, but {@code
@@ -30,9 +31,23 @@ final class ShortBodyCheck extends FilterInputStream {
 
   /** Returns the stream itself if the answer has no body, whatever length it names. */
   static InputStream of(InputStream body, String method, int status, long length, Attempt attempt) {
-    return length <= 0 || method.equals("HEAD") || status == NO_CONTENT || status == NOT_MODIFIED
-        ? body
-        : new ShortBodyCheck(body, length, attempt);
+    return length > 0 && hasBody(method, status) ? new ShortBodyCheck(body, length, attempt) : body;
+  }
+
+  static boolean hasBody(String method, int status) {
+    return !method.equals("HEAD") && status != NO_CONTENT && status != NOT_MODIFIED;
+  }
+
+  /** Reads what the application has left, as when its parser has stopped at an error. */
+  void readRest() {
+    if (missing <= 0 || attempt.call().hasBodyEnded()) {
+      return;
+    }
+    try (InputStream rest = this) {
+      rest.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      attempt.bodyFailures().accept(e);
+    }
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.gossip.spring.clients;
 
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +69,17 @@ final class WatchedResponse implements ClientHttpResponse {
 
   @Override
   public void close() {
-    attempt.call().endBody();
-    response.close();
+    try {
+      if (checked instanceof ShortBodyCheck body) {
+        body.readRest(); // Spring's response would read it too
+      }
+      response.close();
+    } catch (RuntimeException e) { // Reactor Netty's, while the rest is read
+      attempt.bodyFailures().accept(e);
+      throw e;
+    } finally {
+      attempt.call().endBody();
+    }
   }
 
   private InputStream checked(InputStream body) throws IOException {
@@ -76,7 +87,16 @@ final class WatchedResponse implements ClientHttpResponse {
       checked =
           ShortBodyCheck.of(body, method.name(), getStatusCode().value(), contentLength(), attempt);
     }
+    if (body instanceof ByteArrayInputStream buffered && isShort(buffered)) {
+      attempt.bodyFailures().accept(new EOFException());
+    }
     return checked == null ? body : checked;
+  }
+
+  private boolean isShort(ByteArrayInputStream buffered) throws IOException {
+    return buffered.available() < contentLength()
+        && !getHeaders().containsHeader(HttpHeaders.CONTENT_ENCODING)
+        && ShortBodyCheck.hasBody(method.name(), getStatusCode().value());
   }
 
   private long contentLength() {

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.client.BufferingClientHttpRequestFactory;
+import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 
@@ -59,6 +61,19 @@ record ShortBodyCheckTest(String method, int status, String body, boolean isBrok
   }
 
   @Test
+  void soIsOneThatIsBuffered() throws IOException {
+    assertThat(
+            isReportedIfNotRead(
+                new BufferingClientHttpRequestFactory(new SimpleClientHttpRequestFactory())))
+        .isEqualTo(isBroken);
+  }
+
+  @Test
+  void soIsOneThatIsClosedBeforeItsEnd() throws IOException {
+    assertThat(isReportedIfNotRead(new SimpleClientHttpRequestFactory())).isEqualTo(isBroken);
+  }
+
+  @Test
   void soIsFeigns() throws IOException {
     List<Throwable> failures = new ArrayList<>();
     try (ServerSocket server = answerOnce();
@@ -67,6 +82,18 @@ record ShortBodyCheckTest(String method, int status, String body, boolean isBrok
       assertThat(response.body().asInputStream()).hasContent(body);
     }
     assertThat(!failures.isEmpty()).isEqualTo(isBroken);
+  }
+
+  private boolean isReportedIfNotRead(ClientHttpRequestFactory client) throws IOException {
+    List<Throwable> failures = new ArrayList<>();
+    HttpMethod verb = HttpMethod.valueOf(method);
+    try (ServerSocket server = answerOnce();
+        ClientHttpResponse response =
+            WatchedResponse.of(
+                client.createRequest(uri(server), verb).execute(), verb, attempt(failures))) {
+      assertThat(response.getBody()).isNotNull();
+    }
+    return !failures.isEmpty();
   }
 
   @SuppressWarnings("deprecation") // Spring Cloud's default, in its oldest supported version
