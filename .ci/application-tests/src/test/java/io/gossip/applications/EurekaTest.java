@@ -179,6 +179,8 @@ class EurekaTest {
       books.get("/readiness/ACCEPTING_TRAFFIC");
       awaitCalls(desk, "books", books);
       books.get("/leave-eureka");
+      books.awaitLine("Unless a new one starts"); // as it would after a refresh of this bean
+      assertThat(desk.get("/instances/books")).isNotEmpty();
       awaitNoInstance(desk, "books");
       assertThat(books.warnings()).noneMatch(line -> line.contains("Could not"));
     }

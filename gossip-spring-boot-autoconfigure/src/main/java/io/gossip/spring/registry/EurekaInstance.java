@@ -123,7 +123,7 @@ public final class EurekaInstance {
     return known;
   }
 
-  /** Returns whether the application has shut the client down, which has removed the entry. */
+  /** Returns whether the client was shut down, which has removed the entry. */
   boolean hasLeft() {
     if (!status().name().equals("DOWN")) { // as after a refresh, which replaces the client
       return false;

@@ -19,6 +19,11 @@ public final class EurekaStatus {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
+  /**
+   * A refresh of Eureka's client shuts it down too, and the next one first fetches the registry.
+   */
+  private static final Duration REPLACEMENT = Duration.ofSeconds(15);
+
   private final LocalService service;
   private final GossipProperties.Status properties;
   private final EurekaServerView server;
@@ -34,6 +39,7 @@ public final class EurekaStatus {
   // Only for the background thread.
   private String health = "UP";
   private long checked;
+  private @Nullable Long shutDownAt;
   private boolean hasWarned;
   private boolean hasLeftInitialStatus;
 
@@ -86,14 +92,17 @@ public final class EurekaStatus {
       return;
     }
     try {
+      if (followed.hasLeft()) {
+        followShutdown();
+        return;
+      }
+      shutDownAt = null;
       EurekaEntry atServer = server.update(followed);
       if (server.awaitsFirstAnswer()) {
         return;
       }
       String heldBackAs = atServer == null ? null : atServer.heldBackAs();
-      if (followed.hasLeft()) {
-        set("DOWN", "Eureka's client was shut down, and has the status ");
-      } else if (atServer != null && atServer.isForcedUpAgainst(followed.ownEntry())) {
+      if (atServer != null && atServer.isForcedUpAgainst(followed.ownEntry())) {
         set("UP", "");
       } else if (heldBackAs != null) {
         set(heldBackAs, "at Eureka's server it has the status ");
@@ -122,6 +131,19 @@ public final class EurekaStatus {
       if (!background.isRunning()) {
         server.stop(); // this task may have started it again during the stop
       }
+    }
+  }
+
+  private void followShutdown() {
+    long now = System.nanoTime();
+    if (shutDownAt == null) {
+      shutDownAt = now;
+      log.info(
+          "Eureka's client was shut down. Unless a new one starts within {} s, service {} gets no more calls",
+          REPLACEMENT.toSeconds(),
+          service.record().serviceId());
+    } else if (now - shutDownAt >= REPLACEMENT.toNanos()) {
+      set("DOWN", "Eureka's client was shut down, and has the status ");
     }
   }
 
