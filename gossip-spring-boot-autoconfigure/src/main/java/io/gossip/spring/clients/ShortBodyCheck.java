@@ -7,8 +7,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * Reports a body that ends before its {@code Content-Length}. Other clients throw then, but {@code
- * HttpURLConnection} sees an ordinary end, and so does the reader of this stream.
+ * Reports a body that ends before its {@code Content-Length}. Other clients throw then, but Java
+ * 17's {@code HttpURLConnection} sees an ordinary end, and so does the reader of this stream.
  */
 final class ShortBodyCheck extends FilterInputStream {
 

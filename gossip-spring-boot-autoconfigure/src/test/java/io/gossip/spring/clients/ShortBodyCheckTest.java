@@ -13,6 +13,7 @@ import io.gossip.spring.calls.ServiceCalls;
 import io.gossip.spring.service.Members;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -46,54 +47,69 @@ record ShortBodyCheckTest(String method, int status, String body, boolean isBrok
 
   @Test
   void aRestTemplatesBodyIsReadAsBeforeAndReportedIfItIsShort() throws IOException {
-    List<Throwable> failures = new ArrayList<>();
-    HttpMethod verb = HttpMethod.valueOf(method);
-    try (ServerSocket server = answerOnce();
-        ClientHttpResponse response =
-            WatchedResponse.of(
-                new SimpleClientHttpRequestFactory().createRequest(uri(server), verb).execute(),
-                verb,
-                attempt(failures))) {
-      String first = new String(response.getBody().readNBytes(1), US_ASCII);
-      assertThat(first + new String(response.getBody().readAllBytes(), US_ASCII)).isEqualTo(body);
-    }
-    assertThat(!failures.isEmpty()).isEqualTo(isBroken);
+    assertSameOutcomeAndReport(new SimpleClientHttpRequestFactory(), r -> text(r.getBody()));
   }
 
   @Test
   void soIsOneThatIsBuffered() throws IOException {
-    assertThat(
-            isReportedIfNotRead(
-                new BufferingClientHttpRequestFactory(new SimpleClientHttpRequestFactory())))
-        .isEqualTo(isBroken);
+    assertSameOutcomeAndReport(
+        new BufferingClientHttpRequestFactory(new SimpleClientHttpRequestFactory()),
+        response -> "bytes: " + response.getBody().available());
   }
 
   @Test
   void soIsOneThatIsClosedBeforeItsEnd() throws IOException {
-    assertThat(isReportedIfNotRead(new SimpleClientHttpRequestFactory())).isEqualTo(isBroken);
+    assertSameOutcomeAndReport(
+        new SimpleClientHttpRequestFactory(),
+        response -> "can be marked: " + response.getBody().markSupported());
   }
 
   @Test
   void soIsFeigns() throws IOException {
+    Reading<Response> reading = response -> text(response.body().asInputStream());
     List<Throwable> failures = new ArrayList<>();
-    try (ServerSocket server = answerOnce();
-        Response response =
-            (Response) WatchedFeignBody.addTo(callWithFeign(uri(server)), attempt(failures))) {
-      assertThat(response.body().asInputStream()).hasContent(body);
+    try (ServerSocket first = answerOnce();
+        ServerSocket second = answerOnce();
+        Response plain = callWithFeign(uri(first));
+        Response watched =
+            (Response) WatchedFeignBody.addTo(callWithFeign(uri(second)), attempt(failures))) {
+      assertThat(reading.outcome(watched)).isEqualTo(reading.outcome(plain));
     }
     assertThat(!failures.isEmpty()).isEqualTo(isBroken);
   }
 
-  private boolean isReportedIfNotRead(ClientHttpRequestFactory client) throws IOException {
+  private void assertSameOutcomeAndReport(
+      ClientHttpRequestFactory client, Reading<ClientHttpResponse> reading) throws IOException {
     List<Throwable> failures = new ArrayList<>();
     HttpMethod verb = HttpMethod.valueOf(method);
-    try (ServerSocket server = answerOnce();
-        ClientHttpResponse response =
+    try (ServerSocket first = answerOnce();
+        ServerSocket second = answerOnce();
+        ClientHttpResponse plain = client.createRequest(uri(first), verb).execute();
+        ClientHttpResponse watched =
             WatchedResponse.of(
-                client.createRequest(uri(server), verb).execute(), verb, attempt(failures))) {
-      assertThat(response.getBody()).isNotNull();
+                client.createRequest(uri(second), verb).execute(), verb, attempt(failures))) {
+      assertThat(reading.outcome(watched)).isEqualTo(reading.outcome(plain));
     }
-    return !failures.isEmpty();
+    assertThat(!failures.isEmpty()).isEqualTo(isBroken);
+  }
+
+  private static String text(InputStream body) throws IOException {
+    return new String(body.readNBytes(1), US_ASCII) + new String(body.readAllBytes(), US_ASCII);
+  }
+
+  /** What an application does with an answer. */
+  private interface Reading<T> {
+
+    String read(T response) throws IOException;
+
+    /** Java 17 returns a short body as it is, and Java 25 throws. */
+    default String outcome(T response) {
+      try {
+        return read(response);
+      } catch (IOException e) {
+        return e.toString();
+      }
+    }
   }
 
   @SuppressWarnings("deprecation") // Spring Cloud's default, in its oldest supported version
