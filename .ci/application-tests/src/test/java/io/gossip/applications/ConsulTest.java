@@ -105,6 +105,7 @@ class ConsulTest {
             DISCOVERY + "service-name=books-svc",
             DISCOVERY + "instance-id=books-1",
             DISCOVERY + "instance-zone=north",
+            Movers.LOG_OVERRIDES,
             DISCOVERY + "metadata.track=canary")) {
       books.awaitStarted().awaitLine("Service books-svc is announced as UP");
       awaitCalls(desk.awaitStarted(), "books-svc", books);
@@ -116,6 +117,11 @@ class ConsulTest {
       books.get("/health/DOWN");
       awaitNoInstance(desk, "books-svc");
       books.get("/health/UP");
+      awaitCalls(desk, "books-svc", books);
+
+      Movers.setAtEndpoint(books, "OUT_OF_SERVICE");
+      awaitNoInstance(desk, "books-svc");
+      put("maintenance/books-1?enable=false");
       awaitCalls(desk, "books-svc", books);
 
       put("maintenance/books-1?enable=true");

@@ -270,6 +270,24 @@ class EurekaTest {
   }
 
   @Test
+  void aStatusFromTheEndpointEndsWhenAnOperatorSetsAnotherAtTheServer() {
+    try (ApplicationProcess blue =
+        movers.start(mover, "blue", "--eureka.instance.instance-id=blue-1", Movers.LOG_OVERRIDES)) {
+      awaitCalls(desk, "blue", blue.awaitStarted());
+      put("BLUE/blue-1/metadata?is=registered");
+
+      Movers.setAtEndpoint(blue, "OUT_OF_SERVICE");
+      awaitNoInstance(desk, "blue");
+      setAtServer("BLUE/blue-1", "UP");
+      awaitCalls(desk, "blue", blue);
+
+      Movers.setAtEndpoint(blue, "UP");
+      setAtServer("BLUE/blue-1", "OUT_OF_SERVICE");
+      awaitNoInstance(desk, "blue");
+    }
+  }
+
+  @Test
   void anInstanceThatWasSetDownIsNeverUpAfterACrashThoughItFetchesNoRegistry() {
     String[] settings = {
       "--eureka.instance.instance-id=old-1", "--eureka.client.fetch-registry=false"

@@ -2,6 +2,8 @@ package io.gossip.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +20,10 @@ final class Movers implements AutoCloseable {
   private final List<ApplicationProcess> started = new ArrayList<>();
 
   /** Creates the group, whose applications all get these arguments. */
+  /** For {@link #setAtEndpoint}. */
+  static final String LOG_OVERRIDES =
+      "--logging.level.io.gossip.spring.registry.SharedOverride=debug";
+
   Movers(String... arguments) {
     common.addAll(List.of(arguments));
     common.add("--gossip.seeds=" + Ports.HOST + ":" + seed.gossip());
@@ -26,6 +32,16 @@ final class Movers implements AutoCloseable {
   }
 
   /** Returns a pom with Spring MVC, the starter, and then these dependencies. */
+  /** Sets a status as an operator does, at Spring Cloud's endpoint. */
+  static void setAtEndpoint(ApplicationProcess instance, String status) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(instance.url("/actuator/serviceregistry")))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString("{\"status\": \"" + status + "\"}"));
+    assertThat(instance.send(request).statusCode()).isEqualTo(200);
+    instance.awaitLine("The other registry has the status " + status + " too");
+  }
+
   static Pom pom(String... more) {
     return Pom.of(Pom.boot("webmvc"), Pom.boot("restclient"), Pom.boot("actuator"), Pom.STARTER)
         .with(more);

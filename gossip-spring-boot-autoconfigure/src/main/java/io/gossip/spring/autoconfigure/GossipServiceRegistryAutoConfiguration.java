@@ -87,6 +87,7 @@ public final class GossipServiceRegistryAutoConfiguration {
     EurekaStatus eureka = new EurekaStatus(service, properties.status(), server);
     return new OtherRegistrations(
         context,
+        service,
         settings,
         new Inheritance(service, settings, context.getEnvironment(), server),
         eureka,
@@ -109,8 +110,8 @@ public final class GossipServiceRegistryAutoConfiguration {
     static EveryRegistryEndpoints gossipEveryRegistryEndpoints(
         ObjectProvider<ServiceRegistry<?>> registries,
         ObjectProvider<GossipServiceRegistry> ours,
-        ObjectProvider<LocalService> service) {
-      return new EveryRegistryEndpoints(registries, ours, service);
+        ObjectProvider<OtherRegistrations> others) {
+      return new EveryRegistryEndpoints(registries, ours, others);
     }
   }
 }

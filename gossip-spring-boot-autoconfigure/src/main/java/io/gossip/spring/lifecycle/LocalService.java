@@ -68,6 +68,7 @@ public final class LocalService {
   private @Nullable String refusal;
   private String healthCause = "";
   private String overrideCause = "";
+  private String overriddenThrough = "";
   private boolean isLate;
   private InheritedValues inherited = InheritedValues.NONE;
   private ServiceStatus elsewhere = ServiceStatus.UP;
@@ -320,6 +321,7 @@ public final class LocalService {
     change(
         () -> {
           override = wanted;
+          overriddenThrough = through;
           overrideCause =
               "set by an operator through "
                   + through
@@ -329,6 +331,20 @@ public final class LocalService {
         });
   }
 
+  /** Returns whether the operator's status that is in force was set in this way. */
+  public synchronized boolean isOverriddenThrough(String through) {
+    return override != null && overriddenThrough.equals(through);
+  }
+
+  /** Ends the operator's status if it was set in this way, and returns whether it was. */
+  public synchronized boolean cancelOverrideThrough(String through) {
+    boolean isMeant = isOverriddenThrough(through);
+    if (isMeant) {
+      change(() -> override = null);
+    }
+    return isMeant;
+  }
+
   /** Sets {@code OUT_OF_SERVICE} for Spring Cloud's pause, unless an operator keeps calls away. */
   void pause() {
     change(
@@ -336,13 +352,14 @@ public final class LocalService {
           if (override == null || override == ServiceStatus.UP) {
             override = ServiceStatus.OUT_OF_SERVICE;
             overrideCause = PAUSED;
+            overriddenThrough = PAUSED;
           }
         });
   }
 
   /** Ends a pause. A status that an operator has set since then stays. */
   void resume() {
-    change(() -> override = overrideCause.equals(PAUSED) ? null : override);
+    cancelOverrideThrough(PAUSED);
   }
 
   /** Returns whether an operator can set this status. Other registries have further ones. */

@@ -71,6 +71,13 @@ public final class EurekaStatus {
     return followed != null && properties.healthGroup() == null && followed.hasHealthCheck();
   }
 
+  /** Returns the status that the server has now; {@code null} if it has no entry. */
+  @Nullable String askServer() {
+    EurekaInstance followed = instance;
+    EurekaEntry entry = followed == null ? null : followed.askServer();
+    return entry == null ? null : entry.status();
+  }
+
   void readiness(boolean accepts) {
     accepting = accepts || !properties.readiness();
     background.soon(() -> read(true));

@@ -16,13 +16,15 @@ import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistry
 final class EveryRegistryEndpoint extends ServiceRegistryEndpoint {
 
   private final ServiceRegistryEndpoint other;
-  private final LocalService service;
+  private final OtherRegistrations registrations;
 
   EveryRegistryEndpoint(
-      ServiceRegistryEndpoint other, GossipServiceRegistry registry, LocalService service) {
+      ServiceRegistryEndpoint other,
+      GossipServiceRegistry registry,
+      OtherRegistrations registrations) {
     super(registry);
     this.other = other;
-    this.service = service;
+    this.registrations = registrations;
   }
 
   @Override
@@ -35,7 +37,7 @@ final class EveryRegistryEndpoint extends ServiceRegistryEndpoint {
   public WebEndpointResponse<?> setStatus(String status) {
     WebEndpointResponse<?> answer = other.setStatus(status);
     if (answer.getStatus() < 400 && LocalService.isStatus(status)) {
-      service.override(status, "its endpoint serviceregistry");
+      registrations.statusWasSet(status);
     }
     return answer;
   }

@@ -1,6 +1,5 @@
 package io.gossip.spring.registry;
 
-import io.gossip.spring.lifecycle.LocalService;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -14,23 +13,23 @@ public final class EveryRegistryEndpoints implements BeanPostProcessor {
 
   private final ObjectProvider<ServiceRegistry<?>> registries;
   private final ObjectProvider<GossipServiceRegistry> ours;
-  private final ObjectProvider<LocalService> service;
+  private final ObjectProvider<OtherRegistrations> others;
 
   /** Creates the post-processor. The beans are looked up if there is such an endpoint. */
   public EveryRegistryEndpoints(
       ObjectProvider<ServiceRegistry<?>> registries,
       ObjectProvider<GossipServiceRegistry> ours,
-      ObjectProvider<LocalService> service) {
+      ObjectProvider<OtherRegistrations> others) {
     this.registries = registries;
     this.ours = ours;
-    this.service = service;
+    this.others = others;
   }
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
     return bean.getClass() == ServiceRegistryEndpoint.class && registries.stream().count() > 1
         ? new EveryRegistryEndpoint(
-            (ServiceRegistryEndpoint) bean, ours.getObject(), service.getObject())
+            (ServiceRegistryEndpoint) bean, ours.getObject(), others.getObject())
         : bean;
   }
 }

@@ -1,10 +1,12 @@
 package io.gossip.spring.registry;
 
+import io.gossip.spring.lifecycle.LocalService;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -37,6 +39,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   private final Inheritance inheritance;
   private final EurekaStatus eurekaStatus;
   private final RunnerWait runnerWait;
+  private final SharedOverride override;
   private final List<Registered> registered = new CopyOnWriteArrayList<>();
 
   /** The entries to restore, by their registrar. */
@@ -48,6 +51,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   /** Creates the registrations. The registries are looked up when there is something to change. */
   public OtherRegistrations(
       ListableBeanFactory beans,
+      LocalService service,
       RegistrySettings settings,
       Inheritance inheritance,
       EurekaStatus eurekaStatus,
@@ -57,6 +61,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
     this.inheritance = inheritance;
     this.eurekaStatus = eurekaStatus;
     this.runnerWait = runnerWait;
+    this.override = new SharedOverride(service, this::askForStatus);
   }
 
   @Override
@@ -90,6 +95,25 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   void announce() {
     isAnnounced = true;
     inherit();
+    override.start();
+  }
+
+  /** Sets a status in the cluster too, which an operator has set in another registry. */
+  void statusWasSet(String status) {
+    override.set(status);
+  }
+
+  private @Nullable String askForStatus() {
+    for (Registered each : registered) {
+      for (RegistryEntry entry : entries(each)) {
+        if (!isRefusing && entry.isWanted()) {
+          return EurekaInstance.of(each.registration) == null
+              ? entry.askForStatus()
+              : eurekaStatus.askServer();
+        }
+      }
+    }
+    return null;
   }
 
   private void inherit() {
@@ -152,6 +176,7 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   @Override
   public void destroy() {
     runnerWait.end();
+    override.stop();
     eurekaStatus.stop();
     inheritance.stop();
   }

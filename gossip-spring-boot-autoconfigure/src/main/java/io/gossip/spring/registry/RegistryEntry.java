@@ -1,5 +1,6 @@
 package io.gossip.spring.registry;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.AbstractAutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -36,6 +37,11 @@ final class RegistryEntry {
         : !(registrar instanceof Lifecycle lifecycle) || lifecycle.isRunning();
   }
 
+  /** Returns {@code null} if the registry's status is no plain text. */
+  @Nullable String askForStatus() {
+    return registry.<Object>getStatus(registration) instanceof String status ? status : null;
+  }
+
   /** Removes the entry. Registering it again would end a status that was set, so that is kept. */
   void withdraw() {
     restoreStatus = () -> {};
@@ -44,7 +50,7 @@ final class RegistryEntry {
       if (eureka != null) {
         Enum<?> status = eureka.status();
         restoreStatus = () -> eureka.setStatus(status);
-      } else if (OUT_OF_SERVICE.equals(registry.<Object>getStatus(registration))) {
+      } else if (OUT_OF_SERVICE.equals(askForStatus())) {
         restoreStatus = () -> registry.setStatus(registration, OUT_OF_SERVICE);
       }
     } finally {
