@@ -4,6 +4,7 @@ import io.gossip.spring.external.OtherClients;
 import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.ReactiveRegistry;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -12,7 +13,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import reactor.core.publisher.Flux;
-import reactor.core.scheduler.Schedulers;
+import reactor.core.publisher.Mono;
 
 /** The reactive form of {@link MergingDiscoveryClient}. */
 class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
@@ -57,8 +58,12 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
         .filter(MergingReactiveDiscoveryClient::isLocal)
         .concatMap(question)
         .collectList()
-        .publishOn(mayWait ? Schedulers.boundedElastic() : Schedulers.immediate())
-        .flatMapIterable(local -> addRegistries.apply(local, registries));
+        .flatMap(
+            local -> {
+              Callable<List<T>> all = () -> addRegistries.apply(local, registries);
+              return mayWait ? LookUpThreads.run(all) : Mono.fromCallable(all);
+            })
+        .flatMapIterable(Function.identity());
   }
 
   private static boolean isLocal(ReactiveDiscoveryClient client) {

@@ -2,6 +2,7 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.discovery.LookUpThreads;
 import io.gossip.spring.discovery.ReactiveLookUp;
 import io.gossip.spring.discovery.ServiceInstances;
 import java.util.List;
@@ -9,8 +10,6 @@ import java.util.function.UnaryOperator;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * The instances of one service that may be called, at the moment of the call.
@@ -45,8 +44,7 @@ record CallableList(
       return Flux.just(filter.apply(choice.list(now)));
     }
     if (instances.hasOthers()) {
-      return Mono.fromCallable(() -> filter.apply(choice.list(instances.askOtherRegistries(id))))
-          .subscribeOn(Schedulers.boundedElastic())
+      return LookUpThreads.run(() -> filter.apply(choice.list(instances.askOtherRegistries(id))))
           .flux();
     }
     choice.list(now);
