@@ -1,0 +1,214 @@
+package io.gossip.spring.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.spring.Cluster;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.restclient.RestClientCustomizer;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.web.client.support.RestClientHttpServiceGroupConfigurer;
+import org.springframework.web.reactive.function.client.support.WebClientHttpServiceGroupConfigurer;
+import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.registry.AbstractHttpServiceRegistrar;
+import org.springframework.web.service.registry.HttpServiceGroup.ClientType;
+import org.springframework.web.service.registry.HttpServiceProxyRegistry;
+import org.springframework.web.service.registry.ImportHttpServices;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import reactor.netty.DisposableServer;
+
+/** HTTP interfaces that call services and fixed hosts. A group's name begins with its client. */
+@Tag("slow")
+class HttpInterfacesTest {
+
+  private static final Cluster cluster = new Cluster();
+  private static final Servers servers = new Servers();
+  private static final AtomicInteger requests = new AtomicInteger();
+  private static DisposableServer instance;
+  private static String outside;
+  private static ConfigurableApplicationContext shop;
+
+  @BeforeAll
+  static void start() {
+    instance = servers.start("instance");
+    outside = "http://localhost:" + servers.start("outside").port();
+    shop =
+        cluster.plain(
+            Shop.class,
+            "shop",
+            "outside=" + outside,
+            "spring.http.serviceclient.rest-property.base-url=" + outside,
+            "spring.http.serviceclient.web-property.base-url=" + outside,
+            "spring.http.serviceclient.rest-lb.base-url=lb://rest",
+            "spring.http.serviceclient.web-lb.base-url=lb://web");
+    for (String service : List.of("rest", "web")) {
+      cluster.plain(service, Servers.offering(instance));
+      Cluster.awaitInstances(shop, service, 1);
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    servers.close();
+    cluster.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rest", "web"})
+  void aFixedHostIsCalledWhereverItsUrlStands(String client) {
+    assertThat(group(shop, client + "-property").who()).isEqualTo("outside");
+    assertThat(group(shop, client + "-code").who()).isEqualTo("outside");
+    assertThat(group(shop, client).whoIsOutside()).isEqualTo("outside");
+    assertThat(group(shop, client).whoIsAt(URI.create(outside + "/who"))).isEqualTo("outside");
+  }
+
+  @Test
+  void soItIsFromAnEventLoop() {
+    Later later = shop.getBean(Later.class);
+    URI url = URI.create(outside.replace("localhost", "127.0.0.1") + "/who");
+
+    assertThat(later.whoIsAt(url).subscribeOn(Schedulers.parallel()).block()).isEqualTo("outside");
+  }
+
+  @Test
+  void soItIsWithoutANodeAndNoRequestIsMadeUpAtTheStart() {
+    ConfigurableApplicationContext off =
+        cluster.plain(Customized.class, "off", "outside=" + outside, "gossip.enabled=false");
+
+    assertThat(off.getBean(Who.class).who()).isEqualTo("outside");
+    assertThat(requests).hasValue(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rest", "web"})
+  void aServiceIsCalledWhereverItsNameStands(String client) {
+    assertThat(group(shop, client).who()).isEqualTo("instance");
+    assertThat(group(shop, client + "-lb").who()).isEqualTo("instance");
+    for (String url : List.of("http://rest/who", "lb://web/who", "http://own.list/who")) {
+      assertThat(group(shop, client + "-code").whoIsAt(URI.create(url))).isEqualTo("instance");
+    }
+  }
+
+  @Test
+  void soIsOneThatOnlyTheApplicationsDefaultListKnows() {
+    Who who = cluster.plain(Listing.class, "listing", "outside=" + outside).getBean(Who.class);
+
+    assertThat(who.whoIsAt(URI.create("http://any/who"))).isEqualTo("instance");
+    assertThat(who.whoIsOutside()).isEqualTo("outside");
+  }
+
+  @Test
+  void theNameOfAGroupIsThatOfAServiceEvenWithoutInstances() {
+    assertThatThrownBy(group(shop, "rest-missing")::who).hasMessageContaining("No instances");
+    assertThatThrownBy(group(shop, "web-missing")::who).hasMessageContaining("503");
+  }
+
+  @Test
+  void aHostBecomesAServiceWithItsFirstInstanceAndStaysOneAfterItsLast() {
+    try (Cluster own = new Cluster()) {
+      ConfigurableApplicationContext caller = own.plain(Shop.class, "shop", "outside=" + outside);
+      Who who = group(caller, "rest-code");
+      assertThat(who.who()).isEqualTo("outside");
+
+      ConfigurableApplicationContext member = own.plain("localhost", Servers.offering(instance));
+      await().atMost(Cluster.PATIENCE).until(() -> who.who().equals("instance"));
+
+      member.close();
+      Cluster.awaitInstances(caller, "localhost", 0);
+      assertThatThrownBy(who::who).hasMessageContaining("No instances");
+    }
+  }
+
+  private static Who group(ConfigurableApplicationContext application, String name) {
+    return Objects.requireNonNull(
+        application.getBean(HttpServiceProxyRegistry.class).getClient(name, Who.class));
+  }
+
+  interface Who {
+    @GetExchange("/who")
+    String who();
+
+    @GetExchange("${outside}/who")
+    String whoIsOutside();
+
+    @GetExchange
+    String whoIsAt(URI url);
+  }
+
+  interface Later {
+    @GetExchange
+    Mono<String> whoIsAt(URI url);
+  }
+
+  static class Groups extends AbstractHttpServiceRegistrar {
+
+    @Override
+    protected void registerHttpServices(GroupRegistry registry, AnnotationMetadata metadata) {
+      for (String kind : List.of("", "-property", "-lb", "-code", "-missing")) {
+        registry.forGroup("rest" + kind, ClientType.REST_CLIENT).register(Who.class);
+        registry.forGroup("web" + kind, ClientType.WEB_CLIENT).register(Who.class);
+      }
+      registry.forGroup("web", ClientType.WEB_CLIENT).register(Later.class);
+    }
+  }
+
+  @Import(Groups.class)
+  @LoadBalancerClient(name = "own.list", configuration = OwnList.class)
+  static class Shop {
+
+    @Bean
+    RestClientHttpServiceGroupConfigurer restUrl() {
+      return groups ->
+          groups
+              .filterByName("rest-code")
+              .forEachClient((group, client) -> client.baseUrl(outside));
+    }
+
+    @Bean
+    WebClientHttpServiceGroupConfigurer webUrl() {
+      return groups ->
+          groups.filterByName("web-code").forEachClient((group, client) -> client.baseUrl(outside));
+    }
+  }
+
+  @ImportHttpServices(Who.class)
+  static class Customized {
+
+    @Bean
+    RestClientCustomizer url() {
+      return client -> client.baseUrl(outside).defaultRequest(each -> requests.incrementAndGet());
+    }
+  }
+
+  @ImportHttpServices(Who.class)
+  @LoadBalancerClients(defaultConfiguration = OwnList.class)
+  static class Listing {}
+
+  static class OwnList {
+
+    @Bean
+    ServiceInstanceListSupplier ownList() {
+      return ServiceInstanceListSuppliers.from(
+          "own", new DefaultServiceInstance("1", "own", "127.0.0.1", instance.port(), false));
+    }
+  }
+}
