@@ -18,6 +18,8 @@ final class InstanceCalls {
   /** A call is late if less than this share of the answers take about as long. */
   static final double LATE_SHARE = 0.1;
 
+  static final String GIVEN_UP = "no answer before the caller gave up";
+
   /** A failed trial proves nothing if the peers fail this share of their calls. */
   private static final double COMMON_SHARE = 0.25;
 
@@ -45,6 +47,9 @@ final class InstanceCalls {
   Failures failures = new Failures();
   Failures rejections = new Failures();
   FailureShare timeOuts = new FailureShare();
+
+  /** The calls that were given up after a usual wait: by a tight time-out, or by a user. */
+  Failures cancellations = new Failures();
 
   /** Where the last call went; {@code null} before the first one. */
   @Nullable Callee callee;
@@ -122,6 +127,9 @@ final class InstanceCalls {
     }
     call.wasTrial = quarantine.callEnded(call);
     if (end == End.CANCELLED && !isLate) {
+      if (took >= BRIEF_NANOS) {
+        cancelled(now, call);
+      }
       return;
     }
     boolean hasTimedOut = isLate && (end == End.BROKEN || end == End.CANCELLED);
@@ -168,10 +176,10 @@ final class InstanceCalls {
     return now - failedAt < LATELY_NANOS || callsOfService.getAsLong() - failedAtCall <= 2L * peers;
   }
 
-  /** Returns whether the last two or three calls have failed, which is too few for a verdict. */
+  /** Returns whether the last few calls have failed or were given up, which is no verdict yet. */
   boolean beginsToFail() {
     int inARow = Math.max(failures.inARow, rejections.inARow);
-    return inARow == 2 || inARow == 3;
+    return inARow == 2 || inARow == 3 || cancellations.inARow % 4 == 2;
   }
 
   boolean isOverloaded(long now) {
@@ -260,6 +268,7 @@ final class InstanceCalls {
     quarantine.end(now);
     failures = new Failures();
     rejections = new Failures();
+    cancellations = new Failures();
     timeOuts = new FailureShare();
     timeOutPhi = 0;
     phi = 0;
@@ -273,9 +282,20 @@ final class InstanceCalls {
     if (end.hasAnswer()) {
       answers++;
       rejections.count(end == End.REJECTED);
+      cancellations.count(false);
       timeOutPhi = Math.max(0, timeOutPhi - Evidence.OF_ANSWER);
     } else if (phiOfTimeOut >= 0) {
       timeOutPhi += phiOfTimeOut;
+    }
+  }
+
+  private void cancelled(long now, Call call) {
+    cancellations.count(true);
+    if (call.wasTrial
+        && quarantine.cause == Cause.FAILURES
+        && cancellations.peersShare < COMMON_SHARE) {
+      noteFailure(now, GIVEN_UP);
+      tried(now, End.CANCELLED, /* wasTrial= */ true);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,13 @@ final class PeerComparison {
   /** The evidence of errors that leads to a quarantine. */
   private static final double ENOUGH = 8;
 
-  /** The shares that are assumed of peers without calls. Many services reject requests often. */
+  /** Cancellations need more, because a user who leaves a page ends several calls at once. */
+  private static final double ENOUGH_CANCELLATIONS = 2 * ENOUGH;
+
+  /**
+   * The shares that are assumed of peers without calls. Rejections may be common, and cancellations
+   * are taken to be as common.
+   */
   private static final double ASSUMED_FAILURES = 0.025;
 
   private static final double ASSUMED_REJECTIONS = 0.4;
@@ -55,6 +62,8 @@ final class PeerComparison {
     }
     if (rules.feedback()) {
       weighWaitingCalls();
+      compareWithCalledPeers(each -> each.rejections);
+      compareCancellations();
       judge(compareShares());
     }
     SlowStart.compare(now, rules.slowStart(), instances);
@@ -145,10 +154,32 @@ final class PeerComparison {
     return Math.max(0, phi - (double) (instance.answers - answers) * Evidence.OF_ANSWER);
   }
 
+  /** Tells each instance the share of one kind at those peers that are not in quarantine. */
+  private void compareWithCalledPeers(Function<InstanceCalls, Failures> kind) {
+    FailureShare all = new FailureShare();
+    for (InstanceCalls each : instances) {
+      all.add(each.quarantine.isOn() ? NOTHING : kind.apply(each).share);
+    }
+    for (InstanceCalls each : instances) {
+      Failures own = kind.apply(each);
+      own.peersShare =
+          all.without(each.quarantine.isOn() ? NOTHING : own.share, ASSUMED_REJECTIONS);
+    }
+  }
+
+  /** Where most calls are cancelled, the tiny evidence of each would add up in the end. */
+  private void compareCancellations() {
+    compareWithCalledPeers(each -> each.cancellations);
+    for (InstanceCalls each : instances) {
+      if (each.cancellations.peersShare > 0.5) {
+        each.cancellations.pardon();
+      }
+    }
+  }
+
   /** Tells each instance what its peers fail, and returns how many are doubtful. */
   private int compareShares() {
     FailureShare failures = new FailureShare();
-    FailureShare rejections = new FailureShare();
     int doubtful = 0;
     int bad = 0;
     for (InstanceCalls each : instances) {
@@ -160,13 +191,10 @@ final class PeerComparison {
     boolean takesAll = isMost(doubtful);
     for (InstanceCalls each : instances) {
       failures.add(takesAll || !isDoubtful(each) ? each.failures.share : NOTHING);
-      rejections.add(each.quarantine.isOn() ? NOTHING : each.rejections.share);
     }
     for (InstanceCalls each : instances) {
       FailureShare own = takesAll || !isDoubtful(each) ? each.failures.share : NOTHING;
       each.failures.peersShare = failures.without(own, ASSUMED_FAILURES);
-      own = each.quarantine.isOn() ? NOTHING : each.rejections.share;
-      each.rejections.peersShare = rejections.without(own, ASSUMED_REJECTIONS);
     }
     return doubtful;
   }
@@ -179,15 +207,21 @@ final class PeerComparison {
       if (mostLookBad) {
         each.failures.pardon();
         each.rejections.pardon();
+        each.cancellations.pardon();
         each.timeOutPhi = Math.min(each.timeOutPhi, rules.phiOfOneCall());
       } else if (cause != null && !isMost(others + added)) {
         others += added;
         begin(each, cause);
+      } else if (cause != null) {
+        each.cancellations.pardon(); // or it would take the place of the next peer that recovers
       }
     }
   }
 
   private @Nullable Cause causeAgainst(InstanceCalls instance) {
+    if (hasCancellations(instance)) {
+      return Cause.FAILURES;
+    }
     if (rules.errors() && hasFailedLately(instance)) {
       if (instance.failures.evidence() >= ENOUGH || hasTimeOuts(instance)) {
         return Cause.FAILURES;
@@ -203,7 +237,7 @@ final class PeerComparison {
   }
 
   private void begin(InstanceCalls instance, Cause cause) {
-    String error = instance.error;
+    String error = hasCancellations(instance) ? InstanceCalls.GIVEN_UP : instance.error;
     if (cause == Cause.WAITING) {
       error = "no answer within " + instance.longestWait(now) / 1_000_000 + " ms";
       fallenSilent.add(Objects.requireNonNull(instance.callee));
@@ -212,6 +246,10 @@ final class PeerComparison {
     if (cause == Cause.FAILURES && hasTimeOuts(instance)) {
       instance.quarantine.lengthen(now, error); // each trial may cost a whole time-out
     }
+  }
+
+  private boolean hasCancellations(InstanceCalls instance) {
+    return rules.errors() && instance.cancellations.evidence() >= ENOUGH_CANCELLATIONS;
   }
 
   private boolean hasTimeOuts(InstanceCalls instance) {

@@ -196,6 +196,30 @@ class FaultyInstanceTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.15, 2000, 1", "1, 200, 1", "1, 200, 2"})
+  void theyAlsoCountIfManyAnswersTakeAboutAsLong(double share, double millis, int everyNth) {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.orders =
+              number ->
+                  new Order(Reply.after(fleet.random.nextDouble() < share ? millis : 10), null);
+          fleet.steadily(20, 1500);
+          fleet.timeOut = Duration.ofMillis(250);
+          fleet.endOfTimeOut = Call.End.CANCELLED;
+          fleet.orders = number -> new Order(Reply.after(200), null);
+          fleet.first().replies =
+              order -> fleet.first().calls % everyNth == 0 ? Reply.NONE : order.reply();
+          fleet.steadily(20, 600);
+          assertThat(fleet.failed).isBetween(1, 15);
+
+          fleet.first().replies = Order::reply;
+          fleet.steadily(20, 900);
+          assertThat(fleet.table.quarantined()).isEmpty();
+        });
+  }
+
   @Test
   void eachFailedTrialDoublesTheTimeUpToALimit() {
     Fleet fleet = new Fleet(1, 3);

@@ -8,6 +8,7 @@ import io.gossip.spring.loadbalancer.Fleet.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -180,6 +181,35 @@ class HealthyFleetTest {
           fleet.atRandom(100, 20_000);
           assertThat(fleet.whileAvoiding).isZero();
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.01, 0.1, 0.5, 0.9, 1})
+  void callsThatUsersGiveUpAreNoTrouble(double share, CapturedOutput output) {
+    assertNoHarmFromCancelling((fleet, number) -> fleet.random.nextDouble() < share);
+    assertThat(output).doesNotContain("WARN");
+  }
+
+  @Test
+  void norAreThoseThatAlwaysHaveTheSameTurnOrComeInBursts() {
+    assertNoHarmFromCancelling((fleet, number) -> number % fleet.servers.size() == 0);
+    assertNoHarmFromCancelling((fleet, number) -> number % 2000 < 100);
+  }
+
+  private static void assertNoHarmFromCancelling(BiPredicate<Fleet, Integer> isCancelled) {
+    Order usual = new Order(Reply.after(200), null);
+    Order cancelled = new Order(new Reply(Call.End.CANCELLED, 150), null);
+    for (int instances : List.of(2, 3, 10)) {
+      Fleet.play(
+          instances,
+          fleet -> {
+            fleet.orders = number -> usual;
+            fleet.atRandom(20, 1000);
+            fleet.orders = number -> isCancelled.test(fleet, number) ? cancelled : usual;
+            fleet.atRandom(20, 5000);
+            assertThat(fleet.whileAvoiding).as("%d instances", instances).isZero();
+          });
+    }
   }
 
   @Test
