@@ -31,9 +31,10 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
   final ConfigurableListableBeanFactory beans;
   final ServiceHosts hosts;
 
-  /** The groups that have the balancer from here, and those of them whose name is their host. */
+  /** The groups that have the balancer from here. */
   private final Set<String> balanced = ConcurrentHashMap.newKeySet();
 
+  /** Those of them that have no other host than their name, which therefore is a service. */
   private final Set<String> calledByName = ConcurrentHashMap.newKeySet();
 
   HttpInterfaceGroups(ConfigurableListableBeanFactory beans) {
@@ -65,7 +66,9 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
         (group, client) -> {
           if (balanced.contains(group.name()) && !BaseUrls.isSet(client)) {
             setBaseUrl(client, LoadBalancerUriTools.constructInterfaceClientsBaseUrl(group.name()));
-            calledByName.add(group.name());
+            if (group.httpServiceTypes().stream().anyMatch(new RelativeUrls(beans)::occurIn)) {
+              calledByName.add(group.name());
+            }
           }
         });
   }

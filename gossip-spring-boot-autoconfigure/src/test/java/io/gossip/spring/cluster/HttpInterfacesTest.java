@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,9 +26,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.http.client.ClientHttpRequestInterceptor;
+import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.web.client.support.RestClientHttpServiceGroupConfigurer;
 import org.springframework.web.reactive.function.client.support.WebClientHttpServiceGroupConfigurer;
 import org.springframework.web.service.annotation.GetExchange;
+import org.springframework.web.service.annotation.HttpExchange;
 import org.springframework.web.service.registry.AbstractHttpServiceRegistrar;
 import org.springframework.web.service.registry.HttpServiceGroup.ClientType;
 import org.springframework.web.service.registry.HttpServiceProxyRegistry;
@@ -123,19 +127,29 @@ class HttpInterfacesTest {
   }
 
   @Test
-  void aHostBecomesAServiceWithItsFirstInstanceAndStaysOneAfterItsLast() {
+  void aHostIsAServiceOnlyWhileMembersOfferItAtThatPort() {
     try (Cluster own = new Cluster()) {
       ConfigurableApplicationContext caller = own.plain(Shop.class, "shop", "outside=" + outside);
       Who who = group(caller, "rest-code");
-      assertThat(who.who()).isEqualTo("outside");
+      URI url = URI.create("http://localhost:" + instance.port() + "/who");
+      assertThat(who.whoIsAt(url)).isEqualTo("instance");
 
-      ConfigurableApplicationContext member = own.plain("localhost", Servers.offering(instance));
-      await().atMost(Cluster.PATIENCE).until(() -> who.who().equals("instance"));
+      ConfigurableApplicationContext first = own.plain("localhost", Servers.offering(instance));
+      ConfigurableApplicationContext second =
+          own.plain("localhost", Servers.offering(servers.start("second")));
+      await().atMost(Cluster.PATIENCE).until(() -> who.whoIsAt(url).equals("second"));
+      assertThat(who.who()).as("a port that the service does not have").isEqualTo("outside");
 
-      member.close();
+      first.close();
+      second.close();
       Cluster.awaitInstances(caller, "localhost", 0);
-      assertThatThrownBy(who::who).hasMessageContaining("No instances");
+      assertThat(who.whoIsAt(url)).isEqualTo("instance");
     }
+  }
+
+  @Test
+  void aGroupMayHaveTheNameOfTheHostInItsAnnotation() {
+    assertThat(shop.getBean(Tax.class).who()).isEqualTo("http://tax/who");
   }
 
   private static Who group(ConfigurableApplicationContext application, String name) {
@@ -154,6 +168,12 @@ class HttpInterfacesTest {
     String whoIsAt(URI url);
   }
 
+  @HttpExchange("${tax:http://tax}")
+  interface Tax {
+    @GetExchange("/who")
+    String who();
+  }
+
   interface Later {
     @GetExchange
     Mono<String> whoIsAt(URI url);
@@ -167,6 +187,7 @@ class HttpInterfacesTest {
         registry.forGroup("rest" + kind, ClientType.REST_CLIENT).register(Who.class);
         registry.forGroup("web" + kind, ClientType.WEB_CLIENT).register(Who.class);
       }
+      registry.forGroup("tax").register(Tax.class);
       registry.forGroup("web", ClientType.WEB_CLIENT).register(Later.class);
     }
   }
@@ -181,6 +202,19 @@ class HttpInterfacesTest {
           groups
               .filterByName("rest-code")
               .forEachClient((group, client) -> client.baseUrl(outside));
+    }
+
+    /** Answers with the URL, in place of a host that does not exist. */
+    @Bean
+    RestClientHttpServiceGroupConfigurer taxHost() {
+      ClientHttpRequestInterceptor echo =
+          (request, body, next) ->
+              new MockClientHttpResponse(
+                  request.getURI().toString().getBytes(StandardCharsets.UTF_8), 200);
+      return groups ->
+          groups
+              .filterByName("tax")
+              .forEachClient((group, client) -> client.requestInterceptor(echo));
     }
 
     @Bean
