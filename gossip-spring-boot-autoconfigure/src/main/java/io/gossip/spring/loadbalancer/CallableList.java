@@ -7,6 +7,7 @@ import io.gossip.spring.discovery.ReactiveLookUp;
 import io.gossip.spring.discovery.ServiceInstances;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
@@ -36,19 +37,29 @@ record CallableList(
   }
 
   private Flux<List<ServiceInstance>> lookUp() {
-    String id = getServiceId();
-    // In this order, or an answer that arrives in between would be missing from the list.
-    boolean isOutdated = instances.areOthersOutdated(id);
-    CallableInstances now = instances.callable(id);
-    if (!now.all().isEmpty() && !isOutdated) {
-      return Flux.just(filter.apply(choice.list(now)));
+    CallableInstances known = withoutAsking();
+    if (known != null) {
+      return Flux.just(filter.apply(choice.list(known)));
     }
     if (instances.hasOthers()) {
-      return LookUpThreads.run(() -> filter.apply(choice.list(instances.askOtherRegistries(id))))
-          .flux();
+      return LookUpThreads.run(() -> filter.apply(choice.list(ask()))).flux();
     }
-    choice.list(now);
+    choice.list(instances.callable(getServiceId()));
     return fallback.get().map(CallableList::withoutClusterInstances).map(filter);
+  }
+
+  /** Returns {@code null} if there are no instances, or those of other registries are too old. */
+  private @Nullable CallableInstances withoutAsking() {
+    // In this order, or an answer that arrives in between would be missing from the list.
+    boolean isOutdated = instances.areOthersOutdated(getServiceId());
+    CallableInstances now = instances.callable(getServiceId());
+    return (isOutdated || now.all().isEmpty()) ? null : now;
+  }
+
+  /** Another call may have got the answer while this one waited for a thread. */
+  private CallableInstances ask() {
+    CallableInstances known = withoutAsking();
+    return known == null ? instances.askOtherRegistries(getServiceId()) : known;
   }
 
   /** Removes instances of the cluster, which a cache may have kept after they were gone. */
