@@ -34,7 +34,8 @@ class RefusedStartsTest {
 
   @Test
   void springCloudForAnotherSpringBootIsNamed() {
-    assertThat(refusal(ALONE.withSpring("4.2.0", "2025.1.5"))).contains("4.2.0", "Spring Cloud");
+    assertThat(refusal(ALONE.withSpring("4.2.0", "2025.1.5")))
+        .contains("4.2.0", "Spring Cloud", "gossip starter");
   }
 
   @Test
