@@ -42,14 +42,21 @@ final class Comparison {
     for (BadInstance row : rows) {
       List<Result> results = measure(row);
       Stream<String> cells =
-          IntStream.range(0, contenders.size())
-              .mapToObj(
-                  i -> cell(row, results.subList(i * options.repeat, (i + 1) * options.repeat)));
+          IntStream.range(0, contenders.size()).mapToObj(i -> cell(row, resultsOf(i, results)));
       System.out.println(line(row.title(), cells));
     }
   }
 
-  /** Returns the results of all runs, ordered by contender. */
+  private List<Result> resultsOf(int contender, List<Result> all) {
+    return IntStream.range(0, options.repeat)
+        .mapToObj(run -> all.get(run * contenders.size() + contender))
+        .toList();
+  }
+
+  /**
+   * Returns the results of all runs. The contenders take turns, because this process serves the
+   * sound instances, and is busy compiling their code during the first runs.
+   */
   private List<Result> measure(BadInstance row) {
     int runs = contenders.size() * options.repeat;
     int atOnce = atOnce(row);
@@ -64,7 +71,7 @@ final class Comparison {
               i ->
                   new ComparisonRun(
                       row,
-                      contenders.get((first + i) / options.repeat),
+                      contenders.get((first + i) % contenders.size()),
                       ports.subList(i * ComparisonRun.PORTS, (i + 1) * ComparisonRun.PORTS),
                       options.quiet));
       try {
