@@ -4,8 +4,10 @@ import static io.gossip.applications.Movers.awaitCalls;
 import static io.gossip.applications.Movers.awaitNoInstance;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -352,6 +354,33 @@ class EurekaTest {
             .containsPattern("config-client-[^{}]*:" + each.ports().gossip());
       }
       assertThat(temporaryMembers() - temporaryBefore).isEqualTo(3);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anApplicationWhoseProfileNamesAnotherClusterDoesNotRunWithTheSettingsOfThisOne(
+      boolean imports, @TempDir Path files) throws IOException {
+    Pom pom = Movers.pom(CLIENT, Pom.cloud("config"));
+    Application client =
+        Application.compile("mover.Mover", imports ? pom : pom.with(Pom.cloud("bootstrap")));
+    Files.writeString(
+        files.resolve("application.properties"),
+        imports ? "spring.config.import=configserver:" : "");
+    Files.writeString(files.resolve("application-prod.properties"), "gossip.cluster-name=prod");
+
+    try (ApplicationProcess shop =
+        movers.startConfigClient(
+            client,
+            "config-in-cluster",
+            "--spring.profiles.active=prod",
+            "--spring.config.additional-location=" + files.toUri())) {
+      assertThat(shop.awaitExit()).as(shop.output()).isEqualTo(1);
+      assertThat(shop.output())
+          .contains(
+              "APPLICATION FAILED TO START",
+              "gossip.cluster-name",
+              "when the Config Server was looked for");
     }
   }
 

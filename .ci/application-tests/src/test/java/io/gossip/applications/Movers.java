@@ -19,11 +19,11 @@ final class Movers implements AutoCloseable {
   private final List<String> common = new ArrayList<>();
   private final List<ApplicationProcess> started = new ArrayList<>();
 
-  /** Creates the group, whose applications all get these arguments. */
   /** For {@link #setAtEndpoint}. */
   static final String LOG_OVERRIDES =
       "--logging.level.io.gossip.spring.registry.SharedOverride=debug";
 
+  /** Creates the group, whose applications all get these arguments. */
   Movers(String... arguments) {
     common.addAll(List.of(arguments));
     common.add("--gossip.seeds=" + Ports.HOST + ":" + seed.gossip());
@@ -31,7 +31,6 @@ final class Movers implements AutoCloseable {
     common.add("--gossip.status.health-interval=1s");
   }
 
-  /** Returns a pom with Spring MVC, the starter, and then these dependencies. */
   /** Sets a status as an operator does, at Spring Cloud's endpoint. */
   static void setAtEndpoint(ApplicationProcess instance, String status) {
     HttpRequest.Builder request =
@@ -42,6 +41,7 @@ final class Movers implements AutoCloseable {
     instance.awaitLine("The other registry has the status " + status + " too");
   }
 
+  /** Returns a pom with Spring MVC, the starter, and then these dependencies. */
   static Pom pom(String... more) {
     return Pom.of(Pom.boot("webmvc"), Pom.boot("restclient"), Pom.boot("actuator"), Pom.STARTER)
         .with(more);

@@ -27,11 +27,21 @@ final class ConfigServerBootstrapConfiguration {
   ConfigServers gossipConfigServers(
       ConfigurableEnvironment environment,
       ObjectProvider<ConfigServerInstanceProvider.Function> functions,
-      ObjectProvider<DiscoveryClient> clients) {
+      ObjectProvider<DiscoveryClient> clients,
+      SearchedCluster searched) {
     ConfigServerInstanceProvider.Function other =
         functions.stream(type -> type != ConfigServers.class).findFirst().orElse(null);
     DiscoveryClient client = other == null ? clients.getIfUnique() : null;
     return new ConfigServers(
-        environment, () -> Binder.get(environment), client == null ? other : client::getInstances);
+        environment,
+        () -> Binder.get(environment),
+        client == null ? other : client::getInstances,
+        searched);
+  }
+
+  /** Spring Cloud applies this initializer to the application's own context. */
+  @Bean
+  SearchedCluster gossipSearchedCluster() {
+    return new SearchedCluster();
   }
 }

@@ -53,6 +53,8 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
         return; // a refresh runs the post-processors again
       }
       context.register(ConfigClient.class, InstanceSupplier.from(ConfigClient::new));
+      SearchedCluster searched = new SearchedCluster();
+      context.addCloseListener(event -> searched.initialize(event.getApplicationContext()));
       InstanceSupplier<ConfigServerInstanceProvider.Function> other =
           context.getRegisteredInstanceSupplier(ConfigServerInstanceProvider.Function.class);
       context.register(
@@ -61,7 +63,8 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
               new ConfigServers(
                   environment,
                   () -> bootstrap.get(Binder.class),
-                  other == null ? null : other.get(bootstrap)));
+                  other == null ? null : other.get(bootstrap),
+                  searched));
     }
   }
 }

@@ -30,6 +30,7 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
   private final ConfigurableEnvironment environment;
   private final Supplier<Binder> properties;
   private final ConfigServerInstanceProvider.@Nullable Function other;
+  private final SearchedCluster searched;
   private volatile List<ServiceInstance> last = List.of();
 
   /**
@@ -41,10 +42,12 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
   ConfigServers(
       ConfigurableEnvironment environment,
       Supplier<Binder> properties,
-      ConfigServerInstanceProvider.@Nullable Function other) {
+      ConfigServerInstanceProvider.@Nullable Function other,
+      SearchedCluster searched) {
     this.environment = environment;
     this.properties = properties;
     this.other = other;
+    this.searched = searched;
   }
 
   @Override
@@ -117,7 +120,7 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
    * and the other registry may still list one that has gone, so members come first. A failure is
    * thrown only if no server is found.
    */
-  private static List<ServiceInstance> searchBoth(
+  private List<ServiceInstance> searchBoth(
       String serviceId, Environment known, Log log, Supplier<List<ServiceInstance>> elsewhere) {
     List<RuntimeException> failures = new ArrayList<>();
     List<ServiceInstance> listed;
@@ -130,6 +133,9 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
     Map<URI, ServiceInstance> found = new LinkedHashMap<>();
     members.forEach(each -> found.putIfAbsent(each.getUri(), each));
     listed.forEach(each -> found.putIfAbsent(each.getUri(), each));
+    if (found.size() > listed.stream().map(ServiceInstance::getUri).distinct().count()) {
+      searched.found(Binder.get(known));
+    }
     if (found.isEmpty() && !failures.isEmpty()) {
       RuntimeException failure = failures.remove(failures.size() - 1);
       failures.forEach(failure::addSuppressed);
