@@ -62,7 +62,7 @@ class ClientsConfiguration {
     @Bean
     static FeignCalls gossipFeignCalls(
         ConfigurableListableBeanFactory beans, Environment environment) {
-      return new FeignCalls(new Declarations(beans), repeatsOrEnds(environment));
+      return new FeignCalls(beans, repeatsOrEnds(environment));
     }
   }
 

@@ -3,16 +3,23 @@ package io.gossip.spring.clients;
 import io.gossip.spring.beans.Declarations;
 import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
-/** Repeats and ends the calls of Feign. */
+/** Repeats and ends the calls of Feign to services, and leaves those to fixed hosts alone. */
 public final class FeignCalls extends SpringCloudProxies {
 
   private static final String PACKAGE = "org.springframework.cloud.openfeign.loadbalancer.";
 
-  /** Creates the post-processor, which does nothing unless it is needed. */
-  public FeignCalls(Declarations declarations, boolean isNeeded) {
-    super(declarations, isNeeded);
+  private final ServiceHosts hosts;
+  private final boolean repeatsOrEnds;
+
+  /** Creates the post-processor. */
+  public FeignCalls(ConfigurableListableBeanFactory beans, boolean repeatsOrEnds) {
+    super(new Declarations(beans), true);
+    hosts = new ServiceHosts(beans);
+    this.repeatsOrEnds = repeatsOrEnds;
   }
 
   @Override
@@ -23,18 +30,18 @@ public final class FeignCalls extends SpringCloudProxies {
 
   @Override
   MethodInterceptor around(Object bean) {
-    return call -> {
-      if (!call.getMethod().getName().equals("execute")) {
-        return call.proceed();
-      }
-      try (BlockingAttempts attempts = BlockingAttempts.open()) {
-        Object response =
-            attempts.send(
-                () ->
-                    Objects.requireNonNull(
-                        ((ProxyMethodInvocation) call).invocableClone().proceed()));
-        return WatchedFeignBody.addTo(response, attempts.last());
-      }
-    };
+    return FeignHosts.around(
+        bean, hosts, repeatsOrEnds ? FeignCalls::send : MethodInvocation::proceed);
+  }
+
+  private static Object send(MethodInvocation call) throws Throwable {
+    try (BlockingAttempts attempts = BlockingAttempts.open()) {
+      Object response =
+          attempts.send(
+              () ->
+                  Objects.requireNonNull(
+                      ((ProxyMethodInvocation) call).invocableClone().proceed()));
+      return WatchedFeignBody.addTo(response, attempts.last());
+    }
   }
 }

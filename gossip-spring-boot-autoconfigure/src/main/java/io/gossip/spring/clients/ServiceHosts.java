@@ -84,7 +84,9 @@ final class ServiceHosts {
     Kind kind = kindOf(url);
     if (kind == Kind.SERVICE_OF_MEMBERS && host.kind != kind) {
       log.info(
-          "HTTP interfaces call {} through the load balancer, because members offer this service. To call a host of that name, set spring.http.serviceclient.<group>.base-url",
+          "URLs with the host {} go through the load balancer, because members offer this service."
+              + " To call a machine of that name, set spring.http.serviceclient.<group>.base-url"
+              + " or @FeignClient(url)",
           url.getHost());
     }
     host.kind = kind;

@@ -118,6 +118,7 @@ class GossipAutoConfigurationTest {
                       "gossipSettingsStart",
                       "gossip.settings-io.gossip.spring.settings.GossipSettingsProperties",
                       "gossipClusterRevocations",
+                      "gossipFeignHosts",
                       "gossipFlagProvider",
                       "gossipFlagRefreshListener",
                       "gossipFlagSettingsListener",

@@ -2,6 +2,9 @@ package io.gossip.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import feign.Client;
+import feign.Feign;
+import feign.RequestLine;
 import io.gossip.spring.Cluster;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +65,29 @@ class NewToSpringCloudTest {
           .isEqualTo("apples");
       assertThat(stock.getBean(Customizing.class).wasApplied).isTrue();
     }
+  }
+
+  @Test
+  void feignClientsThatTheyBuildByHandCallHostsAndServices() {
+    try (Servers servers = new Servers()) {
+      String outside = "http://localhost:" + servers.start("outside").port();
+      ConfigurableApplicationContext stock =
+          cluster.plain("stock", Servers.offering(servers.start("apples")));
+      Cluster.awaitInstances(stock, "stock", 1);
+
+      assertThat(callByHand(stock, "http://stock")).isEqualTo("apples");
+      assertThat(callByHand(stock, outside)).isEqualTo("outside");
+      assertThat(callByHand(cluster.plain("off", OFF), outside)).isEqualTo("outside");
+    }
+  }
+
+  private static String callByHand(ConfigurableApplicationContext application, String url) {
+    return Feign.builder().client(application.getBean(Client.class)).target(Who.class, url).who();
+  }
+
+  interface Who {
+    @RequestLine("GET /who")
+    String who();
   }
 
   static class Encrypting {
