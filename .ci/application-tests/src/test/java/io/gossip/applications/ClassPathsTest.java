@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Applications on the class paths that users have. Each joins the partner and calls it, is called
@@ -149,6 +151,31 @@ class ClassPathsTest {
         MVC.with(boot("security")),
         "secured",
         "--spring.security.user.password=secret");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"--encrypt.key=own", "--encrypt.key=own --encrypt.salt=pepper", "--encrypt=true"})
+  void anApplicationKeepsItsOwnEncryptorAndProperties(String arguments) {
+    Application existing = Application.compile("existing.Existing", ALONE);
+    try (ApplicationProcess process = join(existing, "existing", arguments.split(" "))) {
+      assertThat(process.awaitLine("encrypted: ")).endsWith("apple");
+    }
+  }
+
+  @Test
+  void aValueThatCannotBeDecryptedStopsTheStart() {
+    Application existing = Application.compile("existing.Existing", ALONE);
+    try (ApplicationProcess process =
+        join(
+            existing,
+            "existing",
+            "--encrypt.key=own",
+            "--encrypt.salt=pepper",
+            "--pin={cipher}00")) {
+      assertThat(process.awaitExit()).isEqualTo(1);
+      assertThat(process.output()).contains("Non-hex character");
+    }
   }
 
   @Test

@@ -357,16 +357,32 @@ class EurekaTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void anApplicationWhoseProfileNamesAnotherClusterDoesNotRunWithTheSettingsOfThisOne(
-      boolean imports, @TempDir Path files) throws IOException {
-    Pom pom = Movers.pom(CLIENT, Pom.cloud("config"));
+  @Test
+  void theConfigServerIsLookedForInTheClusterThatTheProfileNames(@TempDir Path files)
+      throws IOException {
     Application client =
-        Application.compile("mover.Mover", imports ? pom : pom.with(Pom.cloud("bootstrap")));
+        Application.compile("mover.Mover", Movers.pom(CLIENT, Pom.cloud("config")));
     Files.writeString(
         files.resolve("application.properties"),
-        imports ? "spring.config.import=configserver:" : "");
+        "spring.config.import=configserver:\ngossip.cluster-name=dev");
+    Files.writeString(files.resolve("application-prod.properties"), "gossip.cluster-name=default");
+
+    try (ApplicationProcess shop =
+        movers.startConfigClient(
+            client,
+            "config-in-cluster",
+            "--spring.profiles.active=prod",
+            "--spring.config.additional-location=" + files.toUri())) {
+      assertThat(shop.awaitStarted().get("/property/colour")).isEqualTo("config-in-cluster");
+    }
+  }
+
+  @Test
+  void inBootstrapModeALaterFileThatNamesAnotherClusterStopsTheStart(@TempDir Path files)
+      throws IOException {
+    Application client =
+        Application.compile(
+            "mover.Mover", Movers.pom(CLIENT, Pom.cloud("config"), Pom.cloud("bootstrap")));
     Files.writeString(files.resolve("application-prod.properties"), "gossip.cluster-name=prod");
 
     try (ApplicationProcess shop =

@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -14,6 +15,18 @@ import org.springframework.core.env.PropertySource;
  */
 final class BoundEnvironment extends AbstractEnvironment {
 
+  private static final String BINDER = "binder";
+
+  /** Returns a binder that looks into these sources first, and then asks the given one. */
+  static Binder withFirst(List<PropertySource<?>> sources, Binder binder) {
+    if (sources.isEmpty()) {
+      return binder;
+    }
+    BoundEnvironment both = new BoundEnvironment(binder, null);
+    sources.forEach(each -> both.getPropertySources().addBefore(BINDER, each));
+    return Binder.get(both);
+  }
+
   /**
    * Creates the environment.
    *
@@ -22,13 +35,20 @@ final class BoundEnvironment extends AbstractEnvironment {
   BoundEnvironment(Binder binder, @Nullable BindHandler handler) {
     getPropertySources()
         .addLast(
-            new PropertySource<>("binder", binder) {
+            new PropertySource<>(BINDER, binder) {
               @Override
               public @Nullable Object getProperty(String name) {
-                return ConfigurationPropertyName.isValid(name)
-                    ? binder.bind(name, Bindable.of(String.class), handler).orElse(null)
-                    : null;
+                return ConfigurationPropertyName.isValid(name) ? read(name, binder, handler) : null;
               }
             });
+  }
+
+  /** A list comes from one source, however it is written, and is not mixed with a weaker one. */
+  private static @Nullable Object read(String name, Binder binder, @Nullable BindHandler handler) {
+    if (!name.endsWith("]") && binder.bind(name + "[0]", String.class).isBound()) {
+      return String.join(
+          ",", binder.bind(name, Bindable.listOf(String.class), handler).orElseGet(List::of));
+    }
+    return binder.bind(name, Bindable.of(String.class), handler).orElse(null);
   }
 }

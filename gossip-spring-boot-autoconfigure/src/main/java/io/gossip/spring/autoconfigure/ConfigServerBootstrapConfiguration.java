@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -36,6 +37,7 @@ final class ConfigServerBootstrapConfiguration {
         environment,
         () -> Binder.get(environment),
         client == null ? other : client::getInstances,
+        List::of,
         searched);
   }
 

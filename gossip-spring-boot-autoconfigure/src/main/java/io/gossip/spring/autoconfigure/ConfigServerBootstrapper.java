@@ -38,7 +38,7 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
   public void postProcessEnvironment(
       ConfigurableEnvironment environment, SpringApplication application) {
     if (ClassUtils.isPresent(CONFIG_CLIENT, getClass().getClassLoader())) {
-      ConfigClient.register(context, environment);
+      ConfigClient.register(context, environment, application);
     }
   }
 
@@ -48,7 +48,9 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
   private static final class ConfigClient {
 
     static void register(
-        ConfigurableBootstrapContext context, ConfigurableEnvironment environment) {
+        ConfigurableBootstrapContext context,
+        ConfigurableEnvironment environment,
+        SpringApplication application) {
       if (context.isRegistered(ConfigClient.class)) {
         return; // a refresh runs the post-processors again
       }
@@ -64,6 +66,7 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
                   environment,
                   () -> bootstrap.get(Binder.class),
                   other == null ? null : other.get(bootstrap),
+                  () -> ProfileFiles.read(environment, application),
                   searched));
     }
   }

@@ -17,6 +17,8 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Finds the instances of the Config Server in the cluster and in another registry.
@@ -30,6 +32,7 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
   private final ConfigurableEnvironment environment;
   private final Supplier<Binder> properties;
   private final ConfigServerInstanceProvider.@Nullable Function other;
+  private final Supplier<List<PropertySource<?>>> profiles;
   private final SearchedCluster searched;
   private volatile List<ServiceInstance> last = List.of();
 
@@ -38,12 +41,15 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
    *
    * @param properties the properties, if Spring Cloud passes none
    * @param other the search in another registry
+   * @param profiles the {@link ProfileFiles} that the properties do not have yet
    */
   ConfigServers(
       ConfigurableEnvironment environment,
       Supplier<Binder> properties,
       ConfigServerInstanceProvider.@Nullable Function other,
+      Supplier<List<PropertySource<?>>> profiles,
       SearchedCluster searched) {
+    this.profiles = SingletonSupplier.of(profiles);
     this.environment = environment;
     this.properties = properties;
     this.other = other;
@@ -73,16 +79,19 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
 
   private List<ServiceInstance> find(
       String serviceId,
-      Binder binder,
+      Binder readSoFar,
       @Nullable BindHandler handler,
       Log log,
       Supplier<List<ServiceInstance>> elsewhere) {
+    Binder binder = BoundEnvironment.withFirst(profiles.get(), readSoFar);
     Environment known = new BoundEnvironment(binder, handler);
     if (!known.getProperty("gossip.enabled", Boolean.class, true)) {
       return elsewhere.get();
     }
     RunningApplication running = RunningApplication.find(environment);
-    boolean isIsolated = StartOfTest.isIsolated(environment, binder);
+    // It matters which file has the seeds, and a binder behind another does not tell that.
+    boolean profileHasSeeds = hasSeeds(BoundEnvironment.withFirst(profiles.get(), new Binder()));
+    boolean isIsolated = StartOfTest.isIsolated(environment, profileHasSeeds ? binder : readSoFar);
     if (running == null && !isIsolated && hasSeeds(binder)) {
       running = RunningApplication.inCluster(known);
     }

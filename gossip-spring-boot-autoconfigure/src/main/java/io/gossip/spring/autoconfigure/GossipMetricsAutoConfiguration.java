@@ -21,6 +21,8 @@ import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -28,7 +30,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MeterRegistryCustomizer;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /** The meters {@code gossip.*}. */
 @AutoConfiguration(
@@ -118,5 +122,24 @@ public final class GossipMetricsAutoConfiguration {
         Gauge.builder("gossip.loadbalancer.quarantined", calls, CallTable::avoided)
             .description("Instances avoided because calls to them have failed")
             .register(registry);
+  }
+
+  /**
+   * Actuator keeps meters for each host that is called. That would fill the heap of a crawler that
+   * has Actuator only through the starter. A registry that exports its meters is left alone.
+   */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterRegistryCustomizer.class)
+  static final class CalledHosts {
+
+    @Bean
+    static MeterRegistryCustomizer<SimpleMeterRegistry> gossipCalledHostsLimit() {
+      return registry ->
+          registry
+              .config()
+              .meterFilter(
+                  MeterFilter.maximumAllowableTags(
+                      "http.client.requests", "client.name", 1000, MeterFilter.deny()));
+    }
   }
 }

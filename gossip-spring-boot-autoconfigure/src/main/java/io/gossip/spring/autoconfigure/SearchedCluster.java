@@ -15,8 +15,9 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * The cluster in which a Config Server was found. It stops the start if the application belongs to
- * another one. The search comes before the files of profiles are read, so production would
- * otherwise run with the settings of the environment that the main file names.
+ * another one. In bootstrap mode the search comes before the application's files are read, so
+ * production would otherwise run with the settings of the environment that the bootstrap file
+ * names.
  */
 final class SearchedCluster
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {

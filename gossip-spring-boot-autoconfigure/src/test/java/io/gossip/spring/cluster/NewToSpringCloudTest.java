@@ -1,26 +1,40 @@
 package io.gossip.spring.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import feign.Client;
 import feign.Feign;
 import feign.RequestLine;
 import io.gossip.spring.Cluster;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.restclient.RestTemplateBuilder;
 import org.springframework.boot.restclient.RestTemplateCustomizer;
+import org.springframework.cloud.client.loadbalancer.DeferringLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.security.crypto.encrypt.Encryptors;
 import org.springframework.security.crypto.encrypt.TextEncryptor;
 import org.springframework.web.client.RestTemplate;
+import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** The beans of applications that get Spring Cloud only with the starter. */
 @Tag("slow")
@@ -52,6 +66,56 @@ class NewToSpringCloudTest {
                 .plain(Encrypting.class, "shop", "encrypt.key=k")
                 .getBeanNamesForType(TextEncryptor.class))
         .containsExactlyInAnyOrder("textEncryptor", "tokens");
+  }
+
+  @Test
+  void besideOtherProjectsOfSpringCloudAnUnusableKeyStillStopsTheStart() {
+    assertThatThrownBy(() -> cluster.plain("shop", "encrypt.key=k", "encrypt.salt=pepper"))
+        .hasStackTraceContaining("Non-hex character");
+  }
+
+  @Test
+  void theyGetOnlyTheirOwnInterceptorsAndFiltersUnlessTheyAskForTheBalancers() {
+    Injected injected = cluster.plain(Intercepting.class, "shop").getBean(Injected.class);
+
+    assertThat(injected.interceptor()).isSameAs(Intercepting.INTERCEPTOR);
+    assertThat(injected.interceptors()).containsExactly(Intercepting.INTERCEPTOR);
+    assertThat(injected.filter()).isSameAs(Intercepting.FILTER);
+    assertThat(injected.filters().orderedStream()).containsExactly(Intercepting.FILTER);
+    assertThat(List.of(injected.deferringLoadBalancerInterceptor(), injected.qualified()))
+        .containsOnly(injected.typed());
+  }
+
+  @Test
+  void theBalancersFilterIsInjectedWhereNoOtherCanBeMeant() {
+    assertThat(cluster.plain(Balancing.class, "shop").getBean(Balancing.class).filter())
+        .isInstanceOf(DeferringLoadBalancerExchangeFilterFunction.class);
+  }
+
+  @Test
+  void theirBeansKeepPlainNamesAndTheirHandlerMappingIsFoundByType() {
+    ConfigurableApplicationContext shop = cluster.web(PlainNames.class, "shop");
+
+    assertThat(shop.getBeanNamesForType(PlainNames.Own.class)).hasSize(4);
+    assertThat(shop.getBean(HealthEndpoint.class).healthForPath("gossip")).isNotNull();
+    assertThat(shop.getBean(RequestMappingHandlerMapping.class))
+        .isSameAs(shop.getBean("requestMappingHandlerMapping"));
+  }
+
+  @Test
+  void callsToEverNewHostsDoNotFillTheirHeapWithMeters() {
+    MeterRegistry meters =
+        cluster
+            .plain(
+                "crawler",
+                "management.defaults.metrics.export.enabled=false",
+                "management.simple.metrics.export.enabled=true")
+            .getBean(SimpleMeterRegistry.class);
+    for (int i = 0; i < 3000; i++) {
+      meters.timer("http.client.requests", "client.name", "host" + i).record(Duration.ZERO);
+    }
+
+    assertThat(meters.find("http.client.requests").timers()).hasSize(1000);
   }
 
   @Test
@@ -88,6 +152,58 @@ class NewToSpringCloudTest {
   interface Who {
     @RequestLine("GET /who")
     String who();
+  }
+
+  record Injected(
+      ClientHttpRequestInterceptor interceptor,
+      List<ClientHttpRequestInterceptor> interceptors,
+      ExchangeFilterFunction filter,
+      ObjectProvider<ExchangeFilterFunction> filters,
+      ClientHttpRequestInterceptor deferringLoadBalancerInterceptor,
+      @Qualifier("deferringLoadBalancerInterceptor") ClientHttpRequestInterceptor qualified,
+      DeferringLoadBalancerInterceptor typed) {}
+
+  record Balancing(ExchangeFilterFunction filter) {}
+
+  @Import(Injected.class)
+  static class Intercepting {
+    static final ClientHttpRequestInterceptor INTERCEPTOR =
+        (request, body, next) -> next.execute(request, body);
+    static final ExchangeFilterFunction FILTER = (request, next) -> next.exchange(request);
+
+    @Bean
+    ClientHttpRequestInterceptor signing() {
+      return INTERCEPTOR;
+    }
+
+    @Bean
+    ExchangeFilterFunction logging() {
+      return FILTER;
+    }
+  }
+
+  static class PlainNames {
+    record Own() {}
+
+    @Bean
+    Own healthEndpoint() {
+      return new Own();
+    }
+
+    @Bean
+    Own inetUtils() {
+      return new Own();
+    }
+
+    @Bean
+    Own zoneConfig() {
+      return new Own();
+    }
+
+    @Bean
+    Own environmentManager() {
+      return new Own();
+    }
   }
 
   static class Encrypting {

@@ -1,4 +1,4 @@
-package io.gossip.spring.autoconfigure;
+package io.gossip.spring.guest;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -8,17 +8,18 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProce
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
 /**
  * Lets an application keep its own {@code TextEncryptor}. Spring Cloud, which the starter brings,
- * registers one that has no key and only throws. It would be injected instead, or make conditional
- * beans back off. So it is taken away, and returns only if the application declares none.
+ * registers one, even without a key. It would be injected instead, or make conditional beans back
+ * off. So unless the application uses it, it is taken away, and returns only if the application
+ * declares none.
  */
 final class OwnEncryptor implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
   private static final String NAME = "textEncryptor";
-  private static final String TYPE = "org.springframework.security.crypto.encrypt.TextEncryptor";
 
   /** Its conditions count on Spring Cloud's bean. */
   private static final String CONFIG_SERVER =
@@ -27,20 +28,30 @@ final class OwnEncryptor implements ApplicationContextInitializer<ConfigurableAp
   @Override
   public void initialize(ConfigurableApplicationContext context) {
     if (!ClassUtils.isPresent(CONFIG_SERVER, context.getClassLoader())) {
-      context.addBeanFactoryPostProcessor(new Removal());
+      context.addBeanFactoryPostProcessor(new Removal(context.getEnvironment()));
     }
   }
 
   /** Runs before the configuration classes are read, and again after that. */
   private static final class Removal implements BeanDefinitionRegistryPostProcessor {
 
+    private final ConfigurableEnvironment environment;
     private @Nullable Object removed;
+
+    Removal(ConfigurableEnvironment environment) {
+      this.environment = environment;
+    }
+
+    private boolean isUnused(Object encryptor) {
+      return encryptor.getClass().getSimpleName().equals("FailsafeTextEncryptor")
+          || (environment.containsProperty("encrypt.key") && !CloudEncryption.isMeant(environment));
+    }
 
     @Override
     public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
       if (registry instanceof DefaultListableBeanFactory beans) {
         Object bean = beans.getSingleton(NAME);
-        if (bean != null && bean.getClass().getSimpleName().equals("FailsafeTextEncryptor")) {
+        if (bean != null && isUnused(bean)) {
           beans.destroySingleton(NAME);
           removed = bean;
         }
@@ -52,7 +63,9 @@ final class OwnEncryptor implements ApplicationContextInitializer<ConfigurableAp
       if (removed == null || beans.containsBean(NAME)) {
         return;
       }
-      Class<?> type = ClassUtils.resolveClassName(TYPE, removed.getClass().getClassLoader());
+      Class<?> type =
+          ClassUtils.resolveClassName(
+              CloudEncryption.ENCRYPTOR, removed.getClass().getClassLoader());
       if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length
           == 0) {
         beans.registerSingleton(NAME, removed);
