@@ -44,6 +44,7 @@ final class InstanceCalls {
   final Busyness busyness;
   final SlowStart slowStart;
   final BrokenBodies brokenBodies = new BrokenBodies();
+  final Silence silence = new Silence();
   Failures failures = new Failures();
   Failures rejections = new Failures();
   FailureShare timeOuts = new FailureShare();

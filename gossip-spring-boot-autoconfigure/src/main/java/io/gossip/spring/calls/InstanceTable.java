@@ -31,7 +31,7 @@ final class InstanceTable {
   private final CallRules rules;
   private final Map<Identity, InstanceCalls> instances = new LinkedHashMap<>();
   private final IdentityHashMap<Object, Call> underWay = new IdentityHashMap<>();
-  private final RecentTime recentTime = new RecentTime(20);
+  final RecentTime recentTime = new RecentTime(20);
   private int listed;
   private long calls;
 

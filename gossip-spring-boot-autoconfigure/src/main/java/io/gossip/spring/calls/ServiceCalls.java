@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class ServiceCalls {
   private final AnswerTimes times;
   private final RepeatBudget budget;
   private final SharedFailureLog sharedFailures = new SharedFailureLog();
+  private final SilentInstance silent;
   private final Turns turns;
   private long calledAt;
   private long pauseUntil;
@@ -59,6 +61,7 @@ public final class ServiceCalls {
     this.doubted = doubted;
     long now = nanoTime.getAsLong();
     instances = new InstanceTable(rules);
+    silent = new SilentInstance(rules, instances.recentTime);
     times = new AnswerTimes(3 * rules.minWait().toNanos());
     budget = new RepeatBudget(now);
     turns = new Turns(this, Long.hashCode(now / 1000)); // callers begin at different instances
@@ -114,6 +117,7 @@ public final class ServiceCalls {
             && now - instance.quarantine.since >= CALM_NANOS;
     Call call = new Call(instance, callee, key, now, isLastResort);
     instances.add(call);
+    silent.callBegan(now, instance);
     budget.callBegan();
     boolean wasInUse = now - calledAt < IN_USE_NANOS;
     calledAt = now;
@@ -150,6 +154,7 @@ public final class ServiceCalls {
     boolean wasOverloaded = instance.isOverloaded(now);
     instance.ended(
         now, call, end, took < InstanceCalls.BRIEF_NANOS ? 1 : times.shareAsSlowAs(took), error);
+    silent.callEnded(instance, end);
     // The first calls load classes and connect, which does not happen again.
     // The times of an overload must not become the usual ones, unless most instances share it.
     if (end == End.ANSWERED
@@ -249,6 +254,16 @@ public final class ServiceCalls {
 
   Map<Identity, Standing> lastStandings() {
     return standings;
+  }
+
+  /** Returns whether an instance lets its turn pass because it has just fallen silent. */
+  <T> boolean passesTurn(T instance, Function<T, Identity> identity) {
+    if (!silent.is(instance, identity)) {
+      return false;
+    }
+    synchronized (this) {
+      return silent.passesTurn(now());
+    }
   }
 
   synchronized boolean takesTurn(Identity identity) {

@@ -41,6 +41,9 @@ public final class Turns {
     if (order == null && skipped.get() != null && isSkipped(identity.apply(first))) {
       first = inOrder(among);
     }
+    if (service.passesTurn(first, identity)) {
+      first = order == null ? inOrder(among) : order.get();
+    }
     if (service.lastStandings().isEmpty() || takesTurn(identity.apply(first))) {
       return first;
     }

@@ -102,6 +102,25 @@ class FaultyInstanceTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({"50, 5", "1000, 10"})
+  void atAHighRateItLosesItsTurnsLongBeforeItsQuarantine(int silentMillis, int most) {
+    Fleet.play(
+        3,
+        fleet -> {
+          double stop = 2 + fleet.random.nextDouble();
+          fleet.first().replies =
+              order -> {
+                double since = (fleet.seconds() - stop) * 1000;
+                return since > 0 && since < silentMillis
+                    ? new Reply(Call.End.BROKEN, silentMillis - since)
+                    : Reply.QUICK;
+              };
+          fleet.steadily(500, 2500);
+          assertThat(fleet.failed).isBetween(1, most);
+        });
+  }
+
   @Test
   void slowFirstAnswersDoNotDelayThat() {
     Fleet fleet = new Fleet(1, 3);

@@ -112,6 +112,25 @@ class HealthyFleetTest {
     assertThat(fleet.servers).extracting(server -> server.calls).containsOnly(100);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10, 50})
+  void aSuddenBurstOfLongPollsIsSpreadEvenly(int quickOfHundred) {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.timeOut = Duration.ofMinutes(1);
+          fleet.warmUp();
+          fleet.orders =
+              number ->
+                  fleet.random.nextInt(100) < quickOfHundred
+                      ? Order.PLAIN
+                      : new Order(Reply.after(30_000), null);
+          fleet.steadily(3000, 600);
+          assertThat(fleet.servers)
+              .allSatisfy(server -> assertThat(server.calls).isBetween(170, 230));
+        });
+  }
+
   @Test
   void oneSlowCallProvesNothing() {
     Fleet fleet = new Fleet(1, 3);
