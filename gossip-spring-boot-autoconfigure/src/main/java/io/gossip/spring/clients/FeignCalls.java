@@ -6,9 +6,10 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.PriorityOrdered;
 
 /** Repeats and ends the calls of Feign to services, and leaves those to fixed hosts alone. */
-public final class FeignCalls extends SpringCloudProxies {
+public final class FeignCalls extends SpringCloudProxies implements PriorityOrdered {
 
   private static final String PACKAGE = "org.springframework.cloud.openfeign.loadbalancer.";
 
@@ -20,6 +21,12 @@ public final class FeignCalls extends SpringCloudProxies {
     super(new Declarations(beans), true);
     hosts = new ServiceHosts(beans);
     this.repeatsOrEnds = repeatsOrEnds;
+  }
+
+  /** Comes before the application's wrappers and aspects, behind which the client is not found. */
+  @Override
+  public int getOrder() {
+    return LOWEST_PRECEDENCE;
   }
 
   @Override

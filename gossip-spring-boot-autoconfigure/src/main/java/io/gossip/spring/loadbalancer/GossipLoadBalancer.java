@@ -64,7 +64,7 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
 
   private Response<ServiceInstance> chooseFrom(List<ServiceInstance> selection) {
     if (selection.isEmpty()) {
-      log.warn("No servers available for service: {}", service);
+      log.warn("No servers available for service: {}{}", service, adviceForHost());
       return new EmptyResponse();
     }
     List<ServiceInstance> rest = choice.preferred(selection);
@@ -80,5 +80,12 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
       callback.selectedServiceInstance(chosen);
     }
     return new DefaultResponse(chosen);
+  }
+
+  /** A leftover {@code @LoadBalanced} has done nothing until the starter brought a balancer. */
+  private String adviceForHost() {
+    return service.contains(".") || service.equals("localhost")
+        ? " (if that is a machine and no service, call it with a client without @LoadBalanced)"
+        : "";
   }
 }

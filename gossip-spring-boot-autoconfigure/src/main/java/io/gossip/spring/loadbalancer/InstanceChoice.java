@@ -7,10 +7,13 @@ import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
@@ -27,6 +30,9 @@ final class InstanceChoice {
       List<ServiceInstance> open,
       List<ServiceInstance> preferred) {}
 
+  private static final Logger log = LoggerFactory.getLogger(InstanceChoice.class);
+
+  private final AtomicBoolean hasSpilledOver = new AtomicBoolean();
   private final ServiceCalls calls;
   private final InstanceIdentities identities;
   private final Supplier<CallableInstances> known;
@@ -141,12 +147,14 @@ final class InstanceChoice {
               && avoided.reason(identity) == null
               && now.standings().getOrDefault(identity, Standing.NEW) == Standing.NEW;
         };
-    return new Result(
-        selection,
-        now,
-        zone,
-        zone.apply(selection, open, isSound),
-        zone.apply(selection, avoided.rest(), isSound));
+    List<ServiceInstance> preferred = zone.apply(selection, avoided.rest(), isSound);
+    if (failed == null && zone.spillsOver(open, preferred) && !hasSpilledOver.getAndSet(true)) {
+      log.info(
+          "Calls to {} go to other zones too while its instances in {} fail or are slow. If your zones are separate environments, set gossip.loadbalancer.zone-spill-over=false",
+          calls.name(),
+          zone.config().getZone());
+    }
+    return new Result(selection, now, zone, zone.apply(selection, open, isSound), preferred);
   }
 
   /** Returns the instances that accept connections, as far as is known. */

@@ -33,6 +33,11 @@ record ZonePreference(LoadBalancerZoneConfig config) {
         : rest;
   }
 
+  /** Returns whether calls leave the zone although one of its instances accepts connections. */
+  boolean spillsOver(List<ServiceInstance> open, List<ServiceInstance> preferred) {
+    return open.stream().anyMatch(this::isNear) && !preferred.stream().allMatch(this::isNear);
+  }
+
   private boolean isNear(ServiceInstance instance) {
     Map<String, String> metadata = instance.getMetadata();
     String zone = config.getZone();

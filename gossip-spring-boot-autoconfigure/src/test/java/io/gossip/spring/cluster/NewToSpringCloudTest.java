@@ -15,14 +15,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.restclient.RestTemplateBuilder;
 import org.springframework.boot.restclient.RestTemplateCustomizer;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.loadbalancer.DeferringLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
@@ -145,6 +149,24 @@ class NewToSpringCloudTest {
     }
   }
 
+  @Test
+  void soDoesAFeignClientThatTheyWrap() {
+    try (Servers servers = new Servers()) {
+      String outside = "http://localhost:" + servers.start("outside").port();
+
+      assertThat(callByHand(cluster.plain(Wrapping.class, "shop"), outside)).isEqualTo("outside");
+    }
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void theLogNamesALeftoverAnnotationThatTakesAHostForAService(CapturedOutput output) {
+    RestTemplate rest = cluster.plain(Customizing.class, "shop").getBean(RestTemplate.class);
+
+    assertThatThrownBy(() -> rest.delete("http://localhost/")).isInstanceOf(RuntimeException.class);
+    assertThat(output).contains("localhost (if that is a machine", "without @LoadBalanced");
+  }
+
   private static String callByHand(ConfigurableApplicationContext application, String url) {
     return Feign.builder().client(application.getBean(Client.class)).target(Who.class, url).who();
   }
@@ -179,6 +201,21 @@ class NewToSpringCloudTest {
     @Bean
     ExchangeFilterFunction logging() {
       return FILTER;
+    }
+  }
+
+  static class Wrapping {
+
+    @Bean
+    static BeanPostProcessor tracing() {
+      return new BeanPostProcessor() {
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+          return bean instanceof Client client
+              ? (Client) (request, options) -> client.execute(request, options)
+              : bean;
+        }
+      };
     }
   }
 

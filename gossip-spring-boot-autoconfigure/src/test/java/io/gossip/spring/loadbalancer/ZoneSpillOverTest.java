@@ -2,6 +2,8 @@ package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.gossip.spring.loadbalancer.Fleet.Order;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
 import io.gossip.spring.loadbalancer.Fleet.Server;
@@ -9,9 +11,13 @@ import io.gossip.spring.loadbalancer.HealthyFleetTest.Work;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** A caller that prefers its zone, in virtual time. */
 class ZoneSpillOverTest {
@@ -30,6 +36,26 @@ class ZoneSpillOverTest {
     fleet.steadily(20, 800);
     fleet.steadily(20, 100);
     assertThat(farCalls(fleet, near)).isZero();
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void theLogSaysOnceThatCallsLeaveTheZoneAndHowToKeepThemThere(CapturedOutput output) {
+    Logger log = (Logger) LoggerFactory.getLogger(InstanceChoice.class);
+    log.setLevel(Level.INFO);
+    try {
+      Fleet zones = new Fleet(1, 1);
+      zones.add("far");
+      zones.preferZone();
+      zones.warmUp();
+      assertThat(output).doesNotContain("other zones");
+
+      zones.first().always(Reply.ERROR);
+      zones.steadily(20, 600);
+      assertThat(output.getAll()).containsOnlyOnce("zone-spill-over=false");
+    } finally {
+      log.setLevel(null);
+    }
   }
 
   @Test
