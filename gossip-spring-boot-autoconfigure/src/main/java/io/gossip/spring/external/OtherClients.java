@@ -6,9 +6,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.springframework.aop.scope.ScopedObject;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
@@ -57,6 +60,20 @@ public final class OtherClients {
   public static boolean hasClientOf(List<DiscoveryClient> clients, String registry) {
     return clients.stream()
         .anyMatch(each -> !isOwn(each) && className(each).contains("." + registry + "."));
+  }
+
+  /** Returns whether the application has extended a registry's client, or put an aspect on it. */
+  private static boolean isAdapted(DiscoveryClient client) {
+    if (isStaticList(client)) {
+      return false;
+    }
+    Object target = client instanceof ReactiveRegistry reactive ? reactive.client() : client;
+    if (!isOwn(client)) {
+      return AopUtils.isAopProxy(target) && !(target instanceof ScopedObject);
+    }
+    return Stream.<Class<?>>iterate(
+            AopUtils.getTargetClass(target), Objects::nonNull, Class::getSuperclass)
+        .anyMatch(type -> LIBRARIES.stream().anyMatch(type.getName()::startsWith));
   }
 
   private static String className(Object client) {
@@ -124,12 +141,16 @@ public final class OtherClients {
         return new Listing(found, selects(each), recent > 0 && recent == registries);
       }
     }
-    return new Listing(List.of(), Selects.NO_MEMBER, recent > 0 && recent == registries);
+    boolean mayBeFiltered = asked.stream().anyMatch(OtherClients::isAdapted);
+    return new Listing(
+        List.of(),
+        mayBeFiltered ? Selects.REGISTERED_MEMBERS : Selects.NO_MEMBER,
+        recent > 0 && recent == registries);
   }
 
   private Selects selects(DiscoveryClient client) {
     if (!isStaticList(client) && !isOwn(client)) {
-      return Selects.NO_MEMBER;
+      return isAdapted(client) ? Selects.REGISTERED_MEMBERS : Selects.NO_MEMBER;
     }
     return client.getOrder() < clusterOrder ? Selects.ALL_MEMBERS : Selects.REGISTERED_MEMBERS;
   }
