@@ -1,5 +1,6 @@
 package existing;
 
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -21,7 +22,10 @@ public class Existing {
   }
 
   @Bean
-  ApplicationRunner report(TextEncryptor textEncryptor) {
-    return arguments -> System.out.println("encrypted: " + textEncryptor.encrypt("apple"));
+  ApplicationRunner report(TextEncryptor textEncryptor, @Value("${pin:}") String pin) {
+    return arguments -> {
+      System.out.println("pin: " + pin);
+      System.out.println("encrypted: " + textEncryptor.encrypt("apple"));
+    };
   }
 }

@@ -164,6 +164,16 @@ class ClassPathsTest {
   }
 
   @Test
+  void oneThatHasAnEncryptedValueKeepsSpringCloudsEncryptor() {
+    Application existing = Application.compile("existing.Existing", ALONE);
+    String pin = "--pin={cipher}51dc5b1dd0517135b9e87d5898ba42ec31167a208c39ea9b85898c70a9892f03";
+    try (ApplicationProcess process = join(existing, "existing", "--encrypt.key=own", pin)) {
+      assertThat(process.awaitLine("pin: ")).endsWith("4711");
+      assertThat(process.awaitLine("encrypted: ")).containsPattern("[0-9a-f]{64}");
+    }
+  }
+
+  @Test
   void aValueThatCannotBeDecryptedStopsTheStart() {
     Application existing = Application.compile("existing.Existing", ALONE);
     try (ApplicationProcess process =
@@ -175,6 +185,16 @@ class ClassPathsTest {
             "--pin={cipher}00")) {
       assertThat(process.awaitExit()).isEqualTo(1);
       assertThat(process.output()).contains("Non-hex character");
+    }
+  }
+
+  @Test
+  void aDataSourceNeedNotListItsTargetsForActuator() {
+    Application tenants = Application.compile("tenants.Tenants", MVC.with(boot("jdbc")));
+    try (ApplicationProcess process =
+        join(tenants, "tenants", "--management.endpoint.health.show-details=always")) {
+      assertThat(process.awaitStarted().get("/actuator/health/db"))
+          .contains("UNKNOWN", "does not list its targets");
     }
   }
 

@@ -46,8 +46,7 @@ final class BoundEnvironment extends AbstractEnvironment {
   /** A list comes from one source, however it is written, and is not mixed with a weaker one. */
   private static @Nullable Object read(String name, Binder binder, @Nullable BindHandler handler) {
     if (!name.endsWith("]") && binder.bind(name + "[0]", String.class).isBound()) {
-      return String.join(
-          ",", binder.bind(name, Bindable.listOf(String.class), handler).orElseGet(List::of));
+      return binder.bind(name, Bindable.listOf(String.class), handler).orElse(null);
     }
     return binder.bind(name, Bindable.of(String.class), handler).orElse(null);
   }

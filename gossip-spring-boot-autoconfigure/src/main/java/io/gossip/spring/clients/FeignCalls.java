@@ -13,13 +13,13 @@ public final class FeignCalls extends SpringCloudProxies implements PriorityOrde
 
   private static final String PACKAGE = "org.springframework.cloud.openfeign.loadbalancer.";
 
-  private final ServiceHosts hosts;
+  private final FeignHosts hosts;
   private final boolean repeatsOrEnds;
 
   /** Creates the post-processor. */
   public FeignCalls(ConfigurableListableBeanFactory beans, boolean repeatsOrEnds) {
     super(new Declarations(beans), true);
-    hosts = new ServiceHosts(beans);
+    hosts = new FeignHosts(beans);
     this.repeatsOrEnds = repeatsOrEnds;
   }
 
@@ -37,8 +37,7 @@ public final class FeignCalls extends SpringCloudProxies implements PriorityOrde
 
   @Override
   MethodInterceptor around(Object bean) {
-    return FeignHosts.around(
-        bean, hosts, repeatsOrEnds ? FeignCalls::send : MethodInvocation::proceed);
+    return hosts.around(bean, repeatsOrEnds ? FeignCalls::send : MethodInvocation::proceed);
   }
 
   private static Object send(MethodInvocation call) throws Throwable {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,5 +62,13 @@ class ProfileFilesTest {
             Binder.get(new BoundEnvironment(all, null)).bind("gossip.seeds", String[].class).get())
         .containsExactly(seeds.split(" "));
     assertThat(environment.getPropertySources()).hasSize(1);
+  }
+
+  @Test
+  void anElementOfAListKeepsItsComma() {
+    Binder file = new Binder(new MapConfigurationPropertySource(Map.of("ignored[0]", "eth.{1,2}")));
+
+    assertThat(Binder.get(new BoundEnvironment(file, null)).bind("ignored", String[].class).get())
+        .containsExactly("eth.{1,2}");
   }
 }

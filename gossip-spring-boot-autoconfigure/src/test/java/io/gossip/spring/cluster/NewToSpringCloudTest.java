@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -30,12 +31,17 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.loadbalancer.DeferringLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
+import org.springframework.cloud.openfeign.EnableFeignClients;
+import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.security.crypto.encrypt.Encryptors;
 import org.springframework.security.crypto.encrypt.TextEncryptor;
+import org.springframework.util.ObjectUtils;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
@@ -167,6 +173,27 @@ class NewToSpringCloudTest {
     assertThat(output).contains("localhost (if that is a machine", "without @LoadBalanced");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "own.url, host",
+    "spring.cloud.openfeign.client.config.localhost.url, host",
+    "unused, member"
+  })
+  void itsUrlMeansTheHostEvenIfMembersOfferAServiceOfThatName(String property, String called) {
+    try (Servers servers = new Servers()) {
+      String host = "=http://localhost:" + servers.start("host").port();
+      String[] member = Servers.offering(servers.start("member"));
+      ConfigurableApplicationContext shop =
+          cluster.plain(
+              WrappingWithUrl.class,
+              "localhost",
+              ObjectUtils.addObjectToArray(member, property + host));
+      Cluster.awaitInstances(shop, "localhost", 1);
+
+      assertThat(shop.getBean(WithUrl.class).who()).isEqualTo(called);
+    }
+  }
+
   private static String callByHand(ConfigurableApplicationContext application, String url) {
     return Feign.builder().client(application.getBean(Client.class)).target(Who.class, url).who();
   }
@@ -218,6 +245,17 @@ class NewToSpringCloudTest {
       };
     }
   }
+
+  @FeignClient(name = "localhost", url = "${own.url:}")
+  interface WithUrl {
+    @GetMapping("/who")
+    String who();
+  }
+
+  @Import(Wrapping.class)
+  @EnableFeignClients(clients = WithUrl.class)
+  @LoadBalancerClient("localhost") // so the name is a service with any port
+  static class WrappingWithUrl {}
 
   static class PlainNames {
     record Own() {}
