@@ -23,7 +23,7 @@ import org.springframework.boot.health.contributor.Status;
  * OUT_OF_SERVICE if it leaves or has left; DOWN if it does not run, or another process has its id;
  * {@code gossip.health.isolated-status} if it does not find enough other members.
  */
-public final class GossipHealthIndicator extends AbstractHealthIndicator {
+public class GossipHealthIndicator extends AbstractHealthIndicator {
 
   private final GossipNode node;
   private final Reports reports;

@@ -32,7 +32,7 @@ import org.springframework.context.ApplicationEventPublisher;
  * has crashed or become unhealthy, because Admin notifies only of what its own check finds.
  * Thread-safe.
  */
-public final class AdminDiscoveryClient implements DiscoveryClient, DisposableBean {
+public class AdminDiscoveryClient implements DiscoveryClient, DisposableBean {
 
   /** Twice the time for which Admin waits for an instance that does not answer. */
   private static final Duration KEPT = Duration.ofSeconds(20);

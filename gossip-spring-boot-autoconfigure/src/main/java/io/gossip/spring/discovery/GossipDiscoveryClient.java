@@ -10,7 +10,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  * never sends a request. It waits only briefly at the start, until the node has joined. The caller
  * may change the lists that it gets.
  */
-public final class GossipDiscoveryClient implements DiscoveryClient {
+public class GossipDiscoveryClient implements DiscoveryClient {
 
   private final ServiceInstances instances;
   private final boolean includeSuspect;

@@ -8,7 +8,7 @@ import reactor.core.publisher.Flux;
  * The reactive discovery client for the services of the cluster. It reads this node's view at each
  * subscription, because some callers keep the publisher and subscribe to it again and again.
  */
-public final class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
+public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
   private final ServiceInstances instances;
   private final boolean includeSuspect;

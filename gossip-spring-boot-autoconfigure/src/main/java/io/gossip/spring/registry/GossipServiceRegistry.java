@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 
 /** Announces this application's service to the cluster, and withdraws it. */
-public final class GossipServiceRegistry implements ServiceRegistry<GossipRegistration> {
+public class GossipServiceRegistry implements ServiceRegistry<GossipRegistration> {
 
   private final LocalService service;
 

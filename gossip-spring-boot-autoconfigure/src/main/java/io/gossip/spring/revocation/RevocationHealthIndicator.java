@@ -4,7 +4,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /** Shows the state of the revocation list; OUT_OF_SERVICE while this instance must not serve. */
-public final class RevocationHealthIndicator implements HealthIndicator {
+public class RevocationHealthIndicator implements HealthIndicator {
 
   private final RevocationMonitor monitor;
 
