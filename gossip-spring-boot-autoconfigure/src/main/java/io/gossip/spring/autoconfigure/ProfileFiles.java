@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.bootstrap.DefaultBootstrapContext;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.config.ConfigDataEnvironmentUpdateListener;
@@ -30,6 +29,9 @@ import org.springframework.core.env.PropertySource;
  */
 final class ProfileFiles implements ConfigDataEnvironmentUpdateListener {
 
+  /** Marks the reading. The bootstrap context cannot, because Spring Boot 3 has another one. */
+  private static final String MARK = "gossip-reads-profile-files";
+
   /** The last source of a profile, which is the one with the lowest precedence. */
   private @Nullable PropertySource<?> last;
 
@@ -48,18 +50,16 @@ final class ProfileFiles implements ConfigDataEnvironmentUpdateListener {
     copy.getPropertySources()
         .addFirst(
             new MapPropertySource(
-                "skippedImports", Map.of("spring.config.on-not-found", "ignore")));
+                "skippedImports", Map.of("spring.config.on-not-found", "ignore", MARK, "true")));
     copy.setActiveProfiles(environment.getActiveProfiles());
     copy.setDefaultProfiles(environment.getDefaultProfiles());
 
     ProfileFiles files = new ProfileFiles();
-    DefaultBootstrapContext context = new DefaultBootstrapContext();
-    context.register(ProfileFiles.class, InstanceSupplier.of(files));
     try {
       ConfigDataEnvironmentPostProcessor.applyTo(
           copy,
           application.getResourceLoader(),
-          context,
+          new DefaultBootstrapContext(),
           application.getAdditionalProfiles(),
           files);
     } catch (RuntimeException e) {
@@ -107,8 +107,8 @@ final class ProfileFiles implements ConfigDataEnvironmentUpdateListener {
     @Override
     public boolean isResolvable(
         ConfigDataLocationResolverContext context, ConfigDataLocation location) {
-      return context.getBootstrapContext().isRegistered(ProfileFiles.class)
-          && REMOTE.matcher(location.getValue()).matches();
+      return REMOTE.matcher(location.getValue()).matches()
+          && context.getBinder().bind(MARK, Boolean.class).isBound();
     }
 
     @Override
