@@ -1,11 +1,13 @@
 package io.gossip.spring.autoconfigure;
 
+import org.apache.commons.logging.Log;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -24,8 +26,10 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
       "org.springframework.cloud.config.client.ConfigServerInstanceProvider";
 
   private final ConfigurableBootstrapContext context;
+  private final Log log;
 
-  ConfigServerBootstrapper(ConfigurableBootstrapContext context) {
+  ConfigServerBootstrapper(ConfigurableBootstrapContext context, DeferredLogFactory logs) {
+    this.log = logs.getLog(ProfileFiles.class);
     this.context = context;
   }
 
@@ -38,7 +42,7 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
   public void postProcessEnvironment(
       ConfigurableEnvironment environment, SpringApplication application) {
     if (ClassUtils.isPresent(CONFIG_CLIENT, getClass().getClassLoader())) {
-      ConfigClient.register(context, environment, application);
+      ConfigClient.register(context, environment, application, log);
     }
   }
 
@@ -50,7 +54,8 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
     static void register(
         ConfigurableBootstrapContext context,
         ConfigurableEnvironment environment,
-        SpringApplication application) {
+        SpringApplication application,
+        Log log) {
       if (context.isRegistered(ConfigClient.class)) {
         return; // a refresh runs the post-processors again
       }
@@ -66,7 +71,7 @@ final class ConfigServerBootstrapper implements EnvironmentPostProcessor, Ordere
                   environment,
                   () -> bootstrap.get(Binder.class),
                   other == null ? null : other.get(bootstrap),
-                  () -> ProfileFiles.read(environment, application),
+                  () -> ProfileFiles.read(environment, application, log),
                   searched));
     }
   }

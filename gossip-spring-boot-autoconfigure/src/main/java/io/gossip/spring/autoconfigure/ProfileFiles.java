@@ -1,8 +1,10 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.membership.OneLine;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.bootstrap.DefaultBootstrapContext;
@@ -42,7 +44,7 @@ final class ProfileFiles implements ConfigDataEnvironmentUpdateListener {
    * empty if no profile has any. The environment is not changed.
    */
   static List<PropertySource<?>> read(
-      ConfigurableEnvironment environment, SpringApplication application) {
+      ConfigurableEnvironment environment, SpringApplication application, Log log) {
     ConfigurableEnvironment copy = new Copy();
     environment.getPropertySources().stream()
         .filter(each -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(each))
@@ -62,8 +64,12 @@ final class ProfileFiles implements ConfigDataEnvironmentUpdateListener {
           new DefaultBootstrapContext(),
           application.getAdditionalProfiles(),
           files);
-    } catch (RuntimeException e) {
-      return List.of(); // a file needs a skipped import, or has a fault that Spring Boot reports
+    } catch (RuntimeException e) { // a file needs a skipped import, or Spring Boot reports it too
+      log.info(
+          "The search for the Config Server does not use gossip.* of the active profiles, because"
+              + " their files cannot be read yet: "
+              + OneLine.of(e.toString()));
+      return List.of();
     }
     List<PropertySource<?>> all = copy.getPropertySources().stream().toList();
     return files.last == null ? List.of() : all.subList(0, all.indexOf(files.last) + 1);

@@ -1,11 +1,15 @@
 package io.gossip.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +32,8 @@ class ProfileFilesTest {
       spring.config.activate.on-profile: [test, staging]
       gossip.seeds: staging.${domain}
       """;
+
+  private final Log log = mock(Log.class);
 
   @ParameterizedTest
   @CsvSource({
@@ -56,12 +62,22 @@ class ProfileFilesTest {
 
     Binder all =
         BoundEnvironment.withFirst(
-            ProfileFiles.read(environment, new SpringApplication()), readSoFar);
+            ProfileFiles.read(environment, new SpringApplication(), log), readSoFar);
 
     assertThat(
             Binder.get(new BoundEnvironment(all, null)).bind("gossip.seeds", String[].class).get())
         .containsExactly(seeds.split(" "));
     assertThat(environment.getPropertySources()).hasSize(1);
+  }
+
+  @Test
+  void theLogSaysWhenTheyCannotBeRead(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("application.yml"), "gossip.seeds: [one");
+    MockEnvironment environment =
+        new MockEnvironment().withProperty("spring.config.location", folder.toUri().toString());
+
+    assertThat(ProfileFiles.read(environment, new SpringApplication(), log)).isEmpty();
+    verify(log).info(contains("does not use gossip.* of the active profiles"));
   }
 
   @Test
