@@ -13,6 +13,7 @@ import io.gossip.spring.registry.GossipServiceRegistry;
 import io.gossip.spring.registry.Inheritance;
 import io.gossip.spring.registry.NoAutoServiceRegistration;
 import io.gossip.spring.registry.OtherRegistrations;
+import io.gossip.spring.registry.RegistrationEvents;
 import io.gossip.spring.registry.RegistrySettings;
 import io.gossip.spring.registry.RunnerWait;
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,7 +28,6 @@ import org.springframework.cloud.client.serviceregistry.RegistrationLifecycle;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
@@ -70,11 +70,16 @@ public final class GossipServiceRegistryAutoConfiguration {
       GossipServiceRegistry registry,
       GossipRegistration registration,
       LocalService service,
-      ApplicationEventPublisher publisher,
+      ApplicationContext context,
       ObjectProvider<RegistrationLifecycle<GossipRegistration>> lifecycles,
       OtherRegistrations others) {
     return new GossipAutoServiceRegistration(
-        registry, registration, service, publisher, lifecycles.orderedStream().toList(), others);
+        registry,
+        registration,
+        service,
+        new RegistrationEvents(context, registration),
+        lifecycles.orderedStream().toList(),
+        others);
   }
 
   @Bean
@@ -97,8 +102,8 @@ public final class GossipServiceRegistryAutoConfiguration {
   @Bean
   @ConditionalOnBooleanProperty(name = SWITCH, havingValue = false)
   NoAutoServiceRegistration gossipNoAutoServiceRegistration(
-      GossipRegistration registration, ApplicationEventPublisher publisher) {
-    return new NoAutoServiceRegistration(registration, publisher);
+      GossipRegistration registration, ApplicationContext context) {
+    return new NoAutoServiceRegistration(new RegistrationEvents(context, registration));
   }
 
   /** For applications with endpoints. */

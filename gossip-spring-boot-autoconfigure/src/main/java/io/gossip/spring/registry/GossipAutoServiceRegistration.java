@@ -6,11 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
-import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.RegistrationLifecycle;
-import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * Registers the application's service, with Spring Cloud's events and callbacks.
@@ -27,7 +24,7 @@ public final class GossipAutoServiceRegistration
   private final GossipServiceRegistry registry;
   private final GossipRegistration registration;
   private final LocalService service;
-  private final ApplicationEventPublisher publisher;
+  private final RegistrationEvents events;
   private final List<RegistrationLifecycle<GossipRegistration>> lifecycles;
   private final OtherRegistrations others;
 
@@ -36,13 +33,13 @@ public final class GossipAutoServiceRegistration
       GossipServiceRegistry registry,
       GossipRegistration registration,
       LocalService service,
-      ApplicationEventPublisher publisher,
+      RegistrationEvents events,
       List<RegistrationLifecycle<GossipRegistration>> lifecycles,
       OtherRegistrations others) {
     this.registry = registry;
     this.registration = registration;
     this.service = service;
-    this.publisher = publisher;
+    this.events = events;
     this.lifecycles = List.copyOf(lifecycles);
     this.others = others;
   }
@@ -51,12 +48,12 @@ public final class GossipAutoServiceRegistration
   public void announce() {
     others.announce();
     if (service.isOffered()) {
-      publisher.publishEvent(new InstancePreRegisteredEvent(this, registration));
+      events.beforeRegistration(this);
       lifecycles.forEach(lifecycle -> lifecycle.postProcessBeforeStartRegister(registration));
       registry.register(registration);
       lifecycles.forEach(lifecycle -> lifecycle.postProcessAfterStartRegister(registration));
     }
-    publisher.publishEvent(new InstanceRegisteredEvent<>(this, registration));
+    events.afterRegistration(this);
   }
 
   @Override

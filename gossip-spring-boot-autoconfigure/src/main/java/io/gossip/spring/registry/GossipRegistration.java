@@ -9,7 +9,7 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 
 /**
  * This application's own instance. Metadata can be added until it is registered, for example in a
- * listener of {@code InstancePreRegisteredEvent}.
+ * {@code RegistrationLifecycle}.
  */
 public final class GossipRegistration implements Registration {
 

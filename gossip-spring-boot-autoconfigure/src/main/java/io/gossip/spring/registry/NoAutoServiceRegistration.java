@@ -1,8 +1,6 @@
 package io.gossip.spring.registry;
 
 import io.gossip.spring.lifecycle.ServiceAnnouncer;
-import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
-import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * Announces nothing, because automatic registration is switched off. Still publishes the event that
@@ -10,19 +8,16 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 public final class NoAutoServiceRegistration implements ServiceAnnouncer {
 
-  private final GossipRegistration registration;
-  private final ApplicationEventPublisher publisher;
+  private final RegistrationEvents events;
 
   /** Creates the announcer. */
-  public NoAutoServiceRegistration(
-      GossipRegistration registration, ApplicationEventPublisher publisher) {
-    this.registration = registration;
-    this.publisher = publisher;
+  public NoAutoServiceRegistration(RegistrationEvents events) {
+    this.events = events;
   }
 
   @Override
   public void announce() {
-    publisher.publishEvent(new InstanceRegisteredEvent<>(this, registration));
+    events.afterRegistration(this);
   }
 
   @Override
