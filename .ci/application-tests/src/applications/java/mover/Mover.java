@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -14,11 +16,14 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -58,6 +63,26 @@ public class Mover {
         new CountDownLatch(1).await();
       }
     };
+  }
+
+  /** Changes a bean as code would: {@code --in-code=bean property value}. */
+  @Bean
+  static BeanPostProcessor settingInCode(Environment environment) {
+    String[] setting = environment.getProperty("in-code", "").split(" ");
+    return new BeanPostProcessor() {
+      @Override
+      public Object postProcessAfterInitialization(Object bean, String name) {
+        if (name.equals(setting[0])) {
+          new BeanWrapperImpl(bean).setPropertyValue(setting[1], setting[2]);
+        }
+        return bean;
+      }
+    };
+  }
+
+  @EventListener
+  void registered(InstanceRegisteredEvent<?> event) {
+    System.out.println("Registered with " + event.getConfig().getClass().getSimpleName());
   }
 
   @RestController

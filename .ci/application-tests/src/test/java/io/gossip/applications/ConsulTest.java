@@ -97,6 +97,22 @@ class ConsulTest {
   }
 
   @Test
+  void aNameAndASwitchThatCodeHasSetCountToo() {
+    try (ApplicationProcess renamed =
+            movers.start(mover, "globe", "--in-code=consulRegistration service.name globe-dev");
+        ApplicationProcess hidden =
+            movers.start(mover, "globe", "--in-code=consulDiscoveryProperties register false")) {
+      renamed.awaitStarted().awaitLine("Service globe-dev is announced as UP");
+      hidden.awaitStarted().awaitLine("its code has switched off the registration in consul");
+
+      awaitCalls(desk.awaitStarted(), "globe-dev", renamed);
+      assertThat(desk.get("/instances/globe")).isEmpty();
+      assertThat(renamed.output().lines().filter(line -> line.startsWith("Registered with")))
+          .containsExactly("Registered with ConsulDiscoveryProperties");
+    }
+  }
+
+  @Test
   void nameMetadataHealthAndMaintenanceAreAsInConsul() {
     try (ApplicationProcess books =
         movers.start(

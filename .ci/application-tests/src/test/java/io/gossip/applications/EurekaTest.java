@@ -189,6 +189,24 @@ class EurekaTest {
   }
 
   @Test
+  void aNameAndASwitchThatCodeHasSetCountToo() {
+    try (ApplicationProcess renamed =
+            movers.start(
+                mover, "globe", "--in-code=eurekaInstanceConfigBean virtualHostName globe-dev");
+        ApplicationProcess hidden =
+            movers.start(
+                mover, "globe", "--in-code=eurekaClientConfigBean registerWithEureka false")) {
+      renamed.awaitStarted().awaitLine("Service globe-dev is announced as UP");
+      hidden.awaitStarted().awaitLine("its code has switched off the registration in eureka");
+
+      awaitCalls(desk, "globe-dev", renamed);
+      assertThat(desk.get("/instances/globe")).isEmpty();
+      assertThat(renamed.output().lines().filter(line -> line.startsWith("Registered with")))
+          .containsExactly("Registered with EurekaInstanceConfigBean");
+    }
+  }
+
+  @Test
   void anOperatorSetsAnInstanceUpThoughItsHealthCheckFails() {
     try (ApplicationProcess mail =
         movers.start(

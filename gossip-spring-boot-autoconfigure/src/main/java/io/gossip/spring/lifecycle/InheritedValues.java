@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What the service takes over from the application's registrations in other registries. For {@code
  * null}, it keeps its own value.
  *
+ * @param serviceId name of the service
  * @param host host at which it is called
  * @param port port at which it is called
  * @param scheme {@code http} or {@code https}
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     use several registries see one instance and not two
  */
 public record InheritedValues(
+    @Nullable String serviceId,
     @Nullable String host,
     @Nullable Integer port,
     @Nullable String scheme,
@@ -26,7 +28,7 @@ public record InheritedValues(
 
   /** No values. */
   public static final InheritedValues NONE =
-      new InheritedValues(null, null, null, null, Map.of(), List.of());
+      new InheritedValues(null, null, null, null, null, Map.of(), List.of());
 
   /** Copies the collections. */
   public InheritedValues {
@@ -35,6 +37,6 @@ public record InheritedValues(
   }
 
   InheritedValues withMetadata(Map<String, String> other) {
-    return new InheritedValues(host, port, scheme, version, other, addresses);
+    return new InheritedValues(serviceId, host, port, scheme, version, other, addresses);
   }
 }

@@ -45,9 +45,9 @@ public final class LocalService {
   private final GossipNode node;
   private final Environment environment;
   private final LocalServiceSettings settings;
-  private final boolean isOffered;
   private final Map<String, String> registered = new TreeMap<>();
 
+  private volatile boolean isOffered;
   private ServiceDefinition definition;
   private boolean announced;
   private boolean serving;
@@ -151,6 +151,13 @@ public final class LocalService {
     inherited = values.withMetadata(metadata);
     publish();
     return leftOut;
+  }
+
+  /** Withdraws the service for good, so that the application only calls others. */
+  public synchronized void endOffer() {
+    withdraw();
+    isOffered = false;
+    nameChecked = true;
   }
 
   /** Withdraws the service. The node stays a member. */
@@ -551,6 +558,7 @@ public final class LocalService {
    */
   private void warnIfUnnamed() {
     if (!nameChecked
+        && inherited.serviceId() == null
         && !environment.containsProperty("spring.application.name")
         && !environment.containsProperty("gossip.instance.service-id")) {
       log.warn(

@@ -174,10 +174,10 @@ public record ServiceDefinition(
         initialStatus);
   }
 
-  /** Returns the same definition with the address and the version that are inherited. */
+  /** Returns the same definition with the name, address and version that are inherited. */
   ServiceDefinition with(InheritedValues inherited) {
     return new ServiceDefinition(
-        serviceId,
+        inherited.serviceId() == null ? serviceId : inherited.serviceId(),
         instanceId,
         inherited.host() == null ? host : inherited.host(),
         inherited.port() == null ? port : inherited.port(),

@@ -55,6 +55,12 @@ public final class EurekaInstance {
     call(manager(), manager().getClass(), "setInstanceStatus", status);
   }
 
+  /** Returns the names by which callers look the application up, separated by commas. */
+  String virtualHostNames() {
+    Object info = get(manager(), "getInfo");
+    return call(info, info.getClass(), "getVIPAddress", null) instanceof String names ? names : "";
+  }
+
   /** Returns the status with which the client registers. */
   Enum<?> initialStatus() {
     return (Enum<?>) get(get(registration, "getInstanceConfig"), "getInitialStatus");
@@ -194,6 +200,7 @@ public final class EurekaInstance {
         HANDLER,
         "com.netflix.appinfo.ApplicationInfoManager",
         "com.netflix.appinfo.InstanceInfo",
+        "com.netflix.discovery.EurekaClientConfig",
         "com.netflix.discovery.shared.Application",
         "org.springframework.cloud.netflix.eureka.CloudEurekaClient",
         "org.springframework.cloud.netflix.eureka.EurekaClientConfigBean",

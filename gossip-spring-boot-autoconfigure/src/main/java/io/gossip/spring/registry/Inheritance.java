@@ -27,8 +27,8 @@ import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.core.env.Environment;
 
 /**
- * Gives the application's service the address and the metadata that it has in another registry, so
- * that callers see the same with and without the starter. Properties below {@code gossip} have
+ * Gives the application's service the name, address and metadata that it has in another registry,
+ * so that callers see the same with and without the starter. Properties below {@code gossip} have
  * priority. Metadata are followed while the application runs. Warns once about all that would be
  * lost without the other registry's client. Thread-safe.
  */
@@ -82,9 +82,18 @@ public final class Inheritance {
    */
   synchronized void take(List<Registration> registrations, boolean followsHealth) {
     List<String> replacements = new ArrayList<>(settings.replacements());
-    if (service.isOffered() && !registrations.isEmpty()) {
+    String refusal = service.isOffered() ? whyNotOffered(registrations) : null;
+    if (refusal != null) {
+      service.endOffer();
+      RegistrySettings.logNoService(refusal);
+      replacements = List.of(GROUP + "register=false");
+    } else if (service.isOffered() && !registrations.isEmpty()) {
       followed = registrations;
-      replacements.addAll(replacements(inherit(currentMetadata(registrations.get(0)))));
+      InheritedValues values = inherit(currentMetadata(registrations.get(0)));
+      if (values.serviceId() != null) {
+        replacements.removeIf(each -> each.startsWith(GROUP + "service-id="));
+      }
+      replacements.addAll(replacements(values));
       if (background.start()) {
         background.repeat(this::followMetadata, PAUSE, PAUSE);
       }
@@ -99,6 +108,18 @@ public final class Inheritance {
               + " is switched off. Before that, set {}",
           replacements.stream().map(StatusCause::plain).collect(Collectors.joining(", ")));
     }
+  }
+
+  /** Returns a cause that the properties have not shown, because code has configured a client. */
+  private @Nullable String whyNotOffered(List<Registration> registrations) {
+    if (!registrations.isEmpty() && !settings.isSet(GROUP + "register")) {
+      ServiceRecord own = service.recordWithoutInherited();
+      String name = RegisteredName.of(registrations.get(0), own.serviceId());
+      if (isOtherName(name, own) && !ServiceRecord.isServiceId(name)) {
+        return RegistrySettings.isNoHostName(name);
+      }
+    }
+    return settings.whyCodeDoesNotRegister();
   }
 
   /** Keeps the values that were taken last. */
@@ -141,6 +162,12 @@ public final class Inheritance {
     Integer port = port(first, own);
     String scheme = scheme(first, own, port != null);
     Map<String, String> metadata = metadata(allMetadata, own);
+    String there = RegisteredName.of(first, own.serviceId());
+    String name = isOtherName(there, own) && ServiceRecord.isServiceId(there) ? there : null;
+    String registry = settings.registeredIn();
+    if (registry != null && (name != null || there.equals(own.serviceId()))) {
+      metadata.put(ServiceRecord.REGISTERED_IN, registry);
+    }
     String version = // the version of the build would hide the entry
         own.version() == null ? null : metadata.remove("version");
     List<String> addresses = new ArrayList<>();
@@ -165,6 +192,7 @@ public final class Inheritance {
       host = null;
     }
     return new InheritedValues(
+        name,
         host,
         port,
         scheme,
@@ -183,6 +211,11 @@ public final class Inheritance {
             && bean.getPropertyValue(CONSUL_TAGS) instanceof List<?> tags
         ? tags
         : List.of();
+  }
+
+  /** Returns whether the name in the other registry differs, and no property has priority. */
+  private boolean isOtherName(String name, ServiceRecord own) {
+    return !name.equals(own.serviceId()) && !settings.isSet(GROUP + "service-id");
   }
 
   /** Returns the host in the other registry, if it differs and no property has priority. */
@@ -250,10 +283,6 @@ public final class Inheritance {
     metadata.remove("instance_status"); // ZooKeeper's; the member has a status of its own
     metadata.remove(ServiceRecord.REGISTERED_AT);
     metadata.remove(ServiceRecord.REGISTERED_HOST);
-    String registry = settings.registeredIn(own.serviceId());
-    if (registry != null) {
-      metadata.put(ServiceRecord.REGISTERED_IN, registry);
-    }
     return metadata;
   }
 
@@ -263,6 +292,7 @@ public final class Inheritance {
     fields.put("host", values.host());
     fields.put("port", values.port());
     fields.put("scheme", values.scheme());
+    fields.put("service-id", values.serviceId());
     fields.put("version", values.version());
     List<String> properties = new ArrayList<>();
     fields.forEach(

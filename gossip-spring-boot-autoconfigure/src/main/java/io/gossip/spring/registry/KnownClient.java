@@ -1,5 +1,6 @@
 package io.gossip.spring.registry;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -7,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * The clients of other registries whose properties are read. Spring Cloud's {@code Registration}
@@ -14,7 +17,10 @@ import org.springframework.boot.context.properties.bind.Binder;
  * has been created.
  */
 enum KnownClient {
-  EUREKA("eurekaServiceRegistry", "eureka.instance.") {
+  EUREKA(
+      "eurekaServiceRegistry",
+      "eureka.instance.",
+      new RegisterSwitch("com.netflix.discovery.EurekaClientConfig", "shouldRegisterWithEureka")) {
     @Override
     List<String> registerProperties() {
       return List.of("eureka.client.register-with-eureka");
@@ -38,11 +44,16 @@ enum KnownClient {
     }
   },
 
-  CONSUL("consulServiceRegistry", "spring.cloud.consul.discovery.") {
+  CONSUL(
+      "consulServiceRegistry",
+      "spring.cloud.consul.discovery.",
+      new RegisterSwitch(
+          "org.springframework.cloud.consul.discovery.ConsulDiscoveryProperties", "isRegister")) {
     @Override
     List<String> registerProperties() {
       return List.of(
           prefix + "register",
+          prefix + "lifecycle.enabled",
           "spring.cloud.consul.service-registry.enabled",
           "spring.cloud.consul.service-registry.auto-registration.enabled",
           "spring.cloud.service-registry.enabled");
@@ -79,7 +90,12 @@ enum KnownClient {
     }
   },
 
-  ZOOKEEPER("zookeeperServiceRegistry", "spring.cloud.zookeeper.discovery.") {
+  ZOOKEEPER(
+      "zookeeperServiceRegistry",
+      "spring.cloud.zookeeper.discovery.",
+      new RegisterSwitch(
+          "org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties",
+          "isRegister")) {
     @Override
     int port(Binder properties, int registered) {
       return properties.bind(prefix + "instance-ssl-port", Integer.class).orElse(registered);
@@ -97,7 +113,10 @@ enum KnownClient {
     }
   },
 
-  NACOS("nacosServiceRegistry", "spring.cloud.nacos.discovery.") {
+  NACOS(
+      "nacosServiceRegistry",
+      "spring.cloud.nacos.discovery.",
+      new RegisterSwitch("com.alibaba.cloud.nacos.NacosDiscoveryProperties", "isRegisterEnabled")) {
     @Override
     List<String> registerProperties() {
       return List.of(prefix + "register-enabled");
@@ -126,6 +145,22 @@ enum KnownClient {
     }
   };
 
+  /** The getter with which a client's bean of settings tells whether the client registers. */
+  private record RegisterSwitch(String type, String getter) {
+
+    boolean isOff(BeanFactory beans) {
+      if (!ClassUtils.isPresent(type, null)) {
+        return false;
+      }
+      Class<?> settings = ClassUtils.resolveClassName(type, null);
+      Object bean = beans.getBeanProvider(settings).getIfUnique();
+      Method method = ClassUtils.getMethodIfAvailable(settings, getter);
+      return bean != null
+          && method != null
+          && Boolean.FALSE.equals(ReflectionUtils.invokeMethod(method, bean));
+    }
+  }
+
   /** The properties with which one of the clients is given a host. */
   private static final List<String> HOSTS =
       List.of("hostname", "ip-address", "instance-host", "instance-ip-address", "ip");
@@ -135,7 +170,10 @@ enum KnownClient {
 
   final String prefix;
 
-  KnownClient(String bean, String prefix) {
+  private final RegisterSwitch registerSwitch;
+
+  KnownClient(String bean, String prefix, RegisterSwitch registerSwitch) {
+    this.registerSwitch = registerSwitch;
     this.bean = bean;
     this.prefix = prefix;
   }
@@ -155,6 +193,10 @@ enum KnownClient {
 
   final boolean registers(Binder properties) {
     return whyNotRegistered(properties) == null;
+  }
+
+  final boolean isSwitchedOffInCode(BeanFactory beans) {
+    return registerSwitch.isOff(beans);
   }
 
   /** Some of these properties remove the client's {@code ServiceRegistry}. */

@@ -43,6 +43,7 @@ public final class RegistrySettings implements InitializingBean {
 
   private final List<KnownClient> clients;
   private final @Nullable KnownClient selecting;
+  private final BeanFactory beans;
   private final Environment environment;
 
   /** Reads the properties of the clients that are enabled among these beans. */
@@ -56,6 +57,7 @@ public final class RegistrySettings implements InitializingBean {
             .filter(each -> each.selects() && each.looksUp(beans))
             .findFirst()
             .orElse(null);
+    this.beans = beans;
     this.environment = environment;
   }
 
@@ -63,10 +65,7 @@ public final class RegistrySettings implements InitializingBean {
   public void afterPropertiesSet() {
     String cause = whyNotRegistered();
     if (cause != null) {
-      log.info(
-          "This application offers no service in the cluster, because {}. To offer one, set"
-              + " gossip.instance.register=true",
-          cause);
+      logNoService(cause);
     }
     warnIfOnlyOtherRegistryIsOff();
     String filter = first(client -> client.filterProperty(properties()));
@@ -89,6 +88,13 @@ public final class RegistrySettings implements InitializingBean {
                   + " that this application calls",
               healthFilter);
     }
+  }
+
+  static void logNoService(String cause) {
+    log.info(
+        "This application offers no service in the cluster, because {}. To offer one, set"
+            + " gossip.instance.register=true",
+        cause);
   }
 
   /** Developers switch the client off to get no calls, but so do teams that leave the registry. */
@@ -119,14 +125,16 @@ public final class RegistrySettings implements InitializingBean {
     return selecting != null && selecting.wantsPart(properties());
   }
 
-  /** Returns the registry in which this application is registered under this name, if any. */
-  @Nullable String registeredIn(String serviceId) {
-    return first(
-        client ->
-            client.registers(properties())
-                    && serviceId.equalsIgnoreCase(client.serviceName(properties(), application()))
-                ? client.id()
-                : null);
+  /** Returns the registry in which this application is registered, if any. */
+  @Nullable String registeredIn() {
+    return first(client -> registers(client) ? client.id() : null);
+  }
+
+  /** Returns why no client registers, although its properties would let it. Creates beans. */
+  @Nullable String whyCodeDoesNotRegister() {
+    return clients.isEmpty() || isSet("gossip.instance.register") || registeredIn() != null
+        ? null
+        : "its code has switched off the registration in " + clients.get(0).id();
   }
 
   /** Returns these properties with the inherited values in place of those that are not set. */
@@ -172,8 +180,11 @@ public final class RegistrySettings implements InitializingBean {
    * Returns whether the client with this {@code ServiceRegistry} bean registers, as far as known.
    */
   boolean registers(String bean) {
-    return clients.stream()
-        .noneMatch(each -> each.bean.equals(bean) && !each.registers(properties()));
+    return clients.stream().noneMatch(each -> each.bean.equals(bean) && !registers(each));
+  }
+
+  private boolean registers(KnownClient client) {
+    return client.registers(properties()) && !client.isSwitchedOffInCode(beans);
   }
 
   /** Returns whether a property of a client names this host. */
@@ -207,9 +218,11 @@ public final class RegistrySettings implements InitializingBean {
     }
     String name = serviceId();
     // Under its own name it would get calls that the other registry keeps away from it.
-    return name == null || ServiceRecord.isServiceId(name)
-        ? null
-        : "its name in the other registry, '" + StatusCause.plain(name) + "', is not a host name";
+    return name == null || ServiceRecord.isServiceId(name) ? null : isNoHostName(name);
+  }
+
+  static String isNoHostName(String name) {
+    return "its name in the other registry, '" + StatusCause.plain(name) + "', is not a host name";
   }
 
   /** Eureka's client does not register without discovery, whereas the starter alone does. */

@@ -88,6 +88,7 @@ class InheritedSettingsTest {
   @ParameterizedTest
   @CsvSource({"Books-Svc, true", "books, false"})
   void callersLookForAMemberInConsulOnlyUnderTheNameThatItHasThere(String name, boolean isThere) {
+    client.entry.setServiceId("books-svc");
     run(
         CONSUL,
         context ->
@@ -164,6 +165,7 @@ class InheritedSettingsTest {
     "eurekaServiceRegistry, eureka.client.register-with-eureka",
     "consulServiceRegistry, spring.cloud.consul.discovery.register",
     "consulServiceRegistry, spring.cloud.consul.service-registry.auto-registration.enabled",
+    "consulServiceRegistry, spring.cloud.consul.discovery.lifecycle.enabled",
     "zookeeperServiceRegistry, spring.cloud.zookeeper.discovery.register",
     "nacosServiceRegistry, spring.cloud.nacos.discovery.register-enabled"
   })
@@ -214,7 +216,43 @@ class InheritedSettingsTest {
   })
   void theServiceHasTheNameThatCallersOfTheOtherRegistryUse(
       String bean, String property, String name) {
+    client.starts = false; // the name is known before the client registers
     run(bean, context -> assertThat(seen(context).getServiceId()).isEqualTo(name), property);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"unrelated=1, books-dev, true", "gossip.instance.service-id=books, books, false"})
+  void aNameThatCodeHasGivenTheRegistrationIsInherited(
+      String property, String name, boolean isInherited, CapturedOutput output) {
+    client.entry.setServiceId("books-dev");
+    run(
+        CONSUL,
+        context -> {
+          assertThat(seen(context).getServiceId()).isEqualTo(name);
+          assertThat(seen(context).getMetadata())
+              .satisfies(
+                  all -> assertThat(all.containsKey("registered-in")).isEqualTo(isInherited));
+        },
+        property);
+
+    assertThat(output.getAll().contains("set gossip.instance.service-id=books-dev"))
+        .isEqualTo(isInherited);
+  }
+
+  @Test
+  void aClientThatRegistersLateTakesTheServiceFromTheApplicationsName() {
+    client.starts = false;
+    run(
+        CONSUL,
+        context -> {
+          client.entry.setServiceId("books-dev");
+          client.start(context);
+          assertThat(seen(context).getServiceId()).isEqualTo("books-dev");
+
+          client.entry.setServiceId("books_dev");
+          client.start(context);
+          assertThat(context.getBean(GossipNode.class).state()).isEmpty();
+        });
   }
 
   @Test
