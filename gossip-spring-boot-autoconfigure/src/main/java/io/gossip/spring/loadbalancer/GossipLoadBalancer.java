@@ -36,6 +36,7 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
   private final InstanceChoice choice;
   private final Function<ServiceInstance, Identity> identity;
   private final @Nullable LeastBusy leastBusy;
+  private volatile boolean hasHadInstances;
 
   /**
    * Creates the load balancer.
@@ -67,6 +68,9 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
       log.warn("No servers available for service: {}{}", service, adviceForHost());
       return new EmptyResponse();
     }
+    if (!hasHadInstances) { // spares each call a write to shared memory
+      hasHadInstances = true;
+    }
     List<ServiceInstance> rest = choice.preferred(selection);
     ServiceCalls calls = choice.calls();
     ServiceInstance chosen =
@@ -84,8 +88,8 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
 
   /** A leftover {@code @LoadBalanced} has done nothing until the starter brought a balancer. */
   private String adviceForHost() {
-    return service.contains(".") || service.equals("localhost")
-        ? " (if that is a machine and no service, call it with a client without @LoadBalanced)"
-        : "";
+    return hasHadInstances
+        ? ""
+        : " (if that is a machine and no service, call it with a client without @LoadBalanced)";
   }
 }

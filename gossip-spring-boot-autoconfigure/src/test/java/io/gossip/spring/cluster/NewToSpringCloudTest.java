@@ -170,7 +170,9 @@ class NewToSpringCloudTest {
     RestTemplate rest = cluster.plain(Customizing.class, "shop").getBean(RestTemplate.class);
 
     assertThatThrownBy(() -> rest.delete("http://localhost/")).isInstanceOf(RuntimeException.class);
-    assertThat(output).contains("localhost (if that is a machine", "without @LoadBalanced");
+    assertThatThrownBy(() -> rest.delete("http://stock/")).isInstanceOf(RuntimeException.class);
+    assertThat(output)
+        .contains("localhost (if that is a machine", "stock (if that is", "without @LoadBalanced");
   }
 
   @ParameterizedTest
