@@ -77,6 +77,7 @@ final class InstanceCalls {
   private final LongSupplier callsOfService;
   private long failedAt;
   private long failedAtCall;
+  private long firstInARowAt;
   private long forgotten;
   private int lateInARow;
   private long lateAt;
@@ -139,6 +140,7 @@ final class InstanceCalls {
       quarantine.pauseNanos = 0;
     }
     count(end, hasTimedOut ? phiOfWait(shareAsSlow) : -1);
+    firstInARowAt = failures.inARow == 1 ? now : firstInARowAt;
     if (end == End.ANSWERED && (!isLate || call.hadCompany)) {
       lateInARow = isLate ? lateInARow + 1 : 0;
       lateAt = now;
@@ -181,6 +183,11 @@ final class InstanceCalls {
   boolean beginsToFail() {
     int inARow = Math.max(failures.inARow, rejections.inARow);
     return inARow == 2 || inARow == 3 || cancellations.inARow % 4 == 2;
+  }
+
+  /** Returns the time from the first to the last of the failures in a row. */
+  long outageNanos() {
+    return failures.inARow == 0 ? 0 : failedAt - firstInARowAt;
   }
 
   boolean isOverloaded(long now) {

@@ -45,16 +45,23 @@ final class PeerComparison {
   private final long now;
   private final CallRules rules;
   private final AnswerTimes times;
+  private final CapacityLimit limit;
   private final List<InstanceCalls> closed = new ArrayList<>();
   private final List<InstanceCalls> instances = new ArrayList<>();
   private final List<Callee> fallenSilent = new ArrayList<>();
   private boolean mostLookBad;
 
   /** Compares those of the instances that are peers, in all zones, and accept connections. */
-  PeerComparison(long now, CallRules rules, AnswerTimes times, Collection<InstanceCalls> all) {
+  PeerComparison(
+      long now,
+      CallRules rules,
+      AnswerTimes times,
+      CapacityLimit limit,
+      Collection<InstanceCalls> all) {
     this.now = now;
     this.rules = rules;
     this.times = times;
+    this.limit = limit;
     for (InstanceCalls each : all) {
       if (each.isPeer(now)) {
         (each.isClosed() ? closed : instances).add(each);
@@ -202,8 +209,14 @@ final class PeerComparison {
   private void judge(int doubtful) {
     int others = doubtful;
     for (InstanceCalls each : instances) {
+      if (limit.excuses(now, each) && each.failures.inARow == 0) {
+        each.failures.pardon(); // or they would count when the excuse ends
+      }
       Cause cause = each.quarantine.isOn() ? null : causeAgainst(each);
       int added = cause == null || isDoubtful(each) ? 0 : 1;
+      if (cause == Cause.FAILURES || (!each.quarantine.isOn() && isFailing(each))) {
+        limit.peerFails(instances);
+      }
       if (mostLookBad) {
         each.failures.pardon();
         each.rejections.pardon();
@@ -223,7 +236,8 @@ final class PeerComparison {
       return Cause.FAILURES;
     }
     if (rules.errors() && hasFailedLately(instance)) {
-      if (instance.failures.evidence() >= ENOUGH || hasTimeOuts(instance)) {
+      if ((instance.failures.evidence() >= ENOUGH && !limit.excuses(now, instance))
+          || hasTimeOuts(instance)) {
         return Cause.FAILURES;
       }
       if (instance.rejections.inARow >= LEAST_REJECTIONS

@@ -55,6 +55,9 @@ final class Quarantine {
   /** The pause after the first answer, whose body may still break; zero if bodies do not break. */
   long pauseNanos;
 
+  /** Whether a peer has begun to fail since the quarantine began. */
+  boolean havePeersFailed;
+
   private final long firstNanos;
   private final LongSupplier callsOfService;
   private long untilCall;
@@ -83,6 +86,7 @@ final class Quarantine {
     cause = why;
     since = now;
     failedTrials = 0;
+    havePeersFailed = false;
     trial = null;
     restart(now, what);
   }

@@ -41,6 +41,7 @@ public final class ServiceCalls {
   private final AnswerTimes times;
   private final RepeatBudget budget;
   private final SharedFailureLog sharedFailures = new SharedFailureLog();
+  private final CapacityLimit limit = new CapacityLimit();
   private final SilentInstance silent;
   private final Turns turns;
   private long calledAt;
@@ -155,6 +156,9 @@ public final class ServiceCalls {
     instance.ended(
         now, call, end, took < InstanceCalls.BRIEF_NANOS ? 1 : times.shareAsSlowAs(took), error);
     silent.callEnded(instance, end);
+    if (before == Cause.FAILURES && !instance.quarantine.isOn()) {
+      limit.released(now, instance);
+    }
     // The first calls load classes and connect, which does not happen again.
     // The times of an overload must not become the usual ones, unless most instances share it.
     if (end == End.ANSWERED
@@ -320,7 +324,7 @@ public final class ServiceCalls {
 
   private void compare(long now) {
     instances.expire(now, times);
-    PeerComparison comparison = new PeerComparison(now, rules, times, instances.all());
+    PeerComparison comparison = new PeerComparison(now, rules, times, limit, instances.all());
     comparison.fallenSilent().forEach(doubted);
     String error = comparison.sharedError();
     if (error != null) {

@@ -1,0 +1,48 @@
+package io.gossip.spring.calls;
+
+import io.gossip.spring.calls.Quarantine.Cause;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Notices that a service is at the limit of its capacity, as instances with a rate limit can be. A
+ * quarantine then pushes the peers over their limits, and their quarantines push the first one over
+ * it again, long after the peak has ended.
+ *
+ * <p>The sign is an instance that works again after its peers began to fail during its quarantine.
+ * For a time after that, errors count only against an instance that serves nothing at all. Guarded
+ * by its service.
+ */
+final class CapacityLimit {
+
+  /** After this time, the next quarantine is no relapse. */
+  private static final long LASTS_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** Longer than the second in which most rate limits count calls. */
+  private static final long LEAST_OUTAGE_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private boolean wasReached;
+  private long reachedAt;
+
+  /** Notes that an instance has begun to fail while these may be in quarantine. */
+  void peerFails(List<InstanceCalls> instances) {
+    for (InstanceCalls each : instances) {
+      each.quarantine.havePeersFailed |= each.quarantine.cause == Cause.FAILURES;
+    }
+  }
+
+  /** Notes that an instance has passed its trials. */
+  void released(long now, InstanceCalls instance) {
+    if (instance.quarantine.havePeersFailed) {
+      wasReached = true;
+      reachedAt = now;
+    }
+  }
+
+  /** Returns whether the errors of an instance may only mean that it gets too many calls. */
+  boolean excuses(long now, InstanceCalls instance) {
+    return wasReached
+        && now - reachedAt < LASTS_NANOS
+        && instance.outageNanos() < LEAST_OUTAGE_NANOS;
+  }
+}

@@ -1,0 +1,72 @@
+package io.gossip.spring.loadbalancer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.spring.loadbalancer.Fleet.Order;
+import io.gossip.spring.loadbalancer.Fleet.Reply;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Instances that each refuse the calls above their limit, in virtual time. */
+class RateLimitsTest {
+
+  private static final int PER_SECOND = 100;
+  private static final int SECONDS = 20;
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 10})
+  void inAPeakAndAfterItTheyServeNearlyAllCallsThatTheyHaveRoomFor(int instances) {
+    Fleet.play(
+        instances,
+        fleet -> {
+          limit(fleet);
+          int room = instances * PER_SECOND * SECONDS;
+          for (int excess : new int[] {room / 15, room / 5}) {
+            call(fleet, room + excess);
+            int inPeak = fleet.failed;
+            call(fleet, room - room / 15);
+
+            assertThat(inPeak + fleet.failed).isLessThan(excess + room / 50);
+          }
+        });
+  }
+
+  @Test
+  void oneThatServesNothingIsStillAvoided() {
+    Fleet.play(
+        3,
+        fleet -> {
+          limit(fleet);
+          call(fleet, 6400);
+
+          fleet.first().always(Reply.ERROR);
+          call(fleet, 600);
+
+          assertThat(fleet.first().calls).isLessThan(30);
+        });
+  }
+
+  private static void limit(Fleet fleet) {
+    fleet.servers.forEach(each -> each.replies = limited(fleet));
+    fleet.warmUp();
+  }
+
+  private static void call(Fleet fleet, int calls) {
+    fleet.steadily((double) calls / SECONDS, calls);
+  }
+
+  /** Allows a number of calls in each second since the instance has started. */
+  private static Function<Order, Reply> limited(Fleet fleet) {
+    double offset = fleet.random.nextDouble();
+    long[] second = {0};
+    int[] calls = {0};
+    return order -> {
+      long now = (long) (fleet.seconds() + offset);
+      calls[0] = now == second[0] ? calls[0] + 1 : 1;
+      second[0] = now;
+      return calls[0] > PER_SECOND ? Reply.ERROR : Reply.QUICK;
+    };
+  }
+}
