@@ -4,7 +4,6 @@ import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.damping.FlapScores;
-import io.gossip.spring.discovery.GatewayPaths;
 import io.gossip.spring.discovery.HeartbeatPublisher;
 import io.gossip.spring.discovery.MergedDiscoveryClients;
 import io.gossip.spring.discovery.MergedReactiveDiscoveryClients;
@@ -125,8 +124,7 @@ class OtherRegistriesConfiguration {
         ConfigurableListableBeanFactory beans,
         ObjectProvider<OtherInstances> others,
         Environment environment) {
-      return new MergedReactiveDiscoveryClients(
-          new Declarations(beans), others, new GatewayPaths(environment));
+      return new MergedReactiveDiscoveryClients(new Declarations(beans), others, environment);
     }
   }
 }

@@ -13,16 +13,16 @@ import org.springframework.core.env.Environment;
  * Keeps the paths of a gateway that makes its routes from service ids. Eureka writes these in upper
  * case, so in such a gateway a member does so too while Eureka lists its service. Thread-safe.
  */
-public final class GatewayPaths {
+final class GatewayPaths {
 
-  private static final String LOCATOR = "spring.cloud.gateway.server.webflux.discovery.locator.";
+  static final String LOCATOR = "spring.cloud.gateway.server.webflux.discovery.locator.";
   private static final Logger log = LoggerFactory.getLogger(GatewayPaths.class);
 
   private final Environment environment;
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /** Creates it for an application that may or may not be such a gateway. */
-  public GatewayPaths(Environment environment) {
+  GatewayPaths(Environment environment) {
     this.environment = environment;
   }
 

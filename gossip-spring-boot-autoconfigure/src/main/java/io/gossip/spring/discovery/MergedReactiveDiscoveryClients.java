@@ -5,6 +5,7 @@ import io.gossip.spring.external.OtherInstances;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.core.env.Environment;
 
 /**
  * Replaces Spring Cloud's reactive composite, as {@link MergedDiscoveryClients} does with the
@@ -14,7 +15,7 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
 
   private final Declarations declarations;
   private final ObjectProvider<OtherInstances> others;
-  private final GatewayPaths paths;
+  private final Environment environment;
 
   /**
    * Creates the post-processor.
@@ -23,10 +24,10 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
    *     needed
    */
   public MergedReactiveDiscoveryClients(
-      Declarations declarations, ObjectProvider<OtherInstances> others, GatewayPaths paths) {
+      Declarations declarations, ObjectProvider<OtherInstances> others, Environment environment) {
     this.declarations = declarations;
     this.others = others;
-    this.paths = paths;
+    this.environment = environment;
   }
 
   @Override
@@ -36,7 +37,7 @@ public final class MergedReactiveDiscoveryClients implements BeanPostProcessor {
         ? new io.gossip.spring.discovery.ReactiveCompositeDiscoveryClient(
             ((ReactiveCompositeDiscoveryClient) bean).getDiscoveryClients(),
             others::getObject,
-            paths)
+            environment)
         : bean;
   }
 }

@@ -20,12 +20,17 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
 
   private final Supplier<OtherInstances> others;
   private final GatewayPaths paths;
+  private final NewRoutes routes;
 
   MergingReactiveDiscoveryClient(
-      List<ReactiveDiscoveryClient> clients, Supplier<OtherInstances> others, GatewayPaths paths) {
+      List<ReactiveDiscoveryClient> clients,
+      Supplier<OtherInstances> others,
+      GatewayPaths paths,
+      NewRoutes routes) {
     super(clients);
     this.others = others;
     this.paths = paths;
+    this.routes = routes;
   }
 
   @Override
@@ -34,7 +39,16 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
         client -> client.getInstances(serviceId),
         (local, registries) ->
             MergingDiscoveryClient.instances(
-                serviceId, local, registries, others.get(), paths::keep));
+                serviceId,
+                local,
+                registries,
+                others.get(),
+                (members, listed) -> {
+                  if (hasRegistry(registries)) {
+                    routes.found(members, listed);
+                  }
+                  return paths.keep(members, listed);
+                }));
   }
 
   @Override
@@ -53,7 +67,7 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
             .filter(client -> !isLocal(client))
             .<DiscoveryClient>map(ReactiveRegistry::new)
             .toList();
-    boolean mayWait = !registries.stream().allMatch(OtherClients::isStaticList);
+    boolean mayWait = hasRegistry(registries);
     return Flux.fromIterable(getDiscoveryClients())
         .filter(MergingReactiveDiscoveryClient::isLocal)
         .concatMap(question)
@@ -64,6 +78,10 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
               return mayWait ? LookUpThreads.run(all) : Mono.fromCallable(all);
             })
         .flatMapIterable(Function.identity());
+  }
+
+  private static boolean hasRegistry(List<DiscoveryClient> clients) {
+    return !clients.stream().allMatch(OtherClients::isStaticList);
   }
 
   private static boolean isLocal(ReactiveDiscoveryClient client) {

@@ -4,6 +4,7 @@ import io.gossip.spring.external.OtherInstances;
 import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.core.env.Environment;
 
 /**
  * The merging client under the simple name of the class that it replaces. A gateway puts that name
@@ -12,7 +13,9 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 class ReactiveCompositeDiscoveryClient extends MergingReactiveDiscoveryClient {
 
   ReactiveCompositeDiscoveryClient(
-      List<ReactiveDiscoveryClient> clients, Supplier<OtherInstances> others, GatewayPaths paths) {
-    super(clients, others, paths);
+      List<ReactiveDiscoveryClient> clients,
+      Supplier<OtherInstances> others,
+      Environment environment) {
+    super(clients, others, new GatewayPaths(environment), new NewRoutes(environment));
   }
 }

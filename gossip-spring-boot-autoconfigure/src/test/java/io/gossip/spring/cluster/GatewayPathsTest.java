@@ -52,6 +52,24 @@ class GatewayPathsTest {
     assertThat(output.getAll().contains("would change to /stock/")).isEqualTo(path.equals("STOCK"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, vault, 1", "true, stock, 0", "false, vault, 0"})
+  void aGatewayWarnsOnceOfAServiceThatGetsItsRouteOnlyThroughTheCluster(
+      boolean makesRoutes, String service, int warnings, CapturedOutput output) {
+    ConfigurableApplicationContext gateway =
+        cluster.plain(
+            UpperCaseRegistry.class,
+            service,
+            "gossip.instance.port=8081",
+            LOCATOR + "enabled=" + makesRoutes);
+    Cluster.awaitInstances(gateway, service, 1);
+
+    gateway.getBean(ReactiveDiscoveryClient.class).getInstances(service).repeat(2).blockLast();
+
+    assertThat(output.getAll().lines().filter(line -> line.contains("gateway can reach it too")))
+        .hasSize(warnings);
+  }
+
   /** Lists the member as Eureka does. */
   static final class UpperCaseRegistry implements ReactiveDiscoveryClient {
 
@@ -62,7 +80,9 @@ class GatewayPathsTest {
 
     @Override
     public Flux<ServiceInstance> getInstances(String serviceId) {
-      return Flux.just(new DefaultServiceInstance("one", "STOCK", "127.0.0.1", 8081, false));
+      return Flux.just(new DefaultServiceInstance("one", "STOCK", "127.0.0.1", 8081, false))
+          .filter(each -> serviceId.equals("stock"))
+          .cast(ServiceInstance.class);
     }
 
     @Override
