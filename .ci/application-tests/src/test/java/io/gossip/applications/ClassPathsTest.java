@@ -199,6 +199,19 @@ class ClassPathsTest {
   }
 
   @Test
+  void aLazyDataSourceNeedNotBeReachableForActuator() {
+    Application reports = Application.compile("reports.Reports", MVC.with(boot("jdbc")));
+    try (ApplicationProcess process =
+        join(reports, "reports", "--management.endpoint.health.show-details=always")) {
+      assertThat(process.awaitStarted().get("/actuator/health/db"))
+          .contains("UNKNOWN", "'archive' could not be created");
+      assertThat(process.output())
+          .containsOnlyOnce("Connecting to the archive")
+          .contains("the archive is away");
+    }
+  }
+
+  @Test
   void withoutActuator() {
     Pom pom = MVC.without(boot("actuator"));
     assertThat(pom.classPath().has("spring-boot-health-")).isFalse();

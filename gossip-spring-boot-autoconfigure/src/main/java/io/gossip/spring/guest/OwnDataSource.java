@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
@@ -54,11 +52,7 @@ final class OwnDataSource implements ApplicationContextInitializer<ConfigurableA
               .noneMatch(this::hidesTargets)) {
         return null;
       }
-      return (HealthIndicator)
-          () ->
-              Health.unknown()
-                  .withDetail("reason", "A routing data source does not list its targets")
-                  .build();
+      return StandIns.of(type, "A routing data source does not list its targets");
     }
 
     private boolean hidesTargets(DataSource source) {
