@@ -1,6 +1,5 @@
 package io.gossip.spring.registry;
 
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * The clients of other registries whose properties are read. Spring Cloud's {@code Registration}
@@ -17,10 +14,13 @@ import org.springframework.util.ReflectionUtils;
  * has been created.
  */
 enum KnownClient {
-  EUREKA(
-      "eurekaServiceRegistry",
-      "eureka.instance.",
-      new RegisterSwitch("com.netflix.discovery.EurekaClientConfig", "shouldRegisterWithEureka")) {
+  EUREKA("eurekaServiceRegistry", "eureka.instance.") {
+    @Override
+    RegisterSwitch registerSwitch() {
+      return new RegisterSwitch(
+          "com.netflix.discovery.EurekaClientConfig", "shouldRegisterWithEureka");
+    }
+
     @Override
     List<String> registerProperties() {
       return List.of("eureka.client.register-with-eureka");
@@ -44,11 +44,13 @@ enum KnownClient {
     }
   },
 
-  CONSUL(
-      "consulServiceRegistry",
-      "spring.cloud.consul.discovery.",
-      new RegisterSwitch(
-          "org.springframework.cloud.consul.discovery.ConsulDiscoveryProperties", "isRegister")) {
+  CONSUL("consulServiceRegistry", "spring.cloud.consul.discovery.") {
+    @Override
+    RegisterSwitch registerSwitch() {
+      return new RegisterSwitch(
+          "org.springframework.cloud.consul.discovery.ConsulDiscoveryProperties", "isRegister");
+    }
+
     @Override
     List<String> registerProperties() {
       return List.of(
@@ -90,12 +92,14 @@ enum KnownClient {
     }
   },
 
-  ZOOKEEPER(
-      "zookeeperServiceRegistry",
-      "spring.cloud.zookeeper.discovery.",
-      new RegisterSwitch(
+  ZOOKEEPER("zookeeperServiceRegistry", "spring.cloud.zookeeper.discovery.") {
+    @Override
+    RegisterSwitch registerSwitch() {
+      return new RegisterSwitch(
           "org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties",
-          "isRegister")) {
+          "isRegister");
+    }
+
     @Override
     int port(Binder properties, int registered) {
       return properties.bind(prefix + "instance-ssl-port", Integer.class).orElse(registered);
@@ -113,10 +117,13 @@ enum KnownClient {
     }
   },
 
-  NACOS(
-      "nacosServiceRegistry",
-      "spring.cloud.nacos.discovery.",
-      new RegisterSwitch("com.alibaba.cloud.nacos.NacosDiscoveryProperties", "isRegisterEnabled")) {
+  NACOS("nacosServiceRegistry", "spring.cloud.nacos.discovery.") {
+    @Override
+    RegisterSwitch registerSwitch() {
+      return new RegisterSwitch(
+          "com.alibaba.cloud.nacos.NacosDiscoveryProperties", "isRegisterEnabled");
+    }
+
     @Override
     List<String> registerProperties() {
       return List.of(prefix + "register-enabled");
@@ -145,22 +152,6 @@ enum KnownClient {
     }
   };
 
-  /** The getter with which a client's bean of settings tells whether the client registers. */
-  private record RegisterSwitch(String type, String getter) {
-
-    boolean isOff(BeanFactory beans) {
-      if (!ClassUtils.isPresent(type, null)) {
-        return false;
-      }
-      Class<?> settings = ClassUtils.resolveClassName(type, null);
-      Object bean = beans.getBeanProvider(settings).getIfUnique();
-      Method method = ClassUtils.getMethodIfAvailable(settings, getter);
-      return bean != null
-          && method != null
-          && Boolean.FALSE.equals(ReflectionUtils.invokeMethod(method, bean));
-    }
-  }
-
   /** The properties with which one of the clients is given a host. */
   private static final List<String> HOSTS =
       List.of("hostname", "ip-address", "instance-host", "instance-ip-address", "ip");
@@ -170,10 +161,7 @@ enum KnownClient {
 
   final String prefix;
 
-  private final RegisterSwitch registerSwitch;
-
-  KnownClient(String bean, String prefix, RegisterSwitch registerSwitch) {
-    this.registerSwitch = registerSwitch;
+  KnownClient(String bean, String prefix) {
     this.bean = bean;
     this.prefix = prefix;
   }
@@ -195,9 +183,8 @@ enum KnownClient {
     return whyNotRegistered(properties) == null;
   }
 
-  final boolean isSwitchedOffInCode(BeanFactory beans) {
-    return registerSwitch.isOff(beans);
-  }
+  /** Returns what tells whether the client registers, also if code has changed its settings. */
+  abstract RegisterSwitch registerSwitch();
 
   /** Some of these properties remove the client's {@code ServiceRegistry}. */
   final boolean isEnabled(BeanFactory beans, Binder properties) {

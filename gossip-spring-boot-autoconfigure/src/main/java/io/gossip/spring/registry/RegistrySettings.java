@@ -184,7 +184,7 @@ public final class RegistrySettings implements InitializingBean {
   }
 
   private boolean registers(KnownClient client) {
-    return client.registers(properties()) && !client.isSwitchedOffInCode(beans);
+    return client.registers(properties()) && !client.registerSwitch().isOff(beans);
   }
 
   /** Returns whether a property of a client names this host. */
