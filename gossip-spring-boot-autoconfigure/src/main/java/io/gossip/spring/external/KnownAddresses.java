@@ -20,6 +20,9 @@ import org.springframework.cloud.client.ServiceInstance;
  * The addresses at which members of one view offer a service, whatever its status, and those of
  * members that departed recently. For these addresses the cluster knows more than another registry.
  * Immutable.
+ *
+ * <p>Several instances may register one address, that of a proxy. So a member that is not called
+ * does not hide an entry whose id shows that it belongs to an instance outside the cluster.
  */
 final class KnownAddresses {
 
@@ -27,8 +30,15 @@ final class KnownAddresses {
   private record Offer(String service, WebAddress address) {}
 
   private final Set<Offer> offers = new HashSet<>();
+
+  /** The offers that stand for each entry at their address, whatever its id. */
+  private final Set<Offer> forAnyId = new HashSet<>();
+
+  /** The ids that present and departed members have in other registries. */
+  private final Set<String> registeredIds = new HashSet<>();
+
   private final Set<String> presentIds = new HashSet<>();
-  private final Map<WebAddress, Identity> departed = new HashMap<>();
+  private final Map<WebAddress, Member> departed = new HashMap<>();
   private final RevocationList revocations;
 
   /** The member of each address and instance id; a present one goes before a departed one. */
@@ -37,13 +47,19 @@ final class KnownAddresses {
   KnownAddresses(Membership view, RevocationList revocations) {
     this.revocations = revocations;
     for (Member member : view.departed()) {
-      addresses(member).forEach(address -> departed.put(address, member.identity()));
+      addresses(member).forEach(address -> departed.put(address, member));
+      addRegisteredId(member);
     }
     for (Member member : view.members()) {
       String service = ServiceRecord.serviceId(member);
       if (service != null) {
+        addRegisteredId(member);
         for (WebAddress address : addresses(member)) {
-          offers.add(new Offer(service.toLowerCase(Locale.ROOT), address));
+          Offer offer = new Offer(service.toLowerCase(Locale.ROOT), address);
+          offers.add(offer);
+          if (ServiceRecord.isUp(member) || ServiceRecord.registeredId(member) == null) {
+            forAnyId.add(offer);
+          }
           departed.remove(address);
         }
         presentIds.add(id(service, ServiceRecord.instanceId(member)));
@@ -52,6 +68,13 @@ final class KnownAddresses {
     if (!revocations.entries().isEmpty()) {
       view.departed().forEach(this::addOwner);
       view.members().forEach(this::addOwner);
+    }
+  }
+
+  private void addRegisteredId(Member member) {
+    String id = ServiceRecord.registeredId(member);
+    if (id != null) {
+      registeredIds.add(id);
     }
   }
 
@@ -80,17 +103,27 @@ final class KnownAddresses {
    * it. The instance's own name may be another one: Eureka finds it by its virtual host name.
    */
   boolean belongsToMember(String service, ServiceInstance instance) {
-    return offers.contains(new Offer(service.toLowerCase(Locale.ROOT), WebAddress.of(instance)))
+    Offer offer = new Offer(service.toLowerCase(Locale.ROOT), WebAddress.of(instance));
+    return (hasIdOfNoMember(instance) ? forAnyId : offers).contains(offer)
         || (instance.getInstanceId() != null
             && presentIds.contains(id(service, instance.getInstanceId())));
   }
 
   /**
-   * Returns the last member that offered a service at this address and has departed; {@code null}
-   * if there was none, or if another member has the address now.
+   * Returns the last member that offered a service at the address of this instance and has
+   * departed; {@code null} if there was none, if another member has the address now, or if the id
+   * shows another instance.
    */
-  @Nullable Identity departed(WebAddress address) {
-    return departed.get(address);
+  @Nullable Identity departed(ServiceInstance instance) {
+    Member member = departed.get(WebAddress.of(instance));
+    return member == null
+            || (ServiceRecord.registeredId(member) != null && hasIdOfNoMember(instance))
+        ? null
+        : member.identity();
+  }
+
+  private boolean hasIdOfNoMember(ServiceInstance instance) {
+    return instance.getInstanceId() != null && !registeredIds.contains(instance.getInstanceId());
   }
 
   private static String id(String service, String instance) {

@@ -185,7 +185,7 @@ public final class OtherInstances {
       return Avoidance.NOT_UP;
     }
     WebAddress address = WebAddress.of(instance);
-    Identity departed = members.current().departed(address);
+    Identity departed = members.current().departed(instance);
     return departed != null && closed.isClosedSince(address, departed) ? Avoidance.DEPARTED : null;
   }
 }

@@ -55,6 +55,12 @@ public final class EurekaInstance {
     call(manager(), manager().getClass(), "setInstanceStatus", status);
   }
 
+  /** Returns the id of the entry. Code may have changed the one in the client's settings since. */
+  @Nullable String id() {
+    Object info = get(manager(), "getInfo");
+    return (String) call(info, info.getClass(), "getId", null);
+  }
+
   /** Returns the names by which callers look the application up, separated by commas. */
   String virtualHostNames() {
     Object info = get(manager(), "getInfo");

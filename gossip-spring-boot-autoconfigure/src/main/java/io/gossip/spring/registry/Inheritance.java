@@ -177,8 +177,9 @@ public final class Inheritance {
         addresses.add(AddressText.of(listed, settings.port(each.getPort())));
       }
     }
-    if (EurekaInstance.of(first) != null && first.getInstanceId() != null) {
-      metadata.put(ServiceRecord.REGISTERED_ID, first.getInstanceId());
+    String id = id(first);
+    if (id != null) {
+      metadata.put(ServiceRecord.REGISTERED_ID, id);
     }
     List<?> tags = tags(first);
     if (!tags.isEmpty()) {
@@ -201,9 +202,22 @@ public final class Inheritance {
         addresses);
   }
 
+  /** Returns the id that callers see in the registry; {@code null} if that is not known. */
+  private static @Nullable String id(Registration other) {
+    EurekaInstance instance = EurekaInstance.of(other);
+    if (instance != null) {
+      return instance.id();
+    }
+    return isConsuls(other) ? other.getInstanceId() : null;
+  }
+
+  private static boolean isConsuls(Registration other) {
+    return other.getClass().getName().contains("Consul");
+  }
+
   /** Returns the tags of Consul's registration, without depending on its class. */
   private static List<?> tags(Registration other) {
-    if (!other.getClass().getName().contains("Consul")) {
+    if (!isConsuls(other)) {
       return List.of();
     }
     BeanWrapper bean = new BeanWrapperImpl(other);

@@ -64,7 +64,7 @@ public record ServiceRecord(
    */
   public static final String REGISTERED_HOST = "registered-host";
 
-  /** Metadata entry with the id that the instance has in Eureka, which lists it only later. */
+  /** Metadata entry with the id that the instance has in Eureka or Consul. */
   public static final String REGISTERED_ID = "registered-id";
 
   /**
@@ -123,6 +123,16 @@ public record ServiceRecord(
   public static @Nullable String serviceId(Member member) {
     String id = member.state().get(ID);
     return id == null || !SERVICE_ID.matcher(id).matches() ? null : id;
+  }
+
+  /** Returns only the id that a member has in another registry; {@code null} if it names none. */
+  public static @Nullable String registeredId(Member member) {
+    return member.state().get(METADATA_PREFIX + REGISTERED_ID);
+  }
+
+  /** Returns only whether a member's service has the status UP. */
+  public static boolean isUp(Member member) {
+    return ServiceStatus.UP.name().equals(member.state().get(STATUS));
   }
 
   /** Returns only the id of the instance that a member offers. */

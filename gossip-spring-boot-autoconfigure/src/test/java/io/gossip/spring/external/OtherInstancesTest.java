@@ -73,6 +73,33 @@ class OtherInstancesTest {
   }
 
   @Test
+  void anotherInstanceBehindTheSameProxyIsCalledWhileTheMemberIsNot() {
+    Member member = Members.with(A, "meta.registered-id", "new");
+    ServiceInstance other = new DefaultServiceInstance("old", "stock", "10.0.0.1", 81, false);
+    eureka.instances.add(new DefaultServiceInstance("new", "stock", "10.0.0.1", 81, false));
+    eureka.instances.add(other);
+
+    view.set(Members.view(SELF, Members.with(member, "service.status", "STARTING")));
+    assertThat(others.ask("stock")).singleElement().isSameAs(other);
+    view.set(Members.view(SELF, member));
+    assertThat(others.ask("stock")).isEmpty(); // the address gets one share
+    view.set(departed(member));
+    assertThat(others.ask("stock")).singleElement().isSameAs(other);
+  }
+
+  @Test
+  void theEntryOfThePreviousProcessAtItsAddressLeadsNoCallsToAMemberThatStarts() {
+    Member killed = Members.with(Members.serving("b", "stock", 81), "meta.registered-id", "old");
+    Member starting =
+        Members.with(Members.with(A, "meta.registered-id", "new"), "service.status", "STARTING");
+    eureka.instances.add(new DefaultServiceInstance("old", "stock", "10.0.0.1", 81, false));
+    Membership now = Members.view(SELF, starting);
+    view.set(new Membership(now.version(), 0, SELF, now.members(), departed(killed).departed()));
+
+    assertThat(callable()).isEmpty();
+  }
+
+  @Test
   void aMemberIsRecognizedByItsAddressInTheOtherRegistry() {
     eureka.addInstances("stock-1.internal:81", "stock-2.internal:81");
     view.set(Members.view(SELF, Members.with(A, "meta.registered-at", "Stock-1.internal:81")));
