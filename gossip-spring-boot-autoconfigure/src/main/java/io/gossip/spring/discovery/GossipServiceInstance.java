@@ -4,16 +4,16 @@ import io.gossip.membership.NodeId;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.ServiceRecord;
 import java.net.URI;
-import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * An instance of a service that a member offers, as Spring Cloud needs it. Immutable. Two objects
- * are equal if their service and instance id are equal, so that a load balancer recognises an
- * instance that it chose before.
+ * An instance of a service that a member offers, as Spring Cloud needs it. Two objects are equal if
+ * their service and instance id are equal, so that a load balancer recognises an instance that it
+ * chose before.
  */
 public final class GossipServiceInstance implements ServiceInstance {
 
@@ -34,7 +34,7 @@ public final class GossipServiceInstance implements ServiceInstance {
     this.instance = instance;
     this.uri =
         URI.create(instance.service().scheme() + "://" + host + ":" + instance.service().port());
-    this.metadata = Collections.unmodifiableMap(metadata(instance));
+    this.metadata = new ConcurrentSkipListMap<>(metadata(instance));
   }
 
   /**
@@ -137,6 +137,10 @@ public final class GossipServiceInstance implements ServiceInstance {
     return uri;
   }
 
+  /**
+   * Returns this application's copy of the metadata. As with other registries, it may be edited, by
+   * any thread. The edits reach no other member, and last at most until the member changes.
+   */
   @Override
   public Map<String, String> getMetadata() {
     return metadata;

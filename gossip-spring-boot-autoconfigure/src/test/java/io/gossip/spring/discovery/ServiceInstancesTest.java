@@ -86,6 +86,22 @@ class ServiceInstancesTest {
   }
 
   @Test
+  void theApplicationMayEditItsCopyOfTheMetadataUntilTheMemberChanges() {
+    GossipDiscoveryClient client = new GossipDiscoveryClient(instances, true, 0);
+    Map<String, String> metadata = client.getInstances("stock").get(0).getMetadata();
+
+    metadata.put("lane", "blue");
+    metadata.remove("weight");
+
+    assertThat(client.getInstances("stock").get(0).getMetadata())
+        .containsOnly(Map.entry("lane", "blue"));
+    assertThat(client.getInstances("stock").get(1).getMetadata()).containsOnlyKeys("weight");
+    view.set(Members.view(SELF, Members.with(A, "meta.tier", "gold"), B));
+    assertThat(client.getInstances("stock").get(0).getMetadata())
+        .containsOnlyKeys("tier", "weight");
+  }
+
+  @Test
   void metadataHasTheKeysThatOtherLibrariesLookFor() {
     Member member = Members.inZone(Members.with(A, "service.weight", "5"), "eu-1a");
     for (Map.Entry<String, String> entry :
