@@ -10,7 +10,6 @@ import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.message.MessageCounts;
 import io.gossip.swim.SwimReport;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,7 @@ import org.springframework.boot.health.contributor.Status;
 /**
  * Shows whether the node takes part in the cluster. UP if it has joined, or is alone without seeds;
  * OUT_OF_SERVICE if it leaves or has left; DOWN if it does not run, or another process has its id;
- * {@code gossip.health.isolated-status} if it does not find enough other members.
+ * the {@link IsolatedStatus} if it does not find enough other members.
  */
 public class GossipHealthIndicator extends AbstractHealthIndicator {
 
@@ -29,6 +28,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
   private final Reports reports;
   private final ApplicationProblems problems;
   private final GossipProperties.Health properties;
+  private final IsolatedStatus isolatedStatus;
   private final @Nullable OwnCertificate certificate;
   private final Supplier<MessageCounts> messages;
 
@@ -42,6 +42,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
       Reports reports,
       ApplicationProblems problems,
       GossipProperties.Health properties,
+      IsolatedStatus isolatedStatus,
       @Nullable OwnCertificate certificate,
       Supplier<MessageCounts> messages) {
     super("Gossip health check failed");
@@ -49,6 +50,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
     this.reports = reports;
     this.problems = problems;
     this.properties = properties;
+    this.isolatedStatus = isolatedStatus;
     this.certificate = certificate;
     this.messages = messages;
   }
@@ -69,10 +71,11 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
         node.protection(),
         certificate == null ? null : certificate.notAfter());
     HealthDetails.addMessages(builder, messages.get());
-    Status status = status(swim, view);
+    boolean isIsolated = isIsolated(swim, view);
+    Status status = isIsolated ? isolatedStatus.get() : status(swim);
     builder.status(status);
     List<Problem> present = problems.current();
-    if (!Status.UP.equals(status)) {
+    if (isIsolated || !Status.UP.equals(status)) {
       builder.withDetail("reason", reason(swim, view, present));
     }
     if (!present.isEmpty()) {
@@ -90,13 +93,19 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
     return node.problems().stream().map(Problem::toString).findFirst().orElse("not running");
   }
 
-  private Status status(SwimReport swim, Membership view) {
+  private boolean isIsolated(SwimReport swim, Membership view) {
+    return switch (swim.phase()) {
+      case JOINING, ISOLATED -> true;
+      case ALONE, JOINED -> view.members().size() < properties.minMembers();
+      case CONFLICT, LEAVING, LEFT -> false;
+    };
+  }
+
+  private static Status status(SwimReport swim) {
     return switch (swim.phase()) {
       case CONFLICT -> Status.DOWN;
       case LEAVING, LEFT -> Status.OUT_OF_SERVICE;
-      case JOINING, ISOLATED -> isolated();
-      case ALONE, JOINED ->
-          view.members().size() < properties.minMembers() ? isolated() : Status.UP;
+      default -> Status.UP;
     };
   }
 
@@ -125,9 +134,5 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
               + " members, and gossip.health.min-members is "
               + properties.minMembers();
     };
-  }
-
-  private Status isolated() {
-    return new Status(properties.isolatedStatus().toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 }

@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.GossipHealthIndicator;
+import io.gossip.spring.actuate.IsolatedStatus;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
@@ -13,9 +14,11 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /** The health indicator {@code gossip}. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
@@ -31,6 +34,8 @@ public final class GossipHealthContributorAutoConfiguration {
       Reports reports,
       ApplicationProblems problems,
       GossipProperties properties,
+      Environment environment,
+      ObjectProvider<StatusAggregator> aggregator,
       ObjectProvider<OwnCertificate> certificate,
       ObjectProvider<MessageDelivery> delivery) {
     MessageDelivery messages = delivery.getIfAvailable();
@@ -40,6 +45,7 @@ public final class GossipHealthContributorAutoConfiguration {
         reports,
         problems,
         properties.health(),
+        new IsolatedStatus(properties.health(), environment, aggregator),
         certificate.getIfAvailable(),
         () -> MessageCounts.of(node.messages(), messages));
   }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -67,6 +70,34 @@ class StartUpTest {
               "gossip.health.isolated-status=out-of-service");
       HealthIndicator health = shop.getBean("gossipHealthIndicator", HealthIndicator.class);
       assertThat(health.health()).extracting(Health::getStatus).isEqualTo(Status.OUT_OF_SERVICE);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "down,up,unknown | gossip.enabled=true                   | UNKNOWN",
+        "down,unknown,up | gossip.enabled=true                   | UP",
+        "down,unknown,up | gossip.health.isolated-status=unknown | UNKNOWN",
+        "down,unknown,up | gossip.health.min-members=2           | UNKNOWN"
+      })
+  void aNodeThatFindsNoOtherMemberLowersTheApplicationsHealthOnlyIfItIsToldTo(
+      String order, String property, String status) throws IOException {
+    try (RefusingPort refusing = new RefusingPort()) {
+      ConfigurableApplicationContext shop =
+          cluster.plain(
+              "shop",
+              "gossip.seeds=127.0.0.1:" + refusing.number(),
+              "management.endpoint.health.status.order=" + order,
+              property);
+
+      Health health =
+          Objects.requireNonNull(
+              shop.getBean("gossipHealthIndicator", HealthIndicator.class).health());
+
+      assertThat(health.getStatus()).isEqualTo(new Status(status));
+      assertThat(health.getDetails()).containsEntry("state", "JOINING").containsKey("reason");
     }
   }
 
