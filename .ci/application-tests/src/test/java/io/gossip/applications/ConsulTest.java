@@ -252,7 +252,9 @@ class ConsulTest {
       shop.awaitStarted().awaitLine("joined from " + Ports.HOST + ":" + green.ports().gossip());
 
       awaitCalls(shop, "stock", blue);
-      assertThat(shop.get("/instances/stock")).hasLineCount(1).contains("weight=1"); // a member
+      assertThat(shop.get("/instances/stock"))
+          .hasLineCount(1)
+          .contains("registered-in=consul"); // a member
     }
   }
 
@@ -260,7 +262,8 @@ class ConsulTest {
   void aGatewayMakesRoutesForTheMembersThatHaveATagInConsul() {
     try (ApplicationProcess menu = movers.start(mover, "menu", DISCOVERY + "tags=edge");
         ApplicationProcess gateway =
-            startGateway("!tags.?[#this == 'edge'].empty && metadata['weight'] == '1'")) {
+            startGateway(
+                "!tags.?[#this == 'edge'].empty && metadata['registered-in'] == 'consul'")) {
       desk.awaitStarted();
       gateway.awaitStarted();
 

@@ -26,6 +26,7 @@ class EurekaTest {
 
   private static final String CLIENT = Pom.cloud("netflix-eureka-client");
   private static final String WITHOUT_EUREKA = "--eureka.client.enabled=false";
+  private static final String MEMBER = "registered-in=eureka"; // not in Eureka's own entry
   private static final String PASSWORD = "for-this-test";
 
   private static final Ports SERVER = Ports.free();
@@ -90,7 +91,7 @@ class EurekaTest {
     String warning;
     try (ApplicationProcess vault = movers.start(mover, "vault", settings.toArray(String[]::new))) {
       warning = vault.awaitLine(Movers.WARNING);
-      assertCalledAsWithEureka(vault);
+      assertCalledAsWithEureka(vault, MEMBER);
       vault.stop();
     }
 
@@ -101,12 +102,12 @@ class EurekaTest {
         .results()
         .forEach(each -> stepTwo.add("--" + each.group().replace("track", "track=canary")));
     try (ApplicationProcess vault = movers.start(mover, "vault", stepTwo.toArray(String[]::new))) {
-      assertCalledAsWithEureka(vault.awaitStarted());
+      assertCalledAsWithEureka(vault.awaitStarted(), "weight=1");
     }
   }
 
-  private static void assertCalledAsWithEureka(ApplicationProcess vault) {
-    desk.awaitThat(() -> assertThat(desk.get("/instances/vault")).contains("weight=1")); // a member
+  private static void assertCalledAsWithEureka(ApplicationProcess vault, String onlyOfMember) {
+    desk.awaitThat(() -> assertThat(desk.get("/instances/vault")).contains(onlyOfMember));
     assertThat(desk.get("/instances/vault"))
         .startsWith("https://localhost:" + vault.ports().http())
         .contains("track=canary", "zone=north")
@@ -140,7 +141,7 @@ class EurekaTest {
     caller.awaitThat(
         () -> assertThat(caller.get("/entries/" + service).lines()).containsExactly(entry, entry));
     assertThat(caller.get("/json/" + service))
-        .contains("\"instanceInfo\":{", "\"weight\":\"1\"")
+        .contains("\"instanceInfo\":{", "\"registered-in\":\"eureka\"")
         .doesNotContainIgnoringCase("callback");
   }
 
@@ -243,15 +244,15 @@ class EurekaTest {
       put(name + "/" + name + "/metadata?track=operator&weight=5");
       awaitMember(name, "track=operator", "weight=5");
       canary.get("/eureka-metadata/track/code");
-      awaitMember(name, "track=code", "weight=1"); // the client has replaced the server's entry
+      awaitMember(name, "track=code"); // the client has replaced the server's entry
+      assertThat(desk.get("/instances/" + name)).doesNotContain("weight=");
       assertThat(canary.warnings()).noneMatch(line -> line.contains("Could not"));
     }
   }
 
-  /** Eureka's own instances have no weight, unless one is set. */
   private static void awaitMember(String service, String... metadata) {
     desk.awaitThat(
-        () -> assertThat(desk.get("/instances/" + service)).contains("weight=").contains(metadata));
+        () -> assertThat(desk.get("/instances/" + service)).contains(MEMBER).contains(metadata));
   }
 
   @Test

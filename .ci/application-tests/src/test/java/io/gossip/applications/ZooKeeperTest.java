@@ -57,7 +57,9 @@ class ZooKeeperTest {
       awaitKnown(blue, green, staging);
 
       awaitCalls(desk, "stock", blue);
-      assertThat(desk.get("/instances/stock")).hasLineCount(1).contains("weight=1"); // a member
+      assertThat(desk.get("/instances/stock"))
+          .hasLineCount(1)
+          .contains("registered-in=zookeeper"); // a member
     }
   }
 
@@ -80,7 +82,8 @@ class ZooKeeperTest {
       desk.awaitThat(
           () ->
               assertThat(desk.get("/instances/mail"))
-                  .contains(":" + mail.ports().http() + "/api ", "weight=1")); // a member
+                  .contains(
+                      ":" + mail.ports().http() + "/api ", "registered-in=zookeeper")); // a member
     }
   }
 

@@ -52,14 +52,18 @@ public final class GossipServiceInstance implements ServiceInstance {
 
   /**
    * Returns the metadata of an instance, with the entries that other libraries expect, such as
-   * {@code zone}, {@code version} and {@code weight}.
+   * {@code zone}, {@code version} and {@code weight}. A member that is also in another registry has
+   * these three only if they are set for its service, because callers may route by their absence.
    */
   public static Map<String, String> metadata(GossipInstance instance) {
     ServiceRecord service = instance.service();
     Map<String, String> metadata = new TreeMap<>(service.metadata());
-    put(metadata, "zone", instance.zone());
     put(metadata, "region", service.region());
-    put(metadata, "version", service.version());
+    if (!metadata.containsKey(ServiceRecord.REGISTERED_IN)) {
+      put(metadata, "zone", instance.zone());
+      put(metadata, "version", service.version());
+      metadata.putIfAbsent("weight", "1");
+    }
     if (service.weight() != 1) {
       metadata.put("weight", Integer.toString(service.weight()));
     }
@@ -72,7 +76,6 @@ public final class GossipServiceInstance implements ServiceInstance {
                 metadata.putIfAbsent("gRPC_port", port.toString());
               }
             });
-    metadata.putIfAbsent("weight", "1");
     return metadata;
   }
 

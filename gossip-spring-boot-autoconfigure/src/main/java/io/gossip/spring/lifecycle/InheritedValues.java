@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param host host at which it is called
  * @param port port at which it is called
  * @param scheme {@code http} or {@code https}
- * @param version version of the application
  * @param metadata replaces automatic metadata, but not those that the application sets
  * @param addresses where other registries list it, as {@code host:port}; with these, callers that
  *     use several registries see one instance and not two
@@ -22,13 +21,12 @@ public record InheritedValues(
     @Nullable String host,
     @Nullable Integer port,
     @Nullable String scheme,
-    @Nullable String version,
     Map<String, String> metadata,
     List<String> addresses) {
 
   /** No values. */
   public static final InheritedValues NONE =
-      new InheritedValues(null, null, null, null, null, Map.of(), List.of());
+      new InheritedValues(null, null, null, null, Map.of(), List.of());
 
   /** Copies the collections. */
   public InheritedValues {
@@ -37,6 +35,6 @@ public record InheritedValues(
   }
 
   InheritedValues withMetadata(Map<String, String> other) {
-    return new InheritedValues(serviceId, host, port, scheme, version, other, addresses);
+    return new InheritedValues(serviceId, host, port, scheme, other, addresses);
   }
 }

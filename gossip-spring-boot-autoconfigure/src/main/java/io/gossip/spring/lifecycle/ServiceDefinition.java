@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * The parts of the application's service that are known before its web server runs. For {@code
@@ -20,7 +21,8 @@ import org.springframework.core.env.Environment;
  * @param port port at which it is called
  * @param scheme {@code http} or {@code https}
  * @param weight share of the calls, relative to other instances
- * @param version version of the application
+ * @param version version that a property names
+ * @param buildVersion version in the build information, for a service that has no other
  * @param region region in which it runs
  * @param ports further ports by name
  * @param metadata metadata from the properties
@@ -34,12 +36,14 @@ public record ServiceDefinition(
     String scheme,
     int weight,
     @Nullable String version,
+    @Nullable String buildVersion,
     @Nullable String region,
     Map<String, Integer> ports,
     Map<String, String> metadata,
     ServiceStatus initialStatus) {
 
   static final String GRPC = "grpc";
+  private static final String VERSION = "version";
   private static final String GROUP = "gossip.instance.";
   private static final String LONGEST_ADDRESS = "ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255";
 
@@ -79,7 +83,8 @@ public record ServiceDefinition(
             port,
             scheme(properties, environment),
             properties.weight(),
-            properties.version() == null ? buildVersion : properties.version(),
+            properties.version(),
+            buildVersion,
             properties.region(),
             ports,
             properties.metadata(),
@@ -147,7 +152,18 @@ public record ServiceDefinition(
   /** Returns the same definition with another instance id. */
   ServiceDefinition withInstanceId(String id) {
     return new ServiceDefinition(
-        serviceId, id, host, port, scheme, weight, version, region, ports, metadata, initialStatus);
+        serviceId,
+        id,
+        host,
+        port,
+        scheme,
+        weight,
+        version,
+        buildVersion,
+        region,
+        ports,
+        metadata,
+        initialStatus);
   }
 
   /**
@@ -168,13 +184,14 @@ public record ServiceDefinition(
         scheme,
         weight,
         version,
+        buildVersion,
         region,
         all,
         metadata,
         initialStatus);
   }
 
-  /** Returns the same definition with the name, address and version that are inherited. */
+  /** Returns the same definition with the name and address that are inherited. */
   ServiceDefinition with(InheritedValues inherited) {
     return new ServiceDefinition(
         inherited.serviceId() == null ? serviceId : inherited.serviceId(),
@@ -183,7 +200,8 @@ public record ServiceDefinition(
         inherited.port() == null ? port : inherited.port(),
         inherited.scheme() == null ? scheme : inherited.scheme(),
         weight,
-        inherited.version() == null ? version : inherited.version(),
+        version,
+        buildVersion,
         region,
         ports,
         metadata,
@@ -200,6 +218,7 @@ public record ServiceDefinition(
         scheme,
         newer.weight,
         newer.version,
+        buildVersion,
         newer.region,
         newer.ports,
         newer.metadata,
@@ -211,6 +230,9 @@ public record ServiceDefinition(
       String nodeHost, int webPort, ServiceStatus status, Map<String, String> known) {
     Map<String, String> all = new TreeMap<>(known);
     all.putAll(metadata);
+    if (StringUtils.hasLength(version) && all.containsKey(ServiceRecord.REGISTERED_IN)) {
+      all.put(VERSION, version); // callers of such a member do not add it
+    }
     return new ServiceRecord(
         serviceId,
         instanceId,
@@ -219,7 +241,7 @@ public record ServiceDefinition(
         scheme,
         status,
         weight,
-        version,
+        version == null ? all.getOrDefault(VERSION, buildVersion) : version,
         region,
         ports,
         all);

@@ -168,8 +168,6 @@ public final class Inheritance {
     if (registry != null && (name != null || there.equals(own.serviceId()))) {
       metadata.put(ServiceRecord.REGISTERED_IN, registry);
     }
-    String version = // the version of the build would hide the entry
-        own.version() == null ? null : metadata.remove("version");
     List<String> addresses = new ArrayList<>();
     for (Registration each : registrations) {
       String listed = host(each);
@@ -192,14 +190,7 @@ public final class Inheritance {
       metadata.put(ServiceRecord.REGISTERED_HOST, host);
       host = null;
     }
-    return new InheritedValues(
-        name,
-        host,
-        port,
-        scheme,
-        version == null || version.equals(own.version()) ? null : version,
-        metadata,
-        addresses);
+    return new InheritedValues(name, host, port, scheme, metadata, addresses);
   }
 
   /** Returns the id that callers see in the registry; {@code null} if that is not known. */
@@ -286,14 +277,12 @@ public final class Inheritance {
     Binder.get(environment)
         .bind(GROUP + "metadata", Bindable.mapOf(String.class, String.class))
         .ifBound(set -> metadata.keySet().removeAll(set.keySet()));
-    for (String key : List.of("region", "version", "weight")) {
+    for (String key : List.of("region", "version")) {
       if (settings.isSet(GROUP + key)) {
         metadata.remove(key);
       }
     }
-    if (settings.hasZone()) {
-      metadata.remove("zone");
-    }
+    metadata.putAll(settings.impliedMetadata());
     metadata.remove("instance_status"); // ZooKeeper's; the member has a status of its own
     metadata.remove(ServiceRecord.REGISTERED_AT);
     metadata.remove(ServiceRecord.REGISTERED_HOST);
@@ -301,13 +290,12 @@ public final class Inheritance {
   }
 
   /** Leaves out the values of metadata, because they may be passwords. */
-  private static List<String> replacements(InheritedValues values) {
+  private List<String> replacements(InheritedValues values) {
     Map<String, @Nullable Object> fields = new TreeMap<>();
     fields.put("host", values.host());
     fields.put("port", values.port());
     fields.put("scheme", values.scheme());
     fields.put("service-id", values.serviceId());
-    fields.put("version", values.version());
     List<String> properties = new ArrayList<>();
     fields.forEach(
         (name, value) -> {
@@ -315,8 +303,9 @@ public final class Inheritance {
             properties.add(GROUP + name + "=" + value);
           }
         });
+    Map<String, String> implied = settings.impliedMetadata();
     values.metadata().keySet().stream()
-        .filter(key -> !AUTOMATIC.contains(key))
+        .filter(key -> !AUTOMATIC.contains(key) && !implied.containsKey(key))
         .sorted()
         .forEach(key -> properties.add(GROUP + "metadata." + key));
     return properties;

@@ -7,7 +7,9 @@ import io.gossip.spring.service.StatusCause;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * The defaults that come from the properties of other registries' clients: whether the application
@@ -197,9 +200,20 @@ public final class RegistrySettings implements InitializingBean {
     return clients.isEmpty() ? registered : clients.get(0).port(properties(), registered);
   }
 
-  /** Returns whether the member is in a zone that was set for it, or inherited. */
-  boolean hasZone() {
-    return isSet("gossip.instance.zone") || zone() != null;
+  /**
+   * Returns the metadata that stand for other properties. Callers add no zone and no default weight
+   * to a member that is in another registry.
+   */
+  Map<String, String> impliedMetadata() {
+    Map<String, String> metadata = new HashMap<>();
+    String zone = properties().bind("gossip.instance.zone", String.class).orElse(zone());
+    if (StringUtils.hasLength(zone)) {
+      metadata.put("zone", zone);
+    }
+    if (isSet("gossip.instance.weight")) {
+      metadata.put("weight", "1"); // callers replace it if the service has another
+    }
+    return metadata;
   }
 
   boolean isSet(String property) {

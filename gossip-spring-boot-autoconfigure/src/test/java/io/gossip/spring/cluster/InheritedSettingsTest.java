@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -25,11 +26,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.DefaultServiceInstance;
-import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.Registration;
@@ -54,7 +55,9 @@ class InheritedSettingsTest {
         EUREKA,
         context -> {
           assertThat(seen(context).getUri()).hasToString("https://books.internal:8443");
-          assertThat(seen(context).getMetadata()).containsEntry("track", "canary");
+          assertThat(seen(context).getMetadata())
+              .containsEntry("track", "canary")
+              .containsEntry("zone", "n");
           assertThat(context.getBean(GossipNode.class).members().self().zone()).isEqualTo("n");
           client.start(context);
         },
@@ -67,6 +70,62 @@ class InheritedSettingsTest {
             "set gossip.instance.zone=n, gossip.instance.host=books.internal,"
                 + " gossip.instance.port=8443, gossip.instance.scheme=https,"
                 + " gossip.instance.metadata.track");
+  }
+
+  @Test
+  void callersSeeNoWeightVersionOrZoneThatTheOtherRegistryLacks() {
+    run(
+        EUREKA,
+        context -> {
+          assertThat(seen(context).getMetadata()).doesNotContainKeys("weight", "version", "zone");
+          assertThat(seen(context).instance().service().version()).isEqualTo("1.0.7");
+        },
+        "spring.cloud.loadbalancer.zone=north");
+  }
+
+  @Test
+  void callersSeeWeightAndVersionOfTheOtherRegistry() {
+    client.entry = new Entry("127.0.0.1", 8080, false, Map.of("weight", "5", "version", "1.0.7"));
+    run(
+        EUREKA,
+        context ->
+            assertThat(seen(context).getMetadata())
+                .contains(Map.entry("weight", "5"), Map.entry("version", "1.0.7")));
+  }
+
+  @Test
+  void callersSeeWeightVersionAndZoneThatAreSetForTheCluster(CapturedOutput output) {
+    client.entry = new Entry("127.0.0.1", 8080, false, Map.of("weight", "5", "version", "v1"));
+    run(
+        EUREKA,
+        context ->
+            assertThat(seen(context).getMetadata())
+                .contains(
+                    Map.entry("weight", "1"),
+                    Map.entry("version", "v2"),
+                    Map.entry("zone", "south")),
+        "gossip.instance.weight=1",
+        "gossip.instance.version=v2",
+        "gossip.instance.zone=south");
+
+    assertThat(output).doesNotContain(WARNING);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gossip.instance.region=eu, 1.0.7",
+    "gossip.instance.metadata.version=v2, v2",
+    "gossip.instance.version=v3, v3",
+    "gossip.instance.version=,"
+  })
+  void withoutAnotherRegistryTheVersionIsThatOfTheBuildUnlessOneIsSet(
+      String property, @Nullable String version) {
+    client.starts = false;
+    run(
+        EUREKA,
+        context -> assertThat(seen(context).getMetadata().get("version")).isEqualTo(version),
+        "eureka.client.enabled=false",
+        property);
   }
 
   @Test
@@ -344,6 +403,7 @@ class InheritedSettingsTest {
                 GossipAutoConfiguration.class, GossipServiceRegistryAutoConfiguration.class))
         .withBean(bean, Client.class, () -> client)
         .withBean(Entry.class, () -> client.entry)
+        .withBean(BuildProperties.class, InheritedSettingsTest::build)
         .withPropertyValues(
             "spring.application.name=books",
             "gossip.bind.host=127.0.0.1",
@@ -363,13 +423,19 @@ class InheritedSettingsTest {
             });
   }
 
+  private static BuildProperties build() {
+    Properties entries = new Properties();
+    entries.put("version", "1.0.7");
+    return new BuildProperties(entries);
+  }
+
   private static void refuseAndAccept(ApplicationContext context) {
     AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
     AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
   }
 
   /** Returns the application's instance as callers see it. */
-  private static ServiceInstance seen(ApplicationContext context) {
+  private static GossipServiceInstance seen(ApplicationContext context) {
     GossipNode node = context.getBean(GossipNode.class);
     await()
         .pollDelay(Duration.ZERO)

@@ -8,6 +8,7 @@ import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
@@ -88,7 +89,8 @@ class ServiceInstancesTest {
   @Test
   void theApplicationMayEditItsCopyOfTheMetadataUntilTheMemberChanges() {
     GossipDiscoveryClient client = new GossipDiscoveryClient(instances, true, 0);
-    Map<String, String> metadata = client.getInstances("stock").get(0).getMetadata();
+    Map<String, String> metadata =
+        Objects.requireNonNull(client.getInstances("stock").get(0).getMetadata());
 
     metadata.put("lane", "blue");
     metadata.remove("weight");
