@@ -55,6 +55,7 @@
     <spring-grpc.version>1.0.3</spring-grpc.version>
     <openfeature.version>1.22.0</openfeature.version>
     <bouncycastle.version>1.84</bouncycastle.version>
+    <evictor.version>1.0.0</evictor.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
     <jol.version>0.17</jol.version>
@@ -127,6 +128,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.stoyanr</groupId>
+        <artifactId>evictor</artifactId>
+        <version>${evictor.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -22,16 +22,27 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-spring-boot-autoconfigure</artifactId>
     </dependency>
+    <!-- The parts of spring-cloud-starter-loadbalancer, without Bouncy Castle, which would double the size.
+         An exclusion would also take it from an application that gets it through another starter. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
-      <artifactId>spring-cloud-starter-loadbalancer</artifactId>
-      <exclusions>
-        <exclusion>
-          <!-- Half of all that the starter brings. Who signs much, or decrypts properties with RSA, adds it. -->
-          <groupId>org.bouncycastle</groupId>
-          <artifactId>bcprov-jdk18on</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>spring-cloud-context</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-commons</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-loadbalancer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-cache</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.stoyanr</groupId>
+      <artifactId>evictor</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -61,6 +61,23 @@ class ClassPathsTest {
     usesFeatures("worker.Worker", ALONE, "alone");
   }
 
+  /** Of two paths to a library Maven follows only one, with the exclusions of that path. */
+  @ParameterizedTest
+  @ValueSource(strings = {"loadbalancer", "netflix-eureka-client", "consul-discovery", "openfeign"})
+  void anApplicationKeepsEachOfItsLibrariesIfTheStarterComesFirstInItsPom(String project) {
+    assertThat(ALONE.with(cloud(project)).classPath().entries())
+        .containsAll(Pom.of(cloud(project)).classPath().entries());
+  }
+
+  @Test
+  void theStarterBringsAllThatSpringCloudsLoadBalancerNeedsButBouncyCastle() {
+    assertThat(Pom.of(cloud("loadbalancer")).classPath().entries())
+        .filteredOn(jar -> !ALONE.classPath().entries().contains(jar))
+        .extracting(jar -> jar.getFileName().toString().replaceAll("-\\d.*", ""))
+        .containsExactlyInAnyOrder(
+            "spring-cloud-starter-loadbalancer", "spring-cloud-starter", "bcprov-jdk18on");
+  }
+
   @Test
   void springMvc() {
     serves("partner.Partner", MVC, "mvc");
