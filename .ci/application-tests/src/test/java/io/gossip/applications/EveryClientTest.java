@@ -172,9 +172,9 @@ class EveryClientTest {
   void aPostThatWasReceivedIsNotRepeated(Mode mode) {
     for (Service service : services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "near")) {
       service.servers.forEach(server -> server.mode = mode);
-      service.calls(1);
+      String result = service.call().join();
       assertThat(service.servers.stream().flatMap(server -> server.received.stream()))
-          .as(service.name)
+          .as("%s: %s", service.name, result)
           .hasSize(1);
     }
   }

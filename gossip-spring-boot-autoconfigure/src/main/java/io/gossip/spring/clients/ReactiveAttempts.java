@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /** The attempts of one subscription to a call. */
@@ -20,6 +21,10 @@ final class ReactiveAttempts extends Attempts {
       super(message);
     }
   }
+
+  /** Reactor's own scheduler may interrupt a thread while the application handles a failure. */
+  private static final Scheduler WITHOUT_INTERRUPTS =
+      Schedulers.fromExecutor(task -> Schedulers.parallel().schedule(task));
 
   private boolean isOver;
 
@@ -61,12 +66,12 @@ final class ReactiveAttempts extends Attempts {
   }
 
   /** The application's code must not go on in the thread that watches all calls. */
-  private static Mono<Void> ending(
+  static Mono<Void> ending(
       Sinks.Empty<Void> lost, Function<InstanceLostException, Throwable> wrap) {
     return lost.asMono()
         .onErrorResume(
             InstanceLostException.class,
-            why -> Mono.<Void>error(wrap.apply(why)).subscribeOn(Schedulers.parallel()));
+            why -> Mono.<Void>error(wrap.apply(why)).subscribeOn(WITHOUT_INTERRUPTS));
   }
 
   private <T> Mono<T> repeated(Mono<T> call, Predicate<Throwable> canBeSentAgain) {

@@ -20,7 +20,12 @@ public final class LookUpThreads {
 
   private static final int MAX_THREADS = 64;
   private static final int MAX_WAITING = 100_000;
-  private static final Scheduler SCHEDULER = Schedulers.fromExecutor(pool());
+
+  /**
+   * With an {@code ExecutorService}, Reactor may interrupt the thread when a look-up is cancelled.
+   * A load balancer cancels every look-up at its result, and then sends the call in that thread.
+   */
+  private static final Scheduler SCHEDULER = Schedulers.fromExecutor(pool()::execute);
 
   private LookUpThreads() {}
 
