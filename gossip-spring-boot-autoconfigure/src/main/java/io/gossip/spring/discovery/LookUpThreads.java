@@ -25,6 +25,7 @@ public final class LookUpThreads {
    * With an {@code ExecutorService}, Reactor may interrupt the thread when a look-up is cancelled.
    * A load balancer cancels every look-up at its result, and then sends the call in that thread.
    */
+  @SuppressWarnings("UnnecessaryMethodReference") // it hides the class of the pool
   private static final Scheduler SCHEDULER = Schedulers.fromExecutor(pool()::execute);
 
   private LookUpThreads() {}
