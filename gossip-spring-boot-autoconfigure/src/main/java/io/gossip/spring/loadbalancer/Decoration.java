@@ -54,7 +54,7 @@ enum Decoration {
         switch (this) {
           case DEFAULT -> builder;
           case ZONE_PREFERENCE -> builder.withZonePreference();
-          case WEIGHTED -> builder.withWeighted();
+          case WEIGHTED -> builder.with((unused, base) -> new WeightedList(base));
           case SAME_INSTANCE_PREFERENCE -> builder.withSameInstancePreference();
           case REQUEST_BASED_STICKY_SESSION -> builder.withRequestBasedStickySession();
           case SUBSET -> builder.withSubset();

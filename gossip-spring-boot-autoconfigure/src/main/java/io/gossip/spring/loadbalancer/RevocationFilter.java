@@ -82,8 +82,9 @@ final class RevocationFilter extends ProxyingPostProcessor implements Initializi
 
   @Override
   protected @Nullable MethodInterceptor interceptor(Object bean, String name) {
+    Object list = bean instanceof WeightedList weighted ? weighted.getDelegate() : bean;
     boolean isCurrent =
-        bean instanceof GossipServiceInstanceListSupplier ours
+        list instanceof GossipServiceInstanceListSupplier ours
             && ours.getDelegate() instanceof EmptySupplier;
     if (isCurrent || name.equals(kept) || !isInUse()) {
       return null;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,30 @@ class DecorationsTest {
     runner
         .withPropertyValues("spring.cloud.loadbalancer.clients.stock.configurations=weighted")
         .run(context -> assertThat(picks(context, 8)).filteredOn("near"::equals).hasSize(6));
+  }
+
+  @Test
+  void weightsAreAppliedAgainOnlyWhenTheInstancesChange() {
+    Member heavy = Members.with(NEAR, "service.weight", "1000000");
+    VIEW.set(Members.view(SELF, heavy, Members.suspected(FAR)));
+    runner
+        .withPropertyValues("spring.cloud.loadbalancer.configurations=weighted")
+        .run(
+            context -> {
+              NarrowedList first =
+                  (NarrowedList) Objects.requireNonNull(supplier(context).get().blockFirst());
+              NarrowedList second =
+                  (NarrowedList) Objects.requireNonNull(supplier(context).get().blockFirst());
+              assertThat(second.size()).isEqualTo(1_000_001);
+              assertThat(second.preferred()).isSameAs(first.preferred()).hasSize(1);
+
+              VIEW.set(Members.view(SELF, Members.suspected(heavy), FAR));
+              assertThat(picks(context, 4)).containsOnly("far");
+              VIEW.set(Members.view(SELF, Members.with(NEAR, "service.weight", "3"), FAR));
+              assertThat(picks(context, 8)).filteredOn("near"::equals).hasSize(6);
+              VIEW.set(Members.view(SELF));
+              assertThat(context.getBean(LoadBalancerClient.class).choose("stock")).isNull();
+            });
   }
 
   @Test
