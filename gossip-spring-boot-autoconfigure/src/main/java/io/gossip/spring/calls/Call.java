@@ -39,6 +39,9 @@ public final class Call {
   /** Whether the instance was known to refuse connections, and was called for lack of others. */
   final boolean wasLastResort;
 
+  /** Whether it asked for this instance, so that no peer could have taken it. */
+  final boolean isOfSession;
+
   private final Callee callee;
   private final int hash = ThreadLocalRandom.current().nextInt();
 
@@ -50,7 +53,13 @@ public final class Call {
 
   private volatile boolean hasBodyEnded;
 
-  Call(InstanceCalls instance, Callee callee, Object key, long since, boolean wasLastResort) {
+  Call(
+      InstanceCalls instance,
+      Callee callee,
+      Object key,
+      long since,
+      boolean wasLastResort,
+      boolean isOfSession) {
     this.instance = instance;
     this.callee = callee;
     this.key = key;
@@ -58,6 +67,7 @@ public final class Call {
     this.answersBefore = instance.answers;
     this.hadCompany = !instance.underWay.isEmpty();
     this.wasLastResort = wasLastResort;
+    this.isOfSession = isOfSession;
   }
 
   /** Returns the instance that is called. */

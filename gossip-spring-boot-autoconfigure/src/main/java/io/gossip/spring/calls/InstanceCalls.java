@@ -82,6 +82,12 @@ final class InstanceCalls {
   private int lateInARow;
   private long lateAt;
 
+  /**
+   * Whether the last call that belonged to no session was served. The failures of a session are
+   * then its own: the peers never get its requests, so they would only seem to do better.
+   */
+  private boolean servesOthers;
+
   InstanceCalls(
       long now,
       Identity identity,
@@ -122,17 +128,25 @@ final class InstanceCalls {
   void ended(long now, Call call, End end, double shareAsSlow, String what) {
     long took = now - call.since;
     boolean isLate = took >= BRIEF_NANOS && shareAsSlow < LATE_SHARE;
-    if (isOfThisStart(call)) {
+    boolean isExcused =
+        call.isOfSession && servesOthers && end != End.ANSWERED && end != End.REFUSED;
+    if (isOfThisStart(call) && !isExcused) {
       busyness.end(now, took, end);
     } else {
       busyness.endUnmeasured(end);
     }
     call.wasTrial = quarantine.callEnded(call);
+    if (isExcused && !isClosed()) {
+      return;
+    }
     if (end == End.CANCELLED && !isLate) {
       if (took >= BRIEF_NANOS) {
         cancelled(now, call);
       }
       return;
+    }
+    if (!call.isOfSession && end != End.REJECTED) {
+      servesOthers = end == End.ANSWERED;
     }
     boolean hasTimedOut = isLate && (end == End.BROKEN || end == End.CANCELLED);
     if (end != End.ANSWERED) {
@@ -160,6 +174,11 @@ final class InstanceCalls {
     if (call.since - judgedSince < 0 || took > InstanceTable.LONGEST_CALL.toNanos()) {
       return;
     }
+    if (call.isOfSession && servesOthers) {
+      busyness.failed++;
+      return;
+    }
+    servesOthers = false;
     noteFailure(now, what);
     busyness.fail(now, 0);
     brokenBodies.count(now, call, failures);

@@ -112,8 +112,9 @@ final class Quarantine {
     return true;
   }
 
+  /** A session may fail for its own reasons, so its calls try only a closed port. */
   void callBegan(Call call) {
-    if (admitsTrial(call.since)) {
+    if (admitsTrial(call.since) && (!call.isOfSession || cause == Cause.CLOSED)) {
       trial = call;
       claimedUntil = call.since;
     }

@@ -102,12 +102,18 @@ public final class ServiceCalls {
     return standings;
   }
 
+  /** Records the start of a call that any instance could have taken. */
+  public Call begin(Callee callee, Object key) {
+    return begin(callee, key, /* isOfSession= */ false);
+  }
+
   /**
    * Records the start of a call.
    *
    * @param key an object by which {@link #find} finds the call
+   * @param isOfSession whether the call asked for this instance
    */
-  public synchronized Call begin(Callee callee, Object key) {
+  public synchronized Call begin(Callee callee, Object key, boolean isOfSession) {
     long now = now();
     InstanceCalls instance = instances.use(now, callee.identity());
     // A call to an instance that has only just closed may have been chosen before.
@@ -116,7 +122,7 @@ public final class ServiceCalls {
             && instance.isClosed()
             && !instance.quarantine.admitsTrial(now)
             && now - instance.quarantine.since >= CALM_NANOS;
-    Call call = new Call(instance, callee, key, now, isLastResort);
+    Call call = new Call(instance, callee, key, now, isLastResort, isOfSession);
     instances.add(call);
     silent.callBegan(now, instance);
     budget.callBegan();

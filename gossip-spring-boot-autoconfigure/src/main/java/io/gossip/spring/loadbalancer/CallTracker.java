@@ -9,6 +9,7 @@ import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.clients.Attempts;
 import io.gossip.spring.clients.RoutedCall;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -61,7 +62,8 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     if (instance == null || instance.getHost() == null) {
       return;
     }
-    Call call = calls.begin(identities.callee(instance), request);
+    Callee callee = identities.callee(instance);
+    Call call = calls.begin(callee, request, isOfSession(request, instance, callee));
     Attempt attempt = new Attempt(calls, call, rules, thrown -> bodyFailed(call, thrown));
     Map<String, Object> attributes = attributes(request);
     Attempts attempts = Attempts.of(attributes);
@@ -120,11 +122,25 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     };
   }
 
+  /** Returns whether a cookie names the instance. The gateway for Web MVC passes on no id. */
+  private static boolean isOfSession(Request<?> request, ServiceInstance instance, Callee callee) {
+    RequestData data = data(request);
+    if (data == null || data.getCookies() == null || data.getCookies().isEmpty()) {
+      return false;
+    }
+    String id =
+        Objects.requireNonNullElse(instance.getInstanceId(), callee.identity().id().value());
+    return data.getCookies().values().stream().anyMatch(values -> values.contains(id));
+  }
+
   private static Map<String, Object> attributes(@Nullable Request<?> request) {
-    RequestData data =
-        request != null && request.getContext() instanceof RequestDataContext context
-            ? context.getClientRequest()
-            : null;
+    RequestData data = data(request);
     return data == null || data.getAttributes() == null ? Map.of() : data.getAttributes();
+  }
+
+  private static @Nullable RequestData data(@Nullable Request<?> request) {
+    return request != null && request.getContext() instanceof RequestDataContext context
+        ? context.getClientRequest()
+        : null;
   }
 }

@@ -9,6 +9,7 @@ import io.gossip.spring.service.Members;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.http.HttpCookie;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
@@ -100,6 +102,28 @@ class CallTrackerTest {
         .singleElement()
         .matches(
             each -> each.instance().equals("a") && each.failed() == failed && each.underWay() == 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, 0", "b, 1"})
+  void aCallIsThatOfASessionIfACookieNamesItsInstance(String cookie, int avoided) {
+    Member peer = Members.serving("b", "stock", 82);
+    stock.table.of("stock").list(List.of(member.identity(), peer.identity()));
+    Response<ServiceInstance> choice = new DefaultResponse(instance);
+    tracker.onStartRequest(request, choice);
+    tracker.onComplete(
+        new CompletionContext<>(Status.SUCCESS, request, choice, ServerResponse.ok().build()));
+    RequestData data =
+        new RequestData(
+            MockServerHttpRequest.get("/").cookie(new HttpCookie("instance", cookie)).build());
+
+    for (int i = 0; i < 10; i++) {
+      stock.now.addAndGet(50_000_000);
+      request = new DefaultRequest<>(new RequestDataContext(data));
+      fail(new SocketException("Connection reset"));
+    }
+
+    assertThat(stock.table.avoided()).isEqualTo(avoided);
   }
 
   private void fail(IOException cause) {

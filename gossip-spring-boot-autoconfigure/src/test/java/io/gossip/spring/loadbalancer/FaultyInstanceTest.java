@@ -309,6 +309,37 @@ class FaultyInstanceTest {
   }
 
   @Test
+  void theFailuresOfSessionsCountOnceAnotherCallHasFailed() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.warmUp();
+    fleet.first().always(Reply.ERROR);
+    fleet.steadily(20, 3);
+    fleet.orders = number -> new Order(Reply.QUICK, "s" + number % 3);
+
+    fleet.steadily(20, 21);
+
+    assertThat(fleet.first().standing()).isEqualTo(Standing.QUARANTINED);
+  }
+
+  @Test
+  void aSessionThatGoesOnFailingDoesNotKeepARecoveredInstanceInQuarantine() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.warmUp();
+          fleet.first().always(Reply.ERROR);
+          fleet.steadily(20, 30);
+          fleet.first().replies = Order::reply;
+          Order bad = new Order(new Reply(Call.End.FAILED, 80), fleet.first().id());
+          fleet.orders = number -> number % 10 == 0 ? Order.PLAIN : bad;
+
+          fleet.atRandom(50, 500);
+
+          assertThat(fleet.first().standing()).isNull();
+        });
+  }
+
+  @Test
   void aClosedPortThatOnlyAProxyCanReachIsTriedByACall() {
     Fleet fleet = new Fleet(1, 3);
     fleet.first().always(Reply.REFUSAL);

@@ -244,7 +244,11 @@ final class Fleet {
                 .getServer());
     Server server = Objects.requireNonNull(byId.get(instance.getInstanceId()));
     observe(order, server);
-    Call call = service.begin(choices.of("stock").identities().callee(instance), new Object());
+    Call call =
+        service.begin(
+            choices.of("stock").identities().callee(instance),
+            new Object(),
+            server.id().equals(order.session));
     Reply planned = server.replies.apply(order);
     Reply reply =
         planned.millis > (double) timeOut.toMillis()

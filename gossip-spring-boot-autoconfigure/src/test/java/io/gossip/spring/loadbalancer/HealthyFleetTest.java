@@ -247,6 +247,28 @@ class HealthyFleetTest {
   }
 
   @Test
+  void norDoesItKeepOtherCallsFromItsInstance() {
+    for (Reply bad :
+        List.of(
+            Reply.ERROR,
+            Reply.NOT_FOUND,
+            Reply.breakingAfter(20),
+            new Reply(Call.End.BROKEN, 150),
+            new Reply(Call.End.CANCELLED, 150))) {
+      Fleet.play(
+          2,
+          fleet -> {
+            fleet.warmUp();
+            fleet.orders =
+                number -> fleet.random.nextInt(3) == 0 ? new Order(bad, "s0") : Order.PLAIN;
+            fleet.atRandom(60, 3000);
+
+            assertThat(fleet.whileAvoiding).as("%s", bad).isZero();
+          });
+    }
+  }
+
+  @Test
   void ifMostInstancesFailNoneIsAvoided(CapturedOutput output) {
     Fleet fleet = new Fleet(1, 3);
     fleet.warmUp();
