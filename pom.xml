@@ -49,8 +49,8 @@
     <!-- The oldest line that the starter runs on, see the profile newest-spring. -->
     <spring-boot.version>4.0.10</spring-boot.version>
     <spring-cloud.version>2025.1.5</spring-cloud.version>
-    <!-- See the compiler plugin. .ci/run lets one of its two compilers do without. -->
-    <source-checker>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(src/jmh|target/generated-[^/]*)/.* -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:AssertsEnabled=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</source-checker>
+    <!-- An argument of javac: its default here, and Error Prone in the profile lint. -->
+    <source-checker>-Xdiags:compact</source-checker>
     <spring-boot-admin.version>4.0.4</spring-boot-admin.version>
     <spring-grpc.version>1.0.3</spring-grpc.version>
     <openfeature.version>1.22.0</openfeature.version>
@@ -207,9 +207,6 @@
               <arg>-Xdoclint:all,-missing,-reference</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <!-- One argument to javac; Error Prone splits it at the blanks. FutureReturnValueIgnored is off
-                   because a Netty write returns a future that its pipeline already answers for. NullAway looks only at
-                   what is @NullMarked, so a package that forgot to say so must not pass unseen. -->
               <arg>${source-checker}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
@@ -414,6 +411,16 @@
 
   <profiles>
     <profile>
+      <!-- mvn clean verify -Plint, as in .ci/run. The compiler then takes three times as long. -->
+      <id>lint</id>
+      <properties>
+        <!-- One argument to javac; Error Prone splits it at the blanks. FutureReturnValueIgnored is off
+             because a Netty write returns a future that its pipeline already answers for. NullAway looks only at
+             what is @NullMarked, so a package that forgot to say so must not pass unseen. -->
+        <source-checker>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(src/jmh|target/generated-[^/]*)/.* -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:AssertsEnabled=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</source-checker>
+      </properties>
+    </profile>
+    <profile>
       <!-- CONTRIBUTING.md: mvn -B verify -Pcoverage. Not each time, as simulated clusters are slow with it. -->
       <id>coverage</id>
       <build>
@@ -556,7 +563,6 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <source-checker>-Xdiags:compact</source-checker>
       </properties>
       <build>
         <defaultGoal>process-classes</defaultGoal>
