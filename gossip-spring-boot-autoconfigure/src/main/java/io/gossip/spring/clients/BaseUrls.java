@@ -27,7 +27,7 @@ public final class BaseUrls {
     return FIELDS.stream().anyMatch(name -> fields.getPropertyValue(name) != null);
   }
 
-  /** Keeps these fields in a native image. */
+  /** Keeps the fields of both builders in a native image. */
   public static final class Hints implements RuntimeHintsRegistrar {
 
     /** Creates the hints. */

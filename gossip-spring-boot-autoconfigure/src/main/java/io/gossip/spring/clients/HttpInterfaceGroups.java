@@ -61,7 +61,7 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
   }
 
   @Override
-  public final void configureGroups(Groups<B> groups) {
+  public void configureGroups(Groups<B> groups) {
     groups.forEachClient(
         (group, client) -> {
           if (balanced.contains(group.name()) && !BaseUrls.isSet(client)) {

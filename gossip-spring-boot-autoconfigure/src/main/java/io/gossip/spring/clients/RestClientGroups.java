@@ -1,10 +1,11 @@
 package io.gossip.spring.clients;
 
 import java.net.URI;
+import java.util.Objects;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.client.loadbalancer.DeferringLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRestClientHttpServiceGroupConfigurer;
-import org.springframework.http.client.ClientHttpRequestInterceptor;
+import org.springframework.util.CollectionUtils;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientHttpServiceGroupConfigurer;
 
@@ -18,19 +19,26 @@ public final class RestClientGroups extends HttpInterfaceGroups<RestClient.Build
   }
 
   @Override
+  public void configureGroups(Groups<RestClient.Builder> groups) {
+    super.configureGroups(groups);
+    var all =
+        beans.getBeanProvider(RestClientHttpServiceGroupConfigurer.class).orderedStream().toList();
+    if (equals(CollectionUtils.lastElement(all))) { // a later one may replace the request factory
+      groups.forEachClient((group, client) -> ServiceInterceptor.moveIntoRequestFactory(client));
+    }
+  }
+
+  @Override
   protected boolean isCandidate(Class<?> type) {
     return type == LoadBalancerRestClientHttpServiceGroupConfigurer.class;
   }
 
   @Override
   void addBalancer(RestClient.Builder client, String group) {
-    ClientHttpRequestInterceptor balancer = beans.getBean(DeferringLoadBalancerInterceptor.class);
     client.requestInterceptor(
-        (request, body, next) -> {
-          Boolean known = goesToService(group, request.getURI());
-          boolean isService = known == null ? hosts.ask(request.getURI()) : known;
-          return isService ? balancer.intercept(request, body, next) : next.execute(request, body);
-        });
+        new ServiceInterceptor(
+            beans.getBean(DeferringLoadBalancerInterceptor.class),
+            url -> Objects.requireNonNullElseGet(goesToService(group, url), () -> hosts.ask(url))));
   }
 
   @Override

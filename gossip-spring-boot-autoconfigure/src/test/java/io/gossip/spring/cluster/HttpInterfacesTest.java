@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
+import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,13 +26,17 @@ import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSupplie
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.io.InputStreamResource;
+import org.springframework.core.io.Resource;
 import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.mock.http.client.MockClientHttpResponse;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.client.support.RestClientHttpServiceGroupConfigurer;
 import org.springframework.web.reactive.function.client.support.WebClientHttpServiceGroupConfigurer;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.annotation.PostExchange;
 import org.springframework.web.service.registry.AbstractHttpServiceRegistrar;
 import org.springframework.web.service.registry.HttpServiceGroup.ClientType;
 import org.springframework.web.service.registry.HttpServiceProxyRegistry;
@@ -85,8 +90,24 @@ class HttpInterfacesTest {
     assertThat(group(shop, client).whoIsAt(URI.create(outside + "/who"))).isEqualTo("outside");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"rest", "rest-code", "rest-property", "web"})
+  void anUploadToItIsStreamed(String group) {
+    URI url =
+        URI.create("http://localhost:" + servers.startEchoOf("Transfer-Encoding").port() + "/");
+    Resource file = new InputStreamResource(new ByteArrayInputStream(new byte[100_000]));
+
+    assertThat(group(shop, group).upload(url, file)).isEqualTo("chunked");
+  }
+
   @Test
-  void soItIsFromAnEventLoop() {
+  void anInterceptorOfTheApplicationStillSeesTheChosenInstance() {
+    assertThat(shop.getBean(Tax.class).whoIsAt(URI.create("http://rest/who")))
+        .isEqualTo("http://127.0.0.1:" + instance.port() + "/who");
+  }
+
+  @Test
+  void aFixedHostIsCalledFromAnEventLoop() {
     Later later = shop.getBean(Later.class);
     URI url = URI.create(outside.replace("localhost", "127.0.0.1") + "/who");
 
@@ -166,12 +187,18 @@ class HttpInterfacesTest {
 
     @GetExchange
     String whoIsAt(URI url);
+
+    @PostExchange
+    String upload(URI url, @RequestBody Resource file);
   }
 
   @HttpExchange("${tax:http://tax}")
   interface Tax {
     @GetExchange("/who")
     String who();
+
+    @GetExchange
+    String whoIsAt(URI url);
   }
 
   interface Later {

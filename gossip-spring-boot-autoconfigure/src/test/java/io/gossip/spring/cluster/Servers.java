@@ -40,6 +40,21 @@ final class Servers implements AutoCloseable {
     return server;
   }
 
+  /** Starts a server that reads the body of a call, and answers with one of its headers. */
+  DisposableServer startEchoOf(String header) {
+    DisposableServer server =
+        HttpServer.create()
+            .host("127.0.0.1")
+            .handle(
+                (request, response) -> {
+                  Mono<String> value = Mono.just(request.requestHeaders().get(header, "none"));
+                  return request.receive().then().thenEmpty(response.sendString(value));
+                })
+            .bindNow();
+    servers.add(server);
+    return server;
+  }
+
   /** Starts a server that accepts calls and never answers. */
   DisposableServer startWithoutAnswers(int port) {
     DisposableServer server =
