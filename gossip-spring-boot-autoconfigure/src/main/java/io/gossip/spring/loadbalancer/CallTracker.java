@@ -9,7 +9,6 @@ import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.clients.Attempts;
 import io.gossip.spring.clients.RoutedCall;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -29,7 +28,7 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
 
   private final String service;
   private final ServiceCalls calls;
-  private final InstanceIdentities identities;
+  private final InstanceChoice instances;
   private final AttemptRules rules;
   private final Predicate<Callee> isClosed;
 
@@ -42,7 +41,7 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
       String service, InstanceChoice choice, AttemptRules rules, Predicate<Callee> isClosed) {
     this.service = service;
     this.calls = choice.calls();
-    this.identities = choice.identities();
+    this.instances = choice;
     this.rules = rules;
     this.isClosed = isClosed;
   }
@@ -62,8 +61,8 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     if (instance == null || instance.getHost() == null) {
       return;
     }
-    Callee callee = identities.callee(instance);
-    Call call = calls.begin(callee, request, isOfSession(request, instance, callee));
+    Callee callee = instances.identities().callee(instance);
+    Call call = calls.begin(callee, request, isOfSession(request, instance));
     Attempt attempt = new Attempt(calls, call, rules, thrown -> bodyFailed(call, thrown));
     Map<String, Object> attributes = attributes(request);
     Attempts attempts = Attempts.of(attributes);
@@ -122,15 +121,15 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     };
   }
 
-  /** Returns whether a cookie names the instance. The gateway for Web MVC passes on no id. */
-  private static boolean isOfSession(Request<?> request, ServiceInstance instance, Callee callee) {
+  /** Returns whether a cookie names the instance. */
+  private boolean isOfSession(Request<?> request, ServiceInstance instance) {
     RequestData data = data(request);
     if (data == null || data.getCookies() == null || data.getCookies().isEmpty()) {
       return false;
     }
-    String id =
-        Objects.requireNonNullElse(instance.getInstanceId(), callee.identity().id().value());
-    return data.getCookies().values().stream().anyMatch(values -> values.contains(id));
+    String id = instances.instanceId(instance);
+    return id != null
+        && data.getCookies().values().stream().anyMatch(values -> values.contains(id));
   }
 
   private static Map<String, Object> attributes(@Nullable Request<?> request) {

@@ -67,6 +67,19 @@ final class InstanceChoice {
     return identities;
   }
 
+  /** Returns the id of a chosen instance, which the gateway for Web MVC does not pass on. */
+  @Nullable String instanceId(ServiceInstance chosen) {
+    CallableInstances all = listed;
+    if (chosen.getInstanceId() == null && all != null) {
+      for (ServiceInstance each : all.all()) {
+        if (each.getPort() == chosen.getPort() && chosen.getHost().equals(each.getHost())) {
+          return each.getInstanceId();
+        }
+      }
+    }
+    return chosen.getInstanceId();
+  }
+
   /** Tells the records which instances the service has, and returns them. */
   List<ServiceInstance> list(CallableInstances now) {
     CallableInstances former = listed;

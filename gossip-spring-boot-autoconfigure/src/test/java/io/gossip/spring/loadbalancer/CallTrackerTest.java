@@ -30,8 +30,9 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 class CallTrackerTest {
 
-  private final Member member = Members.serving("a", "stock", 81); // at 10.0.0.1
-  private final ServiceInstance instance = Stock.instance(member);
+  private final Member member =
+      Members.with(Members.serving("a", "stock", 81), "service.instance", "first"); // at 10.0.0.1
+  private ServiceInstance instance = Stock.instance(member);
   private final Stock stock = new Stock(() -> Members.view(member), null, true);
   private Request<Object> request = new DefaultRequest<>();
   private boolean isPortClosed;
@@ -105,8 +106,12 @@ class CallTrackerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a, 0", "b, 1"})
-  void aCallIsThatOfASessionIfACookieNamesItsInstance(String cookie, int avoided) {
+  @CsvSource({"first, true, 0", "b, true, 1", "first, false, 0", "b, false, 1"})
+  void aCallIsThatOfASessionIfACookieNamesItsInstance(String cookie, boolean hasId, int avoided) {
+    stock.listed();
+    if (!hasId) { // as the gateway for Web MVC reports it
+      instance = new DefaultServiceInstance(null, "stock", instance.getHost(), 81, false);
+    }
     Member peer = Members.serving("b", "stock", 82);
     stock.table.of("stock").list(List.of(member.identity(), peer.identity()));
     Response<ServiceInstance> choice = new DefaultResponse(instance);
