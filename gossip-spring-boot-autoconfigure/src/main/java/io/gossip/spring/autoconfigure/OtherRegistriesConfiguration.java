@@ -56,7 +56,7 @@ class OtherRegistriesConfiguration {
 
   @Bean
   OtherHeartbeats gossipOtherHeartbeats(OtherRegistries registries) {
-    return new OtherHeartbeats(registries);
+    return new OtherHeartbeats(registries::refresh);
   }
 
   private static OtherClients clients(

@@ -1,29 +1,27 @@
 package io.gossip.spring.discovery;
 
-import io.gossip.spring.external.OtherRegistries;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.client.discovery.event.HeartbeatMonitor;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Asks the other registries again when one of them publishes a heartbeat, which means that it has
- * new data.
+ * Asks the other registries again when one of them publishes a heartbeat with a new value. Consul
+ * repeats the old one every few seconds.
  */
 public final class OtherHeartbeats implements ApplicationListener<HeartbeatEvent> {
 
-  private final OtherRegistries registries;
+  private final Runnable askAgain;
+  private final HeartbeatMonitor monitor = new HeartbeatMonitor();
 
-  /**
-   * Creates a listener that asks these registries again at each heartbeat that does not come from
-   * the cluster.
-   */
-  public OtherHeartbeats(OtherRegistries registries) {
-    this.registries = registries;
+  /** Creates a listener that ignores the cluster's own heartbeats. */
+  public OtherHeartbeats(Runnable askAgain) {
+    this.askAgain = askAgain;
   }
 
   @Override
   public void onApplicationEvent(HeartbeatEvent event) {
-    if (!(event.getSource() instanceof GossipDiscoveryClient)) {
-      registries.refresh();
+    if (!(event.getSource() instanceof GossipDiscoveryClient) && monitor.update(event.getValue())) {
+      askAgain.run();
     }
   }
 }
