@@ -47,8 +47,8 @@ class CallsConfiguration {
   }
 
   @Bean
-  LostCalls gossipLostCalls(GossipNode node, InstanceChoices choices) {
-    return new LostCalls(node::members, choices::callees);
+  LostCalls gossipLostCalls(GossipNode node, InstanceChoices choices, DoubtedInstances doubted) {
+    return new LostCalls(node::members, choices::callees, doubted::addSilent);
   }
 
   @Bean

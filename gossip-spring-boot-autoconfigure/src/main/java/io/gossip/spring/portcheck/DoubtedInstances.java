@@ -48,6 +48,12 @@ public final class DoubtedInstances implements DisposableBean {
     rounds.plan();
   }
 
+  /** Keeps calls from an instance whose port was found silent, until it accepts a connection. */
+  public void addSilent(Callee instance) {
+    table.all().forEach(service -> report(service, instance, Result.SILENT));
+    rounds.plan();
+  }
+
   /** Checks once. */
   void check() {
     Set<Callee> instances = new HashSet<>(doubtedOthers);

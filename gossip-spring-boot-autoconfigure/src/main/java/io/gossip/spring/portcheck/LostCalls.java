@@ -17,13 +17,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.DisposableBean;
 
 /**
  * Ends the calls that wait for a host that has vanished. Such a host closes no connection, so
  * without a read time-out they would wait for ever. Thread-safe.
+ *
+ * <p>The members of a zone that is cut off stay suspects for minutes. A suspect has vanished if its
+ * web port is silent too, while that of another instance answers.
  */
 public final class LostCalls implements DisposableBean {
 
@@ -35,6 +40,9 @@ public final class LostCalls implements DisposableBean {
 
     /** Whether another registry listed the instance at an earlier round. */
     private boolean wasListed;
+
+    /** The rounds in a row in which its instance was a suspect with a silent port. */
+    private int silentRounds;
 
     private Wait(Set<Wait> all, Callee instance, Consumer<InstanceLostException> end) {
       this.all = all;
@@ -48,11 +56,15 @@ public final class LostCalls implements DisposableBean {
     }
   }
 
-  /** The listed instances that are tried beside one that another registry has dropped. */
+  /** The listed instances that are tried beside a suspect, or one that a registry has dropped. */
   private static final int WITNESSES = 3;
+
+  /** The rounds, of up to 2.5 s each, after which a call to a silent suspect ends. */
+  private static final int SILENT_ROUNDS = 5;
 
   private final Supplier<Membership> view;
   private final Function<String, List<Callee>> listed;
+  private final Consumer<Callee> vanished;
   private final Function<Collection<Callee>, Map<Callee, Result>> probe;
   private final Map<String, Set<Wait>> waits = new ConcurrentHashMap<>();
   private final Rounds rounds = new Rounds("gossip-lost-calls", this::check, this::hasWork);
@@ -62,17 +74,21 @@ public final class LostCalls implements DisposableBean {
    * Creates it without a thread.
    *
    * @param listed returns the instances of a service, also those of other registries
+   * @param vanished gets a suspect that has vanished, so that it gets no further calls
    */
-  public LostCalls(Supplier<Membership> view, Function<String, List<Callee>> listed) {
-    this(view, listed, instances -> PortProbe.check(instances, Rounds.TIMEOUT));
+  public LostCalls(
+      Supplier<Membership> view, Function<String, List<Callee>> listed, Consumer<Callee> vanished) {
+    this(view, listed, vanished, instances -> PortProbe.check(instances, Rounds.TIMEOUT));
   }
 
   LostCalls(
       Supplier<Membership> view,
       Function<String, List<Callee>> listed,
+      Consumer<Callee> vanished,
       Function<Collection<Callee>, Map<Callee, Result>> probe) {
     this.view = view;
     this.listed = listed;
+    this.vanished = vanished;
     this.probe = probe;
   }
 
@@ -102,6 +118,7 @@ public final class LostCalls implements DisposableBean {
     Set<Identity> dead = deadMembers();
     List<Wait> ofDead = new ArrayList<>();
     List<Wait> ofDropped = new ArrayList<>();
+    List<Wait> ofSuspects = new ArrayList<>();
     Set<Callee> witnesses = new HashSet<>();
     waits.forEach(
         (service, all) -> {
@@ -112,10 +129,12 @@ public final class LostCalls implements DisposableBean {
                           || wasReplaced(each.instance.identity()))
               .forEach(ofDead::add);
           findDropped(service, all, ofDropped, witnesses);
+          findSuspects(service, all, ofSuspects, witnesses);
         });
     Set<Callee> instances = new HashSet<>(witnesses);
-    ofDead.forEach(each -> instances.add(each.instance));
-    ofDropped.forEach(each -> instances.add(each.instance));
+    Stream.of(ofDead, ofDropped, ofSuspects)
+        .flatMap(List::stream)
+        .forEach(each -> instances.add(each.instance));
     if (instances.isEmpty()) {
       return;
     }
@@ -130,13 +149,12 @@ public final class LostCalls implements DisposableBean {
       }
     }
     // An instance that stops in good order refuses connections. Behind a proxy, all are silent.
-    if (witnesses.stream().anyMatch(each -> results.get(each) == Result.OPEN)) {
-      for (Wait each : ofDropped) {
-        if (results.get(each.instance) == Result.SILENT) {
-          end(each, "its registry no longer lists it");
-        }
-      }
-    }
+    boolean othersAnswer = witnesses.stream().anyMatch(each -> results.get(each) == Result.OPEN);
+    Predicate<Wait> isSilent = each -> othersAnswer && results.get(each.instance) == Result.SILENT;
+    ofDropped.stream()
+        .filter(isSilent)
+        .forEach(each -> end(each, "its registry no longer lists it"));
+    judgeSuspects(ofSuspects, isSilent);
   }
 
   private Set<Identity> deadMembers() {
@@ -169,6 +187,46 @@ public final class LostCalls implements DisposableBean {
       } else if (each.wasListed) {
         dropped.add(each);
         witnesses.addAll(now.subList(0, Math.min(WITNESSES, now.size())));
+      }
+    }
+  }
+
+  private void findSuspects(
+      String service, Set<Wait> all, List<Wait> ofSuspects, Set<Callee> witnesses) {
+    int before = ofSuspects.size();
+    for (Wait each : all) {
+      if (isSuspect(each.instance)) {
+        ofSuspects.add(each);
+      } else {
+        each.silentRounds = 0;
+      }
+    }
+    if (ofSuspects.size() > before) {
+      listed.apply(service).stream()
+          .filter(each -> !isSuspect(each))
+          .limit(WITNESSES)
+          .forEach(witnesses::add);
+    }
+  }
+
+  private boolean isSuspect(Callee instance) {
+    return view.get()
+        .find(instance.identity().id())
+        .filter(now -> now.status() == MemberStatus.SUSPECT)
+        .isPresent();
+  }
+
+  private void judgeSuspects(List<Wait> ofSuspects, Predicate<Wait> isSilent) {
+    Set<Callee> reported = new HashSet<>();
+    for (Wait each : ofSuspects) {
+      boolean hasVanished =
+          isSilent.test(each) && isSuspect(each.instance); // or it has just refuted
+      each.silentRounds = hasVanished ? each.silentRounds + 1 : 0;
+      if (hasVanished && reported.add(each.instance)) {
+        vanished.accept(each.instance);
+      }
+      if (each.silentRounds >= SILENT_ROUNDS) {
+        end(each, "its member does not answer");
       }
     }
   }

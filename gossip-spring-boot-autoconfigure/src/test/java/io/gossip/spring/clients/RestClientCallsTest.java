@@ -40,7 +40,9 @@ class RestClientCallsTest {
 
   private final LostCalls lost =
       new LostCalls(
-          () -> new Membership(2, 0, SELF, List.of(SELF), List.of(DEAD)), service -> List.of());
+          () -> new Membership(2, 0, SELF, List.of(SELF), List.of(DEAD)),
+          service -> List.of(),
+          vanished -> {});
 
   @AfterEach
   void stop() {

@@ -30,7 +30,9 @@ class LostCallsTest {
   private List<Callee> listed = List.of(OTHER, PEER);
   private final Map<Callee, Result> ports = new ConcurrentHashMap<>();
   private final List<String> ended = new CopyOnWriteArrayList<>();
-  private final LostCalls lost = new LostCalls(() -> view, service -> listed, instances -> ports);
+  private final List<Callee> vanished = new CopyOnWriteArrayList<>();
+  private final LostCalls lost =
+      new LostCalls(() -> view, service -> listed, vanished::add, instances -> ports);
 
   @BeforeEach
   void checkOnlyWhenAsked() {
@@ -47,7 +49,8 @@ class LostCallsTest {
     "SUSPECT, SILENT, 0",
     "ALIVE, SILENT, 0"
   })
-  void aCallEndsOnlyIfItsMemberIsDeadAndItsPortClosed(MemberStatus status, Result port, int ends) {
+  void aCallEndsAtOnceOnlyIfItsMemberIsDeadAndItsPortClosed(
+      MemberStatus status, Result port, int ends) {
     watch(MEMBER);
     view =
         status.isActive()
@@ -74,6 +77,42 @@ class LostCallsTest {
     assertThat(ended).hasSize(ends);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "SUSPECT, SILENT, OPEN, 1",
+    "SUSPECT, SILENT, SILENT, 0",
+    "SUSPECT, OPEN, OPEN, 0",
+    "SUSPECT, REFUSED, OPEN, 0",
+    "ALIVE, SILENT, OPEN, 0"
+  })
+  void aSuspectWhoseHostAloneIsSilentLosesItsSessionsAndLaterItsCalls(
+      MemberStatus status, Result port, Result peer, int ends) {
+    watch(MEMBER);
+    view = Members.view(SELF, A.with(status));
+    ports.putAll(Map.of(MEMBER, port, PEER, peer));
+    check(1);
+    assertThat(vanished).hasSize(ends);
+    check(3);
+    assertThat(ended).isEmpty();
+
+    check(1);
+    assertThat(ended).hasSize(ends);
+  }
+
+  @Test
+  void shortGapsInTheNetworkDoNotAddUp() {
+    watch(MEMBER);
+    ports.putAll(Map.of(MEMBER, Result.SILENT, PEER, Result.OPEN));
+    for (int gap = 0; gap < 3; gap++) {
+      view = Members.view(SELF, A.with(MemberStatus.SUSPECT));
+      check(4);
+      view = Members.view(SELF, A);
+      check(1);
+    }
+
+    assertThat(ended).isEmpty();
+  }
+
   @Test
   void aCallThatHasEndedIsLeftAlone() {
     watch(MEMBER).close();
@@ -96,6 +135,12 @@ class LostCallsTest {
     listed = List.of(PEER);
     lost.check();
     assertThat(ended).hasSize(ends);
+  }
+
+  private void check(int rounds) {
+    for (int i = 0; i < rounds; i++) {
+      lost.check();
+    }
   }
 
   private LostCalls.Wait watch(Callee instance) {
