@@ -1,7 +1,6 @@
 package io.gossip.spring.clients;
 
 import io.gossip.spring.discovery.LookUpThreads;
-import io.gossip.spring.service.EventLoops;
 import java.net.URI;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
@@ -40,14 +39,11 @@ public final class WebClientGroups extends HttpInterfaceGroups<WebClient.Builder
     client.baseUrl(url.toString());
   }
 
-  /** Leaves only an event loop, because later filters may read values of the caller's thread. */
   private Mono<Boolean> isService(String group, URI url) {
     Boolean known = goesToService(group, url);
     if (known != null) {
       return Mono.just(known);
     }
-    return EventLoops.isCurrentThread()
-        ? LookUpThreads.run(() -> hosts.ask(url))
-        : Mono.just(hosts.ask(url));
+    return LookUpThreads.run(() -> hosts.ask(url), /* keepsThread= */ true);
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.discovery;
 
+import io.gossip.spring.service.EventLoops;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -30,11 +31,20 @@ public final class LookUpThreads {
 
   private LookUpThreads() {}
 
-  /** Runs a look-up at each subscription. One that follows from another stays in its thread. */
-  public static <T> Mono<T> run(Callable<T> lookUp) {
+  /**
+   * Runs a look-up at each subscription. One that follows from another stays in its thread.
+   *
+   * @param keepsThread whether only an event loop is left, because the steps after the look-up may
+   *     read thread locals
+   */
+  public static <T> Mono<T> run(Callable<T> lookUp, boolean keepsThread) {
     Mono<T> result = Mono.fromCallable(lookUp);
     return Mono.defer(
-        () -> Thread.currentThread() instanceof Worker ? result : result.subscribeOn(SCHEDULER));
+        () ->
+            Thread.currentThread() instanceof Worker
+                    || (keepsThread && !EventLoops.isCurrentThread())
+                ? result
+                : result.subscribeOn(SCHEDULER));
   }
 
   private static Executor pool() {

@@ -37,6 +37,7 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
   public Flux<ServiceInstance> getInstances(String serviceId) {
     return merge(
         client -> client.getInstances(serviceId),
+        /* mayPrecedeCall= */ true,
         (local, registries) ->
             MergingDiscoveryClient.instances(
                 serviceId,
@@ -55,12 +56,14 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
   public Flux<String> getServices() {
     return merge(
         ReactiveDiscoveryClient::getServices,
+        /* mayPrecedeCall= */ false,
         (local, registries) -> MergingDiscoveryClient.services(local, registries, others.get()));
   }
 
   /** Leaves the subscriber's thread only if there is a registry to wait for. */
   private <T> Flux<T> merge(
       Function<ReactiveDiscoveryClient, Flux<T>> question,
+      boolean mayPrecedeCall,
       BiFunction<List<T>, List<DiscoveryClient>, List<T>> addRegistries) {
     List<DiscoveryClient> registries =
         getDiscoveryClients().stream()
@@ -68,6 +71,8 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
             .<DiscoveryClient>map(ReactiveRegistry::new)
             .toList();
     boolean mayWait = hasRegistry(registries);
+    boolean keepsThread =
+        mayPrecedeCall && registries.stream().allMatch(OtherClients::answersInCallersThread);
     return Flux.fromIterable(getDiscoveryClients())
         .filter(MergingReactiveDiscoveryClient::isLocal)
         .concatMap(question)
@@ -75,7 +80,7 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
         .flatMap(
             local -> {
               Callable<List<T>> all = () -> addRegistries.apply(local, registries);
-              return mayWait ? LookUpThreads.run(all) : Mono.fromCallable(all);
+              return mayWait ? LookUpThreads.run(all, keepsThread) : Mono.fromCallable(all);
             })
         .flatMapIterable(Function.identity());
   }

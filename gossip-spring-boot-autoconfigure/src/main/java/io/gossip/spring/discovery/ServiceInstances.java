@@ -147,6 +147,11 @@ public final class ServiceInstances {
     return others != null && others.isOutdated(name);
   }
 
+  /** Returns whether other registries would answer in the caller's thread without the starter. */
+  public boolean othersAnswerInCallersThread() {
+    return others == null || others.answerInCallersThread();
+  }
+
   /** Returns whether instances of other registries are among those to call. */
   public boolean hasOthers() {
     return others != null;

@@ -27,6 +27,14 @@ public final class OtherClients {
   private static final List<String> LIBRARIES =
       List.of("org.springframework.cloud.", "com.alibaba.cloud.");
 
+  /**
+   * With {@code WebClient}, Spring Cloud's load balancer asks the reactive twins of these clients.
+   */
+  private static final boolean HAVE_REACTIVE_TWINS =
+      ClassUtils.isPresent(
+          "org.springframework.web.reactive.function.client.WebClient",
+          OtherClients.class.getClassLoader());
+
   private final Runnable beforeRequest;
   private final Runnable afterLateNews;
   private final int clusterOrder;
@@ -60,6 +68,16 @@ public final class OtherClients {
   public static boolean hasClientOf(List<DiscoveryClient> clients, String registry) {
     return clients.stream()
         .anyMatch(each -> !isOwn(each) && className(each).contains("." + registry + "."));
+  }
+
+  /**
+   * Returns whether Spring Cloud alone would get a client's answer in the thread that asks.
+   * Reactive clients change the thread unless they read from memory, as Eureka's does.
+   */
+  public static boolean answersInCallersThread(DiscoveryClient client) {
+    boolean isReactive =
+        client instanceof ReactiveRegistry || (HAVE_REACTIVE_TWINS && !isOwn(client));
+    return !isReactive || isStaticList(client) || hasClientOf(List.of(client), "eureka");
   }
 
   /** Returns whether the application has extended a registry's client, or put an aspect on it. */

@@ -85,6 +85,11 @@ public final class OtherInstances {
     return registries.asks(registry);
   }
 
+  /** Returns whether {@link OtherClients#answersInCallersThread} holds for all registries. */
+  public boolean answerInCallersThread() {
+    return registries.answerInCallersThread();
+  }
+
   /** Returns the names of the services that are called. */
   public Set<String> calledServices() {
     return registries.answers().keySet();

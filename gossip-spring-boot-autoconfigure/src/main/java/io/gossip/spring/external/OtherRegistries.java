@@ -86,6 +86,10 @@ public final class OtherRegistries implements DisposableBean {
     return OtherClients.hasClientOf(registries(), registry);
   }
 
+  boolean answerInCallersThread() {
+    return registries().stream().allMatch(OtherClients::answersInCallersThread);
+  }
+
   private List<DiscoveryClient> registries() {
     List<DiscoveryClient> known = registries;
     if (known == null) {

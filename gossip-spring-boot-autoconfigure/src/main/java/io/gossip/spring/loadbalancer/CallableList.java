@@ -42,7 +42,9 @@ record CallableList(
       return Flux.just(filter.apply(choice.list(known)));
     }
     if (instances.hasOthers()) {
-      return LookUpThreads.run(() -> filter.apply(choice.list(ask()))).flux();
+      return LookUpThreads.run(
+              () -> filter.apply(choice.list(ask())), instances.othersAnswerInCallersThread())
+          .flux();
     }
     choice.list(instances.callable(getServiceId()));
     return fallback.get().map(CallableList::withoutClusterInstances).map(filter);

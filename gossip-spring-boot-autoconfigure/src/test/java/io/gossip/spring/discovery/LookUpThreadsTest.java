@@ -17,7 +17,7 @@ class LookUpThreadsTest {
     CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
     Disposable lookUp =
-        LookUpThreads.run(() -> "instances")
+        LookUpThreads.run(() -> "instances", /* keepsThread= */ false)
             .flux()
             .subscribe(
                 instances -> {
