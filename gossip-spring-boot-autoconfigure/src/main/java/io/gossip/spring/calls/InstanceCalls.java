@@ -75,6 +75,7 @@ final class InstanceCalls {
 
   private final CallRules rules;
   private final LongSupplier callsOfService;
+  private long calledAt;
   private long failedAt;
   private long failedAtCall;
   private long firstInARowAt;
@@ -106,6 +107,7 @@ final class InstanceCalls {
 
   void began(Call call) {
     callee = call.callee();
+    calledAt = call.since;
     underWay.add(call);
     busyness.begin(call.since);
     if (quarantine.isOn()) {
@@ -255,6 +257,16 @@ final class InstanceCalls {
         underWay.size(),
         busyness.time.isKnown() ? busyness.time.nanos() / 1e6 : null,
         rules.judgesWaiting() ? Math.min(CallRules.MAX_PHI, phi) : null);
+  }
+
+  /** Ends a quarantine whose trial is overdue, because no call selects this instance any more. */
+  void releaseIfUntried(long now, int peers) {
+    if (quarantine.isOn()
+        && quarantine.isTrialOverdue(now, 2L * peers)
+        && now - calledAt >= rules.quarantine().toNanos()
+        && underWay.isEmpty()) {
+      release(now);
+    }
   }
 
   void reopen(long now) {

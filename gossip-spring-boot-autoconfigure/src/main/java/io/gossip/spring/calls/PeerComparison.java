@@ -69,6 +69,7 @@ final class PeerComparison {
     }
     if (rules.feedback()) {
       weighWaitingCalls();
+      releaseUntried();
       compareWithCalledPeers(each -> each.rejections);
       compareCancellations();
       judge(compareShares());
@@ -159,6 +160,17 @@ final class PeerComparison {
       phi = Math.min(phi, rules.phiOfOneCall()); // calls that begin together count as one
     }
     return Math.max(0, phi - (double) (instance.answers - answers) * Evidence.OF_ANSWER);
+  }
+
+  /** Old verdicts must not make most instances look bad when one that gets calls begins to fail. */
+  private void releaseUntried() {
+    if (isMost(
+        (int)
+            instances.stream()
+                .filter(each -> isDoubtful(each) || causeAgainst(each) != null)
+                .count())) {
+      instances.forEach(each -> each.releaseIfUntried(now, instances.size()));
+    }
   }
 
   /** Tells each instance the share of one kind at those peers that are not in quarantine. */

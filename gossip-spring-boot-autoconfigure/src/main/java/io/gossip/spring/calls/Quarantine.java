@@ -103,6 +103,11 @@ final class Quarantine {
     return trial == null && now - until >= 0 && callsOfService.getAsLong() >= untilCall;
   }
 
+  /** Returns whether a trial has been due for a while, and for this many calls to the service. */
+  boolean isTrialOverdue(long now, long calls) {
+    return admitsTrial(now - firstNanos) && callsOfService.getAsLong() >= untilCall + calls;
+  }
+
   /** Returns whether a call may try the instance, and keeps other calls from doing the same. */
   boolean claimTrial(long now) {
     if (!admitsTrial(now) || now - claimedUntil < 0) {

@@ -275,6 +275,20 @@ class FaultyInstanceTest {
   }
 
   @Test
+  void aQuarantineThatNoCallTriesDoesNotMakeMostInstancesLookBad() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.warmUp();
+    fleet.first().always(Reply.ERROR);
+    fleet.steadily(20, 30);
+    fleet.leaveOut(fleet.first());
+    fleet.steadily(20, 200);
+
+    fleet.servers.get(1).always(Reply.ERROR);
+    fleet.steadily(20, 600);
+    assertThat(fleet.failed).isBetween(1, 12);
+  }
+
+  @Test
   void aPauseEndsWithTheFirstLateAnswer() {
     Fleet fleet = new Fleet(1, 3);
     fleet.warmUp();

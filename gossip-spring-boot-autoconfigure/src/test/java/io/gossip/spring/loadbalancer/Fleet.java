@@ -32,6 +32,7 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.springframework.cloud.loadbalancer.support.SimpleObjectProvider;
 import reactor.core.publisher.Flux;
 
@@ -169,6 +170,16 @@ final class Fleet {
 
   void preferZone() {
     balancer = balancer(list(new ZonePreference(new LoadBalancerZoneConfig("near"))), null);
+  }
+
+  /** Selects only the other instances from now on, as a version or a weight may. */
+  void leaveOut(Server server) {
+    ServiceInstance[] others =
+        members.stream()
+            .filter(each -> !each.equals(server.member))
+            .map(Stock::instance)
+            .toArray(ServiceInstance[]::new);
+    balancer = balancer(ServiceInstanceListSuppliers.from("stock", others), null);
   }
 
   void leastBusyFirst() {
