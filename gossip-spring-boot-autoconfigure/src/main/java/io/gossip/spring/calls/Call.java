@@ -51,6 +51,9 @@ public final class Call {
   /** Whether it has ended as the trial of an instance in quarantine. Guarded by that lock. */
   boolean wasTrial;
 
+  /** Whether it is in the sample of a {@link ZoneComparison}. Guarded by that lock. */
+  boolean samplesOtherZones;
+
   private volatile boolean hasBodyEnded;
 
   Call(

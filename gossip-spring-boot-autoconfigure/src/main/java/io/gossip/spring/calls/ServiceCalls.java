@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -43,6 +44,7 @@ public final class ServiceCalls {
   private final SharedFailureLog sharedFailures = new SharedFailureLog();
   private final CapacityLimit limit = new CapacityLimit();
   private final SilentInstance silent;
+  private final ZoneComparison zones;
   private final Turns turns;
   private long calledAt;
   private long pauseUntil;
@@ -64,6 +66,7 @@ public final class ServiceCalls {
     instances = new InstanceTable(rules);
     silent = new SilentInstance(rules, instances.recentTime);
     times = new AnswerTimes(3 * rules.minWait().toNanos());
+    zones = new ZoneComparison(rules);
     budget = new RepeatBudget(now);
     turns = new Turns(this, Long.hashCode(now / 1000)); // callers begin at different instances
     compareAt = now;
@@ -102,6 +105,16 @@ public final class ServiceCalls {
     return standings;
   }
 
+  /** Sets the instances of the zone that the caller prefers. */
+  public synchronized void preferZone(Set<Identity> near) {
+    zones.setZone(near);
+  }
+
+  /** Returns whether that zone has more slow or failed calls than the others. */
+  public boolean isZoneWorse() {
+    return zones.isWorse();
+  }
+
   /** Records the start of a call that any instance could have taken. */
   public Call begin(Callee callee, Object key) {
     return begin(callee, key, /* isOfSession= */ false);
@@ -125,6 +138,7 @@ public final class ServiceCalls {
     Call call = new Call(instance, callee, key, now, isLastResort, isOfSession);
     instances.add(call);
     silent.callBegan(now, instance);
+    zones.callBegan(call);
     budget.callBegan();
     boolean wasInUse = now - calledAt < IN_USE_NANOS;
     calledAt = now;
@@ -162,6 +176,7 @@ public final class ServiceCalls {
     instance.ended(
         now, call, end, took < InstanceCalls.BRIEF_NANOS ? 1 : times.shareAsSlowAs(took), error);
     silent.callEnded(instance, end);
+    zones.callEnded(now, call, end);
     if (before == Cause.FAILURES && !instance.quarantine.isOn()) {
       limit.released(now, instance);
     }

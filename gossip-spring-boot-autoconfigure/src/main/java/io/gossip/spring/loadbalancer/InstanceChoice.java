@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ final class InstanceChoice {
       List<ServiceInstance> selection,
       Reasons reasons,
       @Nullable ZonePreference zone,
+      boolean isZoneWorse,
       List<ServiceInstance> open,
       List<ServiceInstance> preferred) {}
 
@@ -38,6 +40,7 @@ final class InstanceChoice {
   private final Supplier<CallableInstances> known;
   private final Function<CallableInstances, Reasons> reasons;
   private volatile @Nullable CallableInstances listed;
+  private volatile @Nullable CallableInstances zoneReportedFor;
   private volatile @Nullable Result last;
   private volatile boolean avoidsInLists;
   private volatile boolean hasStartersBalancer;
@@ -135,6 +138,7 @@ final class InstanceChoice {
     } else if (result == null
         || result.selection != selection
         || result.zone != zone
+        || result.isZoneWorse != calls.isZoneWorse()
         || !result.reasons.isSameAs(now)) {
       result = narrow(selection, now, zone, null);
       last = result;
@@ -150,13 +154,16 @@ final class InstanceChoice {
     AvoidedInstances avoided = new AvoidedInstances(selection, now, identities::of);
     List<ServiceInstance> open =
         new AvoidedInstances(selection, now.withoutGuesses(), identities::of).rest();
+    boolean isZoneWorse = calls.isZoneWorse();
     if (zone == null) {
-      return new Result(selection, now, null, open, avoided.rest());
+      return new Result(selection, now, null, isZoneWorse, open, avoided.rest());
     }
+    reportZone(zone);
     Predicate<ServiceInstance> isSound =
         each -> {
           Identity identity = identities.of(each);
           return !identity.equals(failed)
+              && !(isZoneWorse && zone.isNear(each))
               && avoided.reason(identity) == null
               && now.standings().getOrDefault(identity, Standing.NEW) == Standing.NEW;
         };
@@ -167,7 +174,8 @@ final class InstanceChoice {
           calls.name(),
           zone.config().getZone());
     }
-    return new Result(selection, now, zone, zone.apply(selection, open, isSound), preferred);
+    return new Result(
+        selection, now, zone, isZoneWorse, zone.apply(selection, open, isSound), preferred);
   }
 
   /** Returns the instances that accept connections, as far as is known. */
@@ -178,6 +186,20 @@ final class InstanceChoice {
         : instances.stream()
             .filter(each -> standings.get(identities.of(each)) != Standing.CLOSED)
             .toList();
+  }
+
+  private void reportZone(ZonePreference zone) {
+    CallableInstances all = listed;
+    if (all != null && !all.equals(zoneReportedFor) && zone.config().getZone() != null) {
+      synchronized (this) {
+        calls.preferZone(
+            all.all().stream()
+                .filter(zone::isNear)
+                .map(identities::of)
+                .collect(Collectors.toSet()));
+        zoneReportedFor = all;
+      }
+    }
   }
 
   private Reasons reasons() {

@@ -38,7 +38,7 @@ record ZonePreference(LoadBalancerZoneConfig config) {
     return open.stream().anyMatch(this::isNear) && !preferred.stream().allMatch(this::isNear);
   }
 
-  private boolean isNear(ServiceInstance instance) {
+  boolean isNear(ServiceInstance instance) {
     Map<String, String> metadata = instance.getMetadata();
     String zone = config.getZone();
     return metadata != null && zone != null && zone.equalsIgnoreCase(metadata.get("zone"));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -79,6 +80,71 @@ class ZoneSpillOverTest {
     assertThat(only.calls).as("it can serve 3000").isBetween(1500, 3050);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 22, 10", "1, 27, 10", "2, 42, 10", "2, 55, 10", "2, 55, 80", "3, 80, 10"})
+  void soDoesOneWhoseQueuesGrowSlowly(int near, int rate, int formerMillis) {
+    Fleet fleet = fleet(near, near);
+    fleet.orders =
+        number -> new Order(Reply.after(formerMillis * fleet.random.nextExponential()), null);
+    fleet.atRandom(rate, 1000);
+    fleet.servers.forEach(server -> server.replies = order -> server.inOneThread(50));
+
+    fleet.atRandom(rate, 300 * rate);
+    assertThat(fleet.failed).isZero();
+
+    fleet.steadily(10, 300);
+    fleet.steadily(10, 100);
+    assertThat(farCalls(fleet, near)).isZero();
+  }
+
+  @Test
+  void soDoesOneWhoseQueuesHoldOnlySomeRequests() {
+    Fleet fleet = fleet(2, 2);
+    fleet.atRandom(80, 1000);
+    fleet.servers.forEach(
+        server ->
+            server.replies =
+                order -> fleet.random.nextInt(10) < 3 ? Reply.QUICK : server.inOneThread(50));
+
+    fleet.atRandom(80, 16_000);
+    assertThat(fleet.failed).isZero();
+  }
+
+  @Test
+  void callsReturnToTheirZoneIfTheWholeServiceHasBecomeSlower() {
+    Fleet fleet = fleet(2, 4);
+    fleet.atRandom(50, 5000);
+    fleet.orders = number -> new Order(Reply.after(fleet.random.nextDouble(200, 400)), null);
+    fleet.atRandom(50, 3000);
+
+    fleet.atRandom(50, 3000);
+    assertThat(farCalls(fleet, 2)).isZero();
+  }
+
+  @Test
+  void soTheyDoIfAThirdOfTheRequestsFailEverywhere() {
+    Fleet fleet = fleet(2, 4);
+    fleet.atRandom(50, 5000);
+    fleet.orders =
+        number -> fleet.random.nextInt(3) == 0 ? new Order(Reply.ERROR, null) : Order.PLAIN;
+    fleet.atRandom(50, 3000);
+
+    fleet.atRandom(50, 10_000);
+    assertThat(farCalls(fleet, 2)).isLessThan(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 140", "2, 280", "3, 420"})
+  void aZoneThatRefusesTheCallsAboveItsLimitGetsHelp(int near, int rate) {
+    Fleet fleet = fleet(near, near);
+    fleet.servers.forEach(
+        server -> server.replies = order -> server.underWay > 3 ? Reply.ERROR : Reply.after(30));
+    fleet.warmUp();
+
+    fleet.steadily(rate, 60 * rate);
+    assertThat(fleet.failed).isLessThan(fleet.calls / 30);
+  }
+
   @Test
   void aZoneThatAnswersNothingIsLeft() {
     Fleet fleet = fleet(1, 2);
@@ -100,6 +166,16 @@ class ZoneSpillOverTest {
       assertThat(fleet.whileBlaming).isZero();
       assertThat(farCalls(fleet, near)).as("%d in the zone", near).isLessThan(400);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.15, 0.3, 0.5})
+  void operationsThatHaveAlwaysBeenSlowDoNotCountAgainstIt(double share) {
+    Fleet fleet = fleet(2, 2);
+    fleet.orders =
+        number -> new Order(Reply.after(fleet.random.nextDouble() < share ? 250 : 10), null);
+    fleet.atRandom(50, 10_000);
+    assertThat(farCalls(fleet, 2)).isLessThan(20);
   }
 
   private static Fleet fleet(int near, int far) {
