@@ -11,21 +11,27 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.netflix.eureka.EurekaServiceInstance;
+import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** An application that casts instances to Eureka's class. */
+/** An application that casts instances to Eureka's class, and injects all interceptors. */
 @SpringBootApplication
 @RestController
 public class EurekaCaller {
 
   private final DiscoveryClient discovery;
   private final LoadBalancerClient balancer;
+  private final List<ClientHttpRequestInterceptor> interceptors;
 
-  EurekaCaller(DiscoveryClient discovery, LoadBalancerClient balancer) {
+  EurekaCaller(
+      DiscoveryClient discovery,
+      LoadBalancerClient balancer,
+      List<ClientHttpRequestInterceptor> interceptors) {
     this.discovery = discovery;
     this.balancer = balancer;
+    this.interceptors = interceptors;
   }
 
   public static void main(String[] args) {
@@ -38,6 +44,11 @@ public class EurekaCaller {
     return Stream.concat(json(service).stream(), Stream.ofNullable(balancer.choose(service)))
         .map(EurekaCaller::describe)
         .collect(Collectors.joining("\n"));
+  }
+
+  @GetMapping("/interceptors")
+  String interceptors() {
+    return interceptors.toString();
   }
 
   @GetMapping("/json/{service}")

@@ -137,6 +137,14 @@ class EurekaTest {
     }
   }
 
+  @Test
+  void anApplicationStillFindsTheLoadBalancersInterceptorAmongAllOthers() {
+    Application injecting = Application.compile("eurekacaller.EurekaCaller", Movers.pom(CLIENT));
+    try (ApplicationProcess caller = movers.start(injecting, "injecting").awaitStarted()) {
+      assertThat(caller.get("/interceptors")).contains("LoadBalancerInterceptor");
+    }
+  }
+
   private static void awaitEntries(ApplicationProcess caller, String service, String entry) {
     caller.awaitThat(
         () -> assertThat(caller.get("/entries/" + service).lines()).containsExactly(entry, entry));

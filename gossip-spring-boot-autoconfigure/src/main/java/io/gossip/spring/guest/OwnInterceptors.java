@@ -1,5 +1,6 @@
 package io.gossip.spring.guest;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -10,6 +11,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
+import org.springframework.util.ClassUtils;
 
 /**
  * Lets an application inject its interceptors and filters for HTTP clients by their interface.
@@ -28,8 +30,19 @@ final class OwnInterceptors
           "org.springframework.http.client.ClientHttpRequestInterceptor",
           "org.springframework.web.reactive.function.client.ExchangeFilterFunction");
 
+  /** Their starters bring the load balancer, so the application may rely on getting its beans. */
+  private static final List<String> REGISTRY_CLIENTS =
+      List.of(
+          "org.springframework.cloud.netflix.eureka.EurekaDiscoveryClient",
+          "org.springframework.cloud.consul.discovery.ConsulDiscoveryClient",
+          "org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryClient");
+
   @Override
   public void initialize(ConfigurableApplicationContext context) {
+    ClassLoader loader = context.getClassLoader();
+    if (REGISTRY_CLIENTS.stream().anyMatch(name -> ClassUtils.isPresent(name, loader))) {
+      return;
+    }
     // Not earlier: for lazy repositories Spring Data replaces the resolver, but only Spring's own.
     context.addBeanFactoryPostProcessor(
         factory -> {
