@@ -3,6 +3,7 @@ package io.gossip.spring.calls;
 import io.gossip.spring.calls.Quarantine.Cause;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notices that a service is at the limit of its capacity, as instances with a rate limit can be. A
@@ -10,8 +11,8 @@ import java.util.List;
  * it again, long after the peak has ended.
  *
  * <p>The sign is an instance that works again after its peers began to fail during its quarantine.
- * For a time after that, errors count only against an instance that serves nothing at all. Guarded
- * by its service.
+ * For a time after that, errors count only against an instance that serves nothing at all. That
+ * ends when one instance fails alone. Guarded by its service.
  */
 final class CapacityLimit {
 
@@ -21,8 +22,25 @@ final class CapacityLimit {
   /** Longer than the second in which most rate limits count calls. */
   private static final long LEAST_OUTAGE_NANOS = Duration.ofSeconds(2).toNanos();
 
+  /** Within this time, a limit that all share makes more than one instance fail. */
+  private static final long ALONE_NANOS = Duration.ofSeconds(5).toNanos();
+
   private boolean wasReached;
   private long reachedAt;
+  private @Nullable InstanceCalls lastFailed;
+  private long failsAloneSince;
+  private long failedAt;
+
+  void callFailed(long now, InstanceCalls instance) {
+    if (!instance.equals(lastFailed) || now - failedAt >= ALONE_NANOS) {
+      lastFailed = instance;
+      failsAloneSince = now;
+    }
+    failedAt = now;
+    if (now - failsAloneSince >= ALONE_NANOS && now - reachedAt >= LEAST_OUTAGE_NANOS) {
+      wasReached = false;
+    }
+  }
 
   /** Notes that an instance has begun to fail while these may be in quarantine. */
   void peerFails(List<InstanceCalls> instances) {

@@ -177,6 +177,9 @@ public final class ServiceCalls {
         now, call, end, took < InstanceCalls.BRIEF_NANOS ? 1 : times.shareAsSlowAs(took), error);
     silent.callEnded(instance, end);
     zones.callEnded(now, call, end);
+    if (end == End.FAILED || end == End.BROKEN) {
+      limit.callFailed(now, instance);
+    }
     if (before == Cause.FAILURES && !instance.quarantine.isOn()) {
       limit.released(now, instance);
     }

@@ -289,6 +289,23 @@ class FaultyInstanceTest {
   }
 
   @Test
+  void oneThatFailsAloneAfterAPeerHasRecoveredIsNotTakenForAServiceAtItsLimit() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.warmUp();
+          fleet.first().always(Reply.ERROR);
+          fleet.steadily(30, 90);
+          fleet.first().always(Reply.QUICK);
+          fleet.servers.get(1).replies =
+              order -> fleet.random.nextBoolean() ? Reply.ERROR : Reply.QUICK;
+
+          fleet.steadily(30, 1800);
+          assertThat(fleet.failed).as("of 300").isLessThan(60);
+        });
+  }
+
+  @Test
   void aPauseEndsWithTheFirstLateAnswer() {
     Fleet fleet = new Fleet(1, 3);
     fleet.warmUp();
