@@ -69,7 +69,7 @@ final class PeerComparison {
     }
     if (rules.feedback()) {
       weighWaitingCalls();
-      releaseUntried();
+      reviewQuarantines();
       compareWithCalledPeers(each -> each.rejections);
       compareCancellations();
       judge(compareShares());
@@ -163,14 +163,18 @@ final class PeerComparison {
   }
 
   /** Old verdicts must not make most instances look bad when one that gets calls begins to fail. */
-  private void releaseUntried() {
-    if (isMost(
-        (int)
-            instances.stream()
-                .filter(each -> isDoubtful(each) || causeAgainst(each) != null)
-                .count())) {
-      instances.forEach(each -> each.releaseIfUntried(now, instances.size()));
+  private void reviewQuarantines() {
+    long doubtful = instances.stream().filter(each -> isDoubtful(each) || isAccused(each)).count();
+    if (isMost((int) doubtful) && instances.stream().anyMatch(this::isAccused)) {
+      for (InstanceCalls each : instances) {
+        each.quarantine.shorten(now);
+        each.releaseIfUntried(now, instances.size());
+      }
     }
+  }
+
+  private boolean isAccused(InstanceCalls instance) {
+    return !instance.quarantine.isOn() && (isFailing(instance) || causeAgainst(instance) != null);
   }
 
   /** Tells each instance the share of one kind at those peers that are not in quarantine. */

@@ -60,6 +60,7 @@ final class Quarantine {
 
   private final long firstNanos;
   private final LongSupplier callsOfService;
+  private long restartedAt;
   private long untilCall;
   private int doublings;
   private int answers;
@@ -96,6 +97,14 @@ final class Quarantine {
     doublings = Math.min(doublings + 1, DOUBLINGS);
     cause = cause == Cause.WAITING ? Cause.FAILURES : cause;
     restart(now, what);
+  }
+
+  /** Lets the next trial come now, if the time of a first quarantine has passed since the last. */
+  void shorten(long now) {
+    if (isOn() && answers == 0 && now - restartedAt >= firstNanos) {
+      until = now + Math.min(0, until - now);
+      untilCall = Math.min(untilCall, callsOfService.getAsLong());
+    }
   }
 
   /** Returns whether a call may try the instance now. */
@@ -180,6 +189,7 @@ final class Quarantine {
   void restart(long now, String what) {
     error = what;
     answers = 0;
+    restartedAt = now;
     // A closed port is checked without calls. The trial is for one that only a proxy can reach.
     until = now + (firstNanos << (cause == Cause.CLOSED ? DOUBLINGS : doublings));
     untilCall = cause == Cause.CLOSED ? 0 : callsOfService.getAsLong() + (CALLS << doublings);

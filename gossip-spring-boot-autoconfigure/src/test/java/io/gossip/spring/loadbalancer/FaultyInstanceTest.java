@@ -288,14 +288,15 @@ class FaultyInstanceTest {
     assertThat(fleet.failed).isBetween(1, 12);
   }
 
-  @Test
-  void oneThatFailsAloneAfterAPeerHasRecoveredIsNotTakenForAServiceAtItsLimit() {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 35})
+  void anInstanceIsAvoidedThatFailsWhileARecoveredPeerIsStillInQuarantine(int peersSeconds) {
     Fleet.play(
         3,
         fleet -> {
           fleet.warmUp();
           fleet.first().always(Reply.ERROR);
-          fleet.steadily(30, 90);
+          fleet.steadily(30, 30 * peersSeconds);
           fleet.first().always(Reply.QUICK);
           fleet.servers.get(1).replies =
               order -> fleet.random.nextBoolean() ? Reply.ERROR : Reply.QUICK;
