@@ -8,8 +8,8 @@ import io.gossip.spring.discovery.HeartbeatPublisher;
 import io.gossip.spring.discovery.MergedDiscoveryClients;
 import io.gossip.spring.discovery.MergedReactiveDiscoveryClients;
 import io.gossip.spring.discovery.OtherHeartbeats;
+import io.gossip.spring.external.BeanLocks;
 import io.gossip.spring.external.ClosedAddresses;
-import io.gossip.spring.external.EurekaRefresh;
 import io.gossip.spring.external.MemberAddresses;
 import io.gossip.spring.external.OtherClients;
 import io.gossip.spring.external.OtherInstances;
@@ -62,9 +62,7 @@ class OtherRegistriesConfiguration {
   private static OtherClients clients(
       ConfigurableListableBeanFactory beans, GossipProperties properties) {
     return new OtherClients(
-        () -> EurekaRefresh.awaitEnd(beans),
-        () -> publishHeartbeat(beans),
-        properties.discovery().order());
+        new BeanLocks(beans), () -> publishHeartbeat(beans), properties.discovery().order());
   }
 
   /** A publisher that does not exist yet publishes when the context has started. */

@@ -12,7 +12,7 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class EurekaRefresh {
 
-  private static final String CLIENT = "scopedTarget.eurekaClient";
+  static final String CLIENT = "scopedTarget.eurekaClient";
 
   private EurekaRefresh() {}
 

@@ -35,7 +35,7 @@ public final class OtherClients {
           "org.springframework.web.reactive.function.client.WebClient",
           OtherClients.class.getClassLoader());
 
-  private final Runnable beforeRequest;
+  private final BeanLocks locks;
   private final Runnable afterLateNews;
   private final int clusterOrder;
   private final Map<DiscoveryClient, RegistryClient> clients = new ConcurrentHashMap<>();
@@ -43,14 +43,13 @@ public final class OtherClients {
   /**
    * Creates it without asking.
    *
-   * @param beforeRequest runs before each request, and may delay it
    * @param afterLateNews runs when an answer differs from the one that a caller got in its place
    * @param clusterOrder the order of the cluster's own client
    */
-  public OtherClients(Runnable beforeRequest, Runnable afterLateNews, int clusterOrder) {
+  public OtherClients(BeanLocks locks, Runnable afterLateNews, int clusterOrder) {
     this.afterLateNews = afterLateNews;
     this.clusterOrder = clusterOrder;
-    this.beforeRequest = beforeRequest;
+    this.locks = locks;
   }
 
   /** Returns whether a client answers from the properties, and so at once. */
@@ -136,6 +135,11 @@ public final class OtherClients {
     return clients.values().stream().flatMap(each -> each.instancesAskedWithin(time).stream());
   }
 
+  /** A request that waits for the start's lock may hold another one, which the start needs. */
+  boolean canAskInBackground() {
+    return !locks.areHeldByStart();
+  }
+
   void close() {
     clients.values().forEach(RegistryClient::close);
   }
@@ -182,6 +186,6 @@ public final class OtherClients {
 
   private RegistryClient client(DiscoveryClient registry) {
     return clients.computeIfAbsent(
-        registry, key -> new RegistryClient(key, beforeRequest, afterLateNews, System::nanoTime));
+        registry, key -> new RegistryClient(key, locks, afterLateNews, System::nanoTime));
   }
 }

@@ -62,7 +62,7 @@ public final class OtherRegistries implements DisposableBean {
    * time.
    */
   public OtherRegistries(Supplier<List<DiscoveryClient>> lookUp) {
-    this(lookUp, new OtherClients(() -> {}, () -> {}, 0), null);
+    this(lookUp, new OtherClients(BeanLocks.NONE, () -> {}, 0), null);
   }
 
   /**
@@ -240,7 +240,7 @@ public final class OtherRegistries implements DisposableBean {
   private void askForAll() {
     long now = System.nanoTime();
     services.values().removeIf(each -> now - each.called > FORGOTTEN_AFTER.toNanos());
-    if (maxAge == null) {
+    if (maxAge == null && clients.canAskInBackground()) {
       services.forEach(this::askOrWarn);
     }
   }

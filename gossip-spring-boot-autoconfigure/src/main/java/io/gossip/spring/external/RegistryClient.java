@@ -57,7 +57,7 @@ final class RegistryClient {
   record Answer<T>(List<T> values, @Nullable RuntimeException failure) {}
 
   private final DiscoveryClient registry;
-  private final Runnable beforeRequest;
+  private final BeanLocks locks;
   private final Runnable afterLateNews;
   private final LongSupplier nanoTime;
   private final ThreadPoolExecutor threads;
@@ -74,12 +74,9 @@ final class RegistryClient {
    * @param afterLateNews runs when an answer differs from the one that a caller got in its place
    */
   RegistryClient(
-      DiscoveryClient registry,
-      Runnable beforeRequest,
-      Runnable afterLateNews,
-      LongSupplier nanoTime) {
+      DiscoveryClient registry, BeanLocks locks, Runnable afterLateNews, LongSupplier nanoTime) {
     this.afterLateNews = afterLateNews;
-    this.beforeRequest = beforeRequest;
+    this.locks = locks;
     this.registry = registry;
     this.nanoTime = nanoTime;
     this.names = new Question<>("its services", registry::getServices);
@@ -175,12 +172,17 @@ final class RegistryClient {
     }
 
     Answer<T> ask(boolean hasOthers) {
-      asked = nanoTime.getAsLong();
+      long now = nanoTime.getAsLong();
+      asked = now;
+      if (locks.areHeldByCurrentThread()) {
+        send(begin(now));
+        return answer;
+      }
       Request earlier = underWay;
       if (earlier != null) {
-        await(earlier, hasOthers); // its answer may be older than this question
+        await(earlier, now, hasOthers); // its answer may be older than this question
       }
-      if (await(request(), hasOthers) || wasAnswered) {
+      if (await(request(), now, hasOthers) || wasAnswered) {
         return answer;
       }
       return new Answer<>(
@@ -190,9 +192,11 @@ final class RegistryClient {
     }
 
     /** Returns whether the request has ended in the time that this caller can wait. */
-    private boolean await(Request request, boolean hasOthers) {
+    private boolean await(Request request, long askedAt, boolean hasOthers) {
       Duration wait = hasOthers || wasAnswered ? (hangs() ? Duration.ZERO : shortWait) : LONG_WAIT;
-      long left = request.began + wait.toNanos() - nanoTime.getAsLong();
+      long now = nanoTime.getAsLong();
+      long left =
+          Math.min(request.began + wait.toNanos() - now, askedAt + LONG_WAIT.toNanos() - now);
       try {
         if (request.ended.await(left, TimeUnit.NANOSECONDS)) {
           return true;
@@ -216,8 +220,7 @@ final class RegistryClient {
       if (request != null && now - request.began < LONG_WAIT.toNanos()) {
         return request;
       }
-      Request next = new Request(now, new CountDownLatch(1));
-      underWay = next;
+      Request next = begin(now);
       try {
         threads.execute(() -> send(next));
       } catch (RejectedExecutionException e) {
@@ -228,12 +231,18 @@ final class RegistryClient {
       return next;
     }
 
+    private synchronized Request begin(long now) {
+      Request next = new Request(now, new CountDownLatch(1));
+      underWay = next;
+      return next;
+    }
+
     private void send(Request request) {
       if (!request.equals(underWay)) {
         return; // replaced while it waited for a thread
       }
       try {
-        beforeRequest.run();
+        locks.awaitEndOfRefresh();
         List<T> values = call.get();
         if (end(request, values == null ? List.of() : List.copyOf(values), null)) {
           afterLateNews.run();

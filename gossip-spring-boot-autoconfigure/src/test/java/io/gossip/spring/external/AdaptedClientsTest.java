@@ -39,7 +39,7 @@ class AdaptedClientsTest {
   }
 
   private List<ServiceInstance> called(DiscoveryClient client) {
-    OtherClients clients = new OtherClients(() -> {}, () -> {}, 0);
+    OtherClients clients = new OtherClients(BeanLocks.NONE, () -> {}, 0);
     try {
       Listing listing = clients.instances(List.of(client), "stock", false, new ArrayList<>());
       return RegistryFilter.NONE.apply(List.of(dev, prod, moved), listing);

@@ -23,7 +23,7 @@ class RegistryClientTest {
   private final Registry eureka = new Registry();
   private final AtomicInteger lateNews = new AtomicInteger();
   private final RegistryClient client =
-      new RegistryClient(eureka, () -> {}, lateNews::incrementAndGet, now::get);
+      new RegistryClient(eureka, BeanLocks.NONE, lateNews::incrementAndGet, now::get);
   private final CompletableFuture<Boolean> never = new CompletableFuture<>();
 
   @AfterEach

@@ -1,0 +1,41 @@
+package io.gossip.spring.external;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Spring's locks that a request to another registry may need, because a client such as Eureka's is
+ * created at its first use. A thread that holds one cannot leave the request to another thread.
+ */
+public final class BeanLocks {
+
+  static final BeanLocks NONE = new BeanLocks(null);
+
+  private final @Nullable ConfigurableListableBeanFactory beans;
+  private final Thread creator = Thread.currentThread();
+
+  /** Creates it in the thread that creates the beans of this factory. */
+  public BeanLocks(@Nullable ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  /**
+   * Returns whether the start still creates post-processors, or the web server and its filters.
+   * Only afterwards does Spring let other threads pass the lock for singletons.
+   */
+  boolean areHeldByStart() {
+    return beans != null && !beans.isConfigurationFrozen();
+  }
+
+  /** Eureka's client looks its own server up if the application's builder is load-balanced. */
+  boolean areHeldByCurrentThread() {
+    return (areHeldByStart() && creator.equals(Thread.currentThread()))
+        || (beans != null && beans.isCurrentlyInCreation(EurekaRefresh.CLIENT));
+  }
+
+  void awaitEndOfRefresh() {
+    if (beans != null) {
+      EurekaRefresh.awaitEnd(beans);
+    }
+  }
+}
