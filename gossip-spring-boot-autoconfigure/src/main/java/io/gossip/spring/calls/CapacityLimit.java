@@ -25,15 +25,23 @@ final class CapacityLimit {
   /** Within this time, a limit that all share makes more than one instance fail. */
   private static final long ALONE_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** An instance still fails alone while it has this many failures for each one of its peers. */
+  private static final int WEIGHT_OF_PEERS = 5;
+
+  private static final int MOST_LEAD = 5 * WEIGHT_OF_PEERS;
+
   private boolean wasReached;
   private long reachedAt;
-  private @Nullable InstanceCalls lastFailed;
+  private @Nullable InstanceCalls failsMost;
+  private int lead;
   private long failsAloneSince;
   private long failedAt;
 
   void callFailed(long now, InstanceCalls instance) {
-    if (!instance.equals(lastFailed) || now - failedAt >= ALONE_NANOS) {
-      lastFailed = instance;
+    lead = instance.equals(failsMost) ? Math.min(lead + 1, MOST_LEAD) : lead - WEIGHT_OF_PEERS;
+    if (lead <= 0 || now - failedAt >= ALONE_NANOS) {
+      failsMost = instance;
+      lead = 1;
       failsAloneSince = now;
     }
     failedAt = now;

@@ -307,6 +307,25 @@ class FaultyInstanceTest {
   }
 
   @Test
+  void soIsOneThatDoesNotRecoverFromASharedOutage() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.orders =
+              number -> fleet.random.nextInt(100) == 0 ? new Order(Reply.ERROR, null) : Order.PLAIN;
+          fleet.steadily(200, 2000);
+          for (Server each : fleet.servers) {
+            each.replies = order -> fleet.random.nextBoolean() ? Reply.ERROR : Reply.QUICK;
+            fleet.steadily(200, 1000);
+          }
+          fleet.servers.subList(0, 2).forEach(each -> each.replies = Order::reply);
+
+          fleet.steadily(200, 12_000);
+          assertThat(fleet.servers.get(2).calls).as("of 4000").isLessThan(1000);
+        });
+  }
+
+  @Test
   void aPauseEndsWithTheFirstLateAnswer() {
     Fleet fleet = new Fleet(1, 3);
     fleet.warmUp();
