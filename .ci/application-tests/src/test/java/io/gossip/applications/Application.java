@@ -1,7 +1,6 @@
 package io.gossip.applications;
 
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -9,11 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** An application that is compiled and can be started any number of times. */
 record Application(String mainClass, Path classes, ClassPath classPath, List<String> jvmOptions) {
+
+  static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   private static final Path SOURCES = Build.MODULE.resolve("src/applications/java");
 
@@ -63,8 +65,19 @@ record Application(String mainClass, Path classes, ClassPath classPath, List<Str
    * @param name the value of {@code spring.application.name}
    */
   ApplicationProcess start(String name, Ports ports, String... arguments) {
+    return launch(ClassPath::options, name, ports, arguments);
+  }
+
+  /** Starts a process that takes its classes from an archive where it can. */
+  ApplicationProcess start(ClassArchive archive, String name, Ports ports, String... arguments) {
+    return launch(archive::options, name, ports, arguments);
+  }
+
+  private ApplicationProcess launch(
+      Function<ClassPath, List<String>> options, String name, Ports ports, String... arguments) {
+    List<Path> entries = Stream.concat(Stream.of(classes), classPath.entries().stream()).toList();
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JAVA);
     command.add("-Dspring.application.name=" + name);
     command.add("-Dspring.main.banner-mode=off");
     command.add("-Dserver.address=" + Ports.HOST);
@@ -72,7 +85,8 @@ record Application(String mainClass, Path classes, ClassPath classPath, List<Str
     command.add("-Dgossip.bind.host=" + Ports.HOST);
     command.add("-Dgossip.bind.port=" + ports.gossip());
     command.addAll(jvmOptions);
-    command.addAll(List.of("-cp", classes + File.pathSeparator + classPath, mainClass));
+    command.addAll(options.apply(new ClassPath(entries)));
+    command.add(mainClass);
     command.addAll(List.of(arguments));
     return ApplicationProcess.start(name, ports, command);
   }

@@ -40,6 +40,11 @@ record ClassPath(List<Path> entries) {
     return entries.stream().anyMatch(entry -> entry.getFileName().toString().startsWith(jar));
   }
 
+  /** Returns the options that give a JVM this class path. */
+  List<String> options() {
+    return List.of("-cp", toString());
+  }
+
   /** Returns the value for the option {@code -cp}. */
   @Override
   public String toString() {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps of EUREKA.md with Eureka's own server, and with Spring Cloud's Config Server. */
 @Tag("slow")
+@Order(1) // it takes longest, so the others run beside it
 class EurekaTest {
 
   private static final String CLIENT = Pom.cloud("netflix-eureka-client");

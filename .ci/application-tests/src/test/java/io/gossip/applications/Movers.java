@@ -13,6 +13,9 @@ final class Movers implements AutoCloseable {
   static final String WARNING = "lost when that client is switched off";
   static final String CONFIG_SERVER = "org.springframework.cloud:spring-cloud-config-server";
 
+  private static final ClassArchive ARCHIVE =
+      ClassArchive.of(Application.compile("mover.Mover", pom()));
+
   /** The ports of the member that all others join. */
   final Ports seed = Ports.free();
 
@@ -58,7 +61,7 @@ final class Movers implements AutoCloseable {
       all.removeIf(each -> each.startsWith(own.substring(0, own.indexOf('=') + 1)));
       all.add(own);
     }
-    return add(application.start(name, ports, all.toArray(String[]::new)));
+    return add(application.start(ARCHIVE, name, ports, all.toArray(String[]::new)));
   }
 
   /** Starts a Config Server with a prefix, whose setting {@code colour} is its own name. */

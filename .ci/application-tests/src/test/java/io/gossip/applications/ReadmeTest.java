@@ -10,10 +10,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Compiles and runs the examples of the README and of the page for getting started. */
 @Tag("slow")
 @Tag("once") // the pom of the page names its Spring Boot
+@Isolated("with default settings, a busy machine is a reason for a warning")
 class ReadmeTest {
 
   private static final ManualPage README = ManualPage.read("README.md");
