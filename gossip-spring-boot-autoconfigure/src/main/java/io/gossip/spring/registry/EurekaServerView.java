@@ -16,6 +16,12 @@ public final class EurekaServerView {
   /** How long the service waits for the first answer, which may keep calls away from it. */
   private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
 
+  /**
+   * While the server handles a registration, it shows the entry for a moment without the status
+   * that an operator has set. So an answer that lets calls begin is checked again after this time.
+   */
+  private static final Duration RECHECK = Duration.ofMillis(250);
+
   private static final Logger log = LoggerFactory.getLogger(EurekaServerView.class);
 
   /** A server that hangs holds up only this thread. */
@@ -30,15 +36,19 @@ public final class EurekaServerView {
   /** Creates the view without asking. */
   public EurekaServerView() {}
 
-  /** Returns the newest entry that is known, without waiting; {@code null} if there is none. */
-  @Nullable EurekaEntry update(EurekaInstance followed) {
+  /** Takes the entry from the fetched registry, or begins to ask the server. Does not wait. */
+  void update(EurekaInstance followed) {
     instance = followed;
     if (followed.fetchesOwnEntry()) {
       last = followed.fetchedEntry();
     } else if (asker.start()) {
       firstAsked = System.nanoTime();
-      asker.repeat(this::ask, Duration.ZERO, followed.fetchInterval());
+      asker.repeat(() -> ask(false), Duration.ZERO, followed.fetchInterval());
     }
+  }
+
+  /** Returns the newest entry that is known; {@code null} if there is none. */
+  @Nullable EurekaEntry entry() {
     return last;
   }
 
@@ -61,18 +71,27 @@ public final class EurekaServerView {
     asker.stop();
   }
 
-  private void ask() {
+  private void ask(boolean isRecheck) {
     EurekaInstance followed = instance;
     try {
       if (followed == null || followed.fetchesOwnEntry()) {
         asker.stopAfterCurrentTask();
       } else {
-        last = followed.askServer();
+        EurekaEntry answer = followed.askServer();
+        boolean letsCallsBegin = (firstAsked != null || holdsBack(last)) && !holdsBack(answer);
+        if (letsCallsBegin && !isRecheck) {
+          asker.after(() -> ask(true), RECHECK);
+          return;
+        }
+        last = answer;
       }
     } catch (RuntimeException e) {
       log.debug("Eureka's server does not answer; its last answer stays in use", e);
-    } finally {
-      firstAsked = null;
     }
+    firstAsked = null;
+  }
+
+  private static boolean holdsBack(@Nullable EurekaEntry entry) {
+    return entry != null && entry.heldBackAs() != null;
   }
 }

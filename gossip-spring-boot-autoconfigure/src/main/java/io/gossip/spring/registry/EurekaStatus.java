@@ -104,10 +104,11 @@ public final class EurekaStatus {
         return;
       }
       shutDownAt = null;
-      EurekaEntry atServer = server.update(followed);
+      server.update(followed);
       if (server.awaitsFirstAnswer()) {
         return;
       }
+      EurekaEntry atServer = server.entry();
       String heldBackAs = atServer == null ? null : atServer.heldBackAs();
       if (atServer != null && atServer.isForcedUpAgainst(followed.ownEntry())) {
         set("UP", "");
