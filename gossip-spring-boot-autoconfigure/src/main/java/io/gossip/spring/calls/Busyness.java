@@ -26,6 +26,8 @@ final class Busyness {
   /** The recent answer time, in which failures count as slow answers. */
   final RecentTime time = new RecentTime(5);
 
+  final TimeSpread spread = new TimeSpread();
+
   long calls;
   long failed;
 
@@ -130,6 +132,7 @@ final class Busyness {
   private void measure(double tookNanos) {
     measured++;
     time.add(tookNanos);
+    spread.add(tookNanos);
     improving = tookNanos * LeastBusy.MARGIN < time.nanos();
   }
 

@@ -11,7 +11,8 @@ import java.util.function.ToDoubleFunction;
  * time. Thread-safe.
  *
  * <p>The first instance has the turn, and loses it only if the second is clearly better. So
- * instances that are about equal share the calls evenly, or by their weights.
+ * instances that are about equal share the calls evenly, or by their weights. Between instances
+ * with the same mix of quick and long calls, the calls under way decide alone if they differ.
  */
 public final class LeastBusy {
 
@@ -80,12 +81,17 @@ public final class LeastBusy {
       }
       Busyness first = inTurn.busyness;
       Busyness second = service.instance(now, secondId).busyness;
-      double firstCost = (first.underWay(now) + 1) * first.answerNanos(now);
+      double firstCost = first.underWay(now) + 1;
       // Calls count in proportion to the weight, but a greater weight alone wins no further turns.
-      double secondCost =
-          (second.underWay(now) * weightRatio + Math.max(1, weightRatio)) * second.answerNanos(now);
+      double secondCost = second.underWay(now) * weightRatio + Math.max(1, weightRatio);
       firstCost *= first.wasCalledLately(now) ? 1 : loadFactor(firstLoad, secondLoad);
       secondCost *= second.wasCalledLately(now) ? 1 : loadFactor(secondLoad, firstLoad);
+      boolean differByACall = Math.abs(firstCost - secondCost) >= Math.max(1, weightRatio);
+      if (differByACall && first.spread.hasSameMixAs(second.spread)) {
+        return firstCost < secondCost || first.loseTurn(now, 0);
+      }
+      firstCost *= first.answerNanos(now);
+      secondCost *= second.answerNanos(now);
       return firstCost <= MARGIN * secondCost
           || first.loseTurn(now, MARGIN * secondCost / firstCost);
     }

@@ -121,6 +121,19 @@ class LeastBusyTest {
         });
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {8, 200})
+  void weightsHoldWithAMixOfQuickAndLongCalls(int threads) {
+    simulate(
+        traffic -> {
+          DoubleSupplier mixed = () -> traffic.random.nextInt(7) == 0 ? 2_000 : 25;
+          traffic.servers.forEach(server -> server.millis = mixed);
+          traffic.servers.addAll(Collections.nCopies(15, traffic.first()));
+          traffic.inThreads(threads, 10_000);
+          assertThat(traffic.share(traffic.first())).isBetween(0.7, 0.87);
+        });
+  }
+
   @Test
   void announcedLoadWeighsOnlyInstancesThatWereNotCalledLately() {
     simulate(
