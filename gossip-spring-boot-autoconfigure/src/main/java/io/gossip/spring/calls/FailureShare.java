@@ -6,10 +6,18 @@ final class FailureShare {
   private static final int LONG_MEMORY = 1000;
   private static final int SHORT_MEMORY = 16;
 
+  /** A greater share would excuse a peer that fails many of its calls. */
+  private static final double OUTAGE = 0.1;
+
+  private static final double BY_CHANCE = 1e-6;
+
   private double calls;
   private double failures;
   private double recentCalls;
   private double recentFailures;
+
+  /** How likely the answers since the last failure are, if an outage goes on. */
+  private double chanceOfAnswers = 1;
 
   void count(boolean hasFailed) {
     failures += hasFailed ? 1 : 0;
@@ -24,8 +32,19 @@ final class FailureShare {
     }
   }
 
+  /** Forgets an outage after more answers in a row than it would allow. */
+  void forgetEndedOutage(boolean hasFailed) {
+    chanceOfAnswers =
+        hasFailed || failures <= OUTAGE * calls ? 1 : chanceOfAnswers * (1 - failures / calls);
+    if (chanceOfAnswers < BY_CHANCE) {
+      calls = recentCalls;
+      failures = recentFailures;
+    }
+  }
+
   /** Counts a call as failed that was counted as answered. */
   void correct() {
+    chanceOfAnswers = 1;
     failures = Math.min(calls, failures + 1);
     recentFailures = Math.min(recentCalls, recentFailures + 1);
   }

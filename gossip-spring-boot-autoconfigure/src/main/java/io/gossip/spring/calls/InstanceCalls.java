@@ -316,7 +316,9 @@ final class InstanceCalls {
 
   /** Counts a result; {@code phiOfTimeOut} is negative if the call has not timed out. */
   private void count(End end, double phiOfTimeOut) {
-    failures.count(end != End.ANSWERED && end != End.REJECTED);
+    boolean hasFailed = end != End.ANSWERED && end != End.REJECTED;
+    failures.count(hasFailed);
+    failures.share.forgetEndedOutage(hasFailed);
     timeOuts.count(phiOfTimeOut >= 0);
     if (end.hasAnswer()) {
       answers++;

@@ -307,7 +307,23 @@ class FaultyInstanceTest {
   }
 
   @Test
-  void soIsOneThatDoesNotRecoverFromASharedOutage() {
+  void anOutageThatHasEndedAtItsPeersDoesNotExcuseAnInstance() {
+    Fleet.play(
+        3,
+        fleet -> {
+          for (Server each : fleet.servers) {
+            each.replies = order -> fleet.random.nextBoolean() ? Reply.ERROR : Reply.QUICK;
+          }
+          fleet.steadily(30, 3600);
+          fleet.servers.subList(0, 2).forEach(each -> each.replies = Order::reply);
+
+          fleet.steadily(30, 1800);
+          assertThat(fleet.failed).as("of 300").isLessThan(60);
+        });
+  }
+
+  @Test
+  void oneThatDoesNotRecoverFromASharedOutageIsAvoidedThoughItsPeersHaveAFewErrors() {
     Fleet.play(
         3,
         fleet -> {
