@@ -82,7 +82,8 @@ class TlsRenewalTest {
   @Test
   void anExpiredCertificateEndsNoStreamButAllowsNoNewOneUntilItIsReplaced() {
     GossipNode a = start("a", MEMBER);
-    Instant end = Instant.now().plusSeconds(2);
+    // A certificate drops the fraction of a second, and links open up to a second after the join.
+    Instant end = Instant.now().plusSeconds(5);
     GossipNode b =
         start(
             "b", context(issue(CA, builder -> builder.addSanDnsName("member").notAfter(end)), CA));
