@@ -76,6 +76,7 @@ final class InstanceCalls {
   private final CallRules rules;
   private final LongSupplier callsOfService;
   private long calledAt;
+  private long answeredCallSince;
   private long failedAt;
   private long failedAtCall;
   private long firstInARowAt;
@@ -103,6 +104,7 @@ final class InstanceCalls {
     slowStart = new SlowStart(now);
     usedAt = now;
     judgedSince = now;
+    answeredCallSince = now;
   }
 
   void began(Call call) {
@@ -129,6 +131,9 @@ final class InstanceCalls {
    */
   void ended(long now, Call call, End end, double shareAsSlow, String what) {
     long took = now - call.since;
+    if (end.hasAnswer() && call.since - answeredCallSince > 0) {
+      answeredCallSince = call.since;
+    }
     boolean isLate = took >= BRIEF_NANOS && shareAsSlow < LATE_SHARE;
     boolean isExcused =
         call.isOfSession && servesOthers && end != End.ANSWERED && end != End.REFUSED;
@@ -209,6 +214,10 @@ final class InstanceCalls {
   /** Returns the time from the first to the last of the failures in a row. */
   long outageNanos() {
     return failures.inARow == 0 ? 0 : failedAt - firstInARowAt;
+  }
+
+  boolean hasAnsweredLaterCall(Call call) {
+    return answeredCallSince - call.since >= BRIEF_NANOS;
   }
 
   boolean isOverloaded(long now) {

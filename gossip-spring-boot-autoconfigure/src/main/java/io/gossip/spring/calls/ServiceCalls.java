@@ -203,6 +203,11 @@ public final class ServiceCalls {
     }
   }
 
+  /** Returns whether the instance has answered a call that began clearly after this one. */
+  public synchronized boolean wasOvertaken(Call call) {
+    return call.instance.hasAnsweredLaterCall(call);
+  }
+
   /** Returns whether errors count against an instance. */
   public boolean countsErrors() {
     return rules.errors();

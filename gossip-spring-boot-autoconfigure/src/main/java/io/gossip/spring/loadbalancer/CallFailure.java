@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
 
 /** The kinds of failed calls, by their meaning for the instance that was called. */
 enum CallFailure {
@@ -78,6 +79,23 @@ enum CallFailure {
                 each instanceof UnknownHostException
                     ? String.valueOf(each.getMessage()).contains(host)
                     : address.matcher(String.valueOf(each.getMessage())).find());
+  }
+
+  /**
+   * Returns whether a refusal may be that of the client's own second try. Those of the JDK and of
+   * Apache make one when the connection of an idempotent request breaks, and keep no trace of the
+   * first.
+   */
+  static boolean mayBeSecondTry(@Nullable Throwable thrown, @Nullable HttpMethod method) {
+    Throwable refusal = causes(thrown).filter(CallFailure::isUnreachable).findFirst().orElse(null);
+    if (!(refusal instanceof ConnectException)
+        || HttpMethod.POST.equals(method)
+        || HttpMethod.PATCH.equals(method)) {
+      return false;
+    }
+    return refusal.getClass().getSimpleName().equals("HttpHostConnectException")
+        || Stream.of(refusal.getStackTrace())
+            .anyMatch(frame -> frame.getClassName().startsWith("jdk.internal.net.http."));
   }
 
   /** Returns what went wrong. It leaves out outer messages, which contain the URL. */

@@ -93,7 +93,15 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
       calls.end(call, Call.End.ANSWERED, "");
     } else {
       Throwable thrown = completion.getThrowable();
-      calls.end(call, end(thrown, call.callee()), CallFailure.describe(thrown));
+      RequestData data = data(request);
+      boolean mayHaveArrived =
+          data != null
+              && CallFailure.mayBeSecondTry(thrown, data.getHttpMethod())
+              && calls.wasOvertaken(call);
+      calls.end(
+          call,
+          mayHaveArrived ? Call.End.BROKEN : end(thrown, call.callee()),
+          CallFailure.describe(thrown));
     }
   }
 

@@ -3,6 +3,7 @@ package io.gossip.spring.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Member;
+import io.gossip.spring.calls.Call;
 import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.service.Members;
@@ -11,6 +12,7 @@ import java.net.ConnectException;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +27,7 @@ import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.http.HttpCookie;
+import org.springframework.http.HttpMethod;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
@@ -74,6 +77,32 @@ class CallTrackerTest {
     isPortClosed = isClosed;
     fail(new ConnectException(message));
     assertThat(stock.table.avoided()).isEqualTo(avoided);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GET, 500, BROKEN", "GET, 5, REFUSED", "POST, 500, REFUSED"})
+  void aRefusalAfterALaterCallWasAnsweredMayHideAFirstTryOfTheClient(
+      String method, long millisLater, Call.End end) {
+    isPortClosed = true;
+    request =
+        new DefaultRequest<>(
+            new RequestDataContext(
+                new RequestData(
+                    MockServerHttpRequest.method(HttpMethod.valueOf(method), "/").build())));
+    tracker.onStartRequest(request, new DefaultResponse(instance));
+    Call call = Objects.requireNonNull(stock.table.of("stock").find(request));
+    stock.now.addAndGet(millisLater * 1_000_000);
+    stock.called(member, Call.End.ANSWERED);
+
+    ConnectException refusal = new ConnectException();
+    refusal.setStackTrace(
+        new StackTraceElement[] {
+          new StackTraceElement(
+              "jdk.internal.net.http.PlainHttpConnection", "connectAsync", null, 1)
+        });
+    end(refusal);
+
+    assertThat(call.end()).isEqualTo(end);
   }
 
   @Test
