@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The sign is an instance that works again after its peers began to fail during its quarantine.
  * For a time after that, errors count only against an instance that serves nothing at all. That
- * ends when one instance fails alone. Guarded by its service.
+ * ends when one instance alone fails many of its calls. Guarded by its service.
  */
 final class CapacityLimit {
 
@@ -27,6 +27,9 @@ final class CapacityLimit {
 
   /** An instance still fails alone while it has this many failures for each one of its peers. */
   private static final int WEIGHT_OF_PEERS = 5;
+
+  /** An instance that fails a smaller share of its calls does less harm than its absence. */
+  private static final double WORTH_AN_OVERLOAD = 0.4;
 
   private static final int MOST_LEAD = 5 * WEIGHT_OF_PEERS;
 
@@ -45,8 +48,32 @@ final class CapacityLimit {
       failsAloneSince = now;
     }
     failedAt = now;
-    if (now - failsAloneSince >= ALONE_NANOS && now - reachedAt >= LEAST_OUTAGE_NANOS) {
+    if (now - failsAloneSince >= ALONE_NANOS
+        && now - reachedAt >= LEAST_OUTAGE_NANOS
+        && instance.failures.share.recentShare() >= WORTH_AN_OVERLOAD) {
       wasReached = false;
+    }
+  }
+
+  /**
+   * Lets instances in quarantine be tried early if most of those that got their calls have begun to
+   * fail some.
+   */
+  void review(long now, List<InstanceCalls> instances) {
+    int called = 0;
+    int strained = 0;
+    for (InstanceCalls each : instances) {
+      if (!each.quarantine.isOn()) {
+        called++;
+        strained += each.failures.share.hasRisen() ? 1 : 0;
+      }
+    }
+    if (2 * strained > called) {
+      for (InstanceCalls each : instances) {
+        if (each.quarantine.cause == Cause.FAILURES) {
+          each.quarantine.hurry(now);
+        }
+      }
     }
   }
 

@@ -54,6 +54,11 @@ final class FailureShare {
     return recentFailures;
   }
 
+  /** Returns whether several of the last calls have failed, and clearly more than usual. */
+  boolean hasRisen() {
+    return recentFailures >= 3 && recentShare() > 2 * failures / calls;
+  }
+
   double recentShare() {
     return recentFailures / Math.max(1, recentCalls);
   }

@@ -70,6 +70,7 @@ final class PeerComparison {
     if (rules.feedback()) {
       weighWaitingCalls();
       reviewQuarantines();
+      limit.review(now, instances);
       compareWithCalledPeers(each -> each.rejections);
       compareCancellations();
       judge(compareShares());

@@ -101,10 +101,18 @@ final class Quarantine {
 
   /** Lets the next trial come now, if the time of a first quarantine has passed since the last. */
   void shorten(long now) {
-    if (isOn() && answers == 0 && now - restartedAt >= firstNanos) {
+    boolean waitsForBody = answers > 0 && pauseNanos > 0;
+    if (isOn() && !waitsForBody && now - restartedAt >= firstNanos) {
       until = now + Math.min(0, until - now);
       untilCall = Math.min(untilCall, callsOfService.getAsLong());
     }
+  }
+
+  /** Shortens the time and the trials, because the peers cannot take the calls of this instance. */
+  void hurry(long now) {
+    havePeersFailed = true;
+    doublings = failedTrials == 0 ? 0 : doublings;
+    shorten(now);
   }
 
   /** Returns whether a call may try the instance now. */

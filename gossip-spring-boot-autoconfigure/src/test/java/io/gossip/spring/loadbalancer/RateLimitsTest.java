@@ -2,8 +2,11 @@ package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.calls.Call;
 import io.gossip.spring.loadbalancer.Fleet.Order;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
+import java.util.Collections;
+import java.util.PriorityQueue;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +49,56 @@ class RateLimitsTest {
 
           assertThat(fleet.first().calls).isLessThan(30);
         });
+  }
+
+  @Test
+  void briefErrorsDoNotKeepAnInstanceOutWhileItsPeerIsOverloaded() {
+    Fleet.play(
+        2,
+        fleet -> {
+          withTenWorkersEach(fleet);
+          Function<Order, Reply> sound = fleet.first().replies;
+          fleet.first().replies =
+              order -> fleet.seconds() % 8 < 0.3 ? Reply.ERROR : sound.apply(order);
+
+          fleet.atRandom(70, 4200);
+
+          assertThat(fleet.failed).as("about 80 get the errors").isLessThan(150);
+        });
+  }
+
+  @Test
+  void fewErrorsAreNotTradedForMoreAtAnOverloadedPeer() {
+    Fleet.play(
+        2,
+        fleet -> {
+          withTenWorkersEach(fleet);
+          Function<Order, Reply> sound = fleet.first().replies;
+          fleet.first().replies =
+              order -> fleet.random.nextInt(10) == 0 ? Reply.ERROR : sound.apply(order);
+
+          fleet.atRandom(70, 8400);
+
+          assertThat(fleet.failed).as("about 420 get the errors").isLessThan(550);
+        });
+  }
+
+  /** Each serves 50 calls a second, and refuses a call that has waited for half a second. */
+  private static void withTenWorkersEach(Fleet fleet) {
+    for (Fleet.Server server : fleet.servers) {
+      PriorityQueue<Double> freeAt = new PriorityQueue<>(Collections.nCopies(10, 0.0));
+      server.replies =
+          order -> {
+            double wait = Math.max(0, freeAt.element() - fleet.seconds());
+            if (wait > 0.5) {
+              return new Reply(Call.End.FAILED, 500);
+            }
+            freeAt.remove();
+            freeAt.add(fleet.seconds() + wait + 0.2);
+            return Reply.after(1000 * wait + 200);
+          };
+    }
+    fleet.atRandom(70, 1400);
   }
 
   private static void limit(Fleet fleet) {
