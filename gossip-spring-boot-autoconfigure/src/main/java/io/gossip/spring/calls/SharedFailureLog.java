@@ -21,7 +21,8 @@ final class SharedFailureLog {
           .addKeyValue("gossip.service", service)
           .log(
               "Calls to {} fail at most of its instances, so none of them is avoided: {}. Look"
-                  + " for a cause that they share, such as a database, or in this application",
+                  + " for a cause that they share, such as a database, or in this application. If they are broken one by one, set gossip.status.health-group there"
+                  + ", so that they take themselves out",
               OneLine.of(service),
               OneLine.of(error));
     }
