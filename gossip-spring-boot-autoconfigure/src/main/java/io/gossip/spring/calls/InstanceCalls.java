@@ -44,6 +44,7 @@ final class InstanceCalls {
   final Busyness busyness;
   final SlowStart slowStart;
   final BrokenBodies brokenBodies = new BrokenBodies();
+  final RareFailures rareFailures = new RareFailures();
   final Silence silence = new Silence();
   Failures failures = new Failures();
   Failures rejections = new Failures();
@@ -208,7 +209,10 @@ final class InstanceCalls {
   /** Returns whether the last few calls have failed or were given up, which is no verdict yet. */
   boolean beginsToFail() {
     int inARow = Math.max(failures.inARow, rejections.inARow);
-    return inARow == 2 || inARow == 3 || cancellations.inARow % 4 == 2;
+    return inARow == 2
+        || inARow == 3
+        || cancellations.inARow % 4 == 2
+        || (inARow == 1 && rareFailures.areSuspicious());
   }
 
   /** Returns the time from the first to the last of the failures in a row. */
@@ -281,6 +285,7 @@ final class InstanceCalls {
   void reopen(long now) {
     release(now);
     slowStart.since = now; // probably a new process
+    rareFailures.pardon();
     busyness.time.clear(); // its failures would make it look slow
   }
 
@@ -314,6 +319,7 @@ final class InstanceCalls {
   /** Ends the quarantine. The failures so far must not make errors look usual to the peers. */
   private void release(long now) {
     quarantine.end(now);
+    rareFailures.released();
     failures = new Failures();
     rejections = new Failures();
     cancellations = new Failures();
@@ -327,6 +333,7 @@ final class InstanceCalls {
   private void count(End end, double phiOfTimeOut) {
     boolean hasFailed = end != End.ANSWERED && end != End.REJECTED;
     failures.count(hasFailed);
+    rareFailures.count(hasFailed, failures.peersShare);
     failures.share.forgetEndedOutage(hasFailed);
     timeOuts.count(phiOfTimeOut >= 0);
     if (end.hasAnswer()) {

@@ -228,6 +228,7 @@ final class PeerComparison {
     for (InstanceCalls each : instances) {
       if (limit.excuses(now, each) && each.failures.inARow == 0) {
         each.failures.pardon(); // or they would count when the excuse ends
+        each.rareFailures.pardon();
       }
       Cause cause = each.quarantine.isOn() ? null : causeAgainst(each);
       int added = cause == null || isDoubtful(each) ? 0 : 1;
@@ -236,6 +237,7 @@ final class PeerComparison {
       }
       if (mostLookBad) {
         each.failures.pardon();
+        each.rareFailures.pardon();
         each.rejections.pardon();
         each.cancellations.pardon();
         each.timeOutPhi = Math.min(each.timeOutPhi, rules.phiOfOneCall());
@@ -253,8 +255,9 @@ final class PeerComparison {
       return Cause.FAILURES;
     }
     if (rules.errors() && hasFailedLately(instance)) {
-      if ((instance.failures.evidence() >= ENOUGH && !limit.excuses(now, instance))
-          || hasTimeOuts(instance)) {
+      boolean failsMore =
+          instance.failures.evidence() >= ENOUGH || instance.rareFailures.areTooMany();
+      if ((failsMore && !limit.excuses(now, instance)) || hasTimeOuts(instance)) {
         return Cause.FAILURES;
       }
       if (instance.rejections.inARow >= LEAST_REJECTIONS
