@@ -56,8 +56,7 @@ final class CapacityLimit {
   }
 
   /**
-   * Lets instances in quarantine be tried early if most of those that got their calls have begun to
-   * fail some.
+   * Lets instances in quarantine be tried early if the failures have risen at most of their peers.
    */
   void review(long now, List<InstanceCalls> instances) {
     int called = 0;

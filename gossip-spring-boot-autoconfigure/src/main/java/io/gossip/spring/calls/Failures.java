@@ -4,7 +4,7 @@ package io.gossip.spring.calls;
 final class Failures {
 
   /** Peers fail at least this share, so that one deadlock does not prove anything. */
-  private static final double LEAST_SHARE = 0.005;
+  static final double LEAST_SHARE = 0.005;
 
   /**
    * A longer row adds nothing, or peers that fail nearly all calls would look better in the end.

@@ -17,7 +17,6 @@ final class RareFailures {
   /** From this share of the peers on, {@link Failures} finds such an instance. */
   private static final double COMMON_SHARE = 0.08;
 
-  private static final double LEAST_PEERS_SHARE = 0.005;
   private static final double ENOUGH = 10;
 
   /** Such an instance passes its trials, so few further failures must be enough after them. */
@@ -29,7 +28,7 @@ final class RareFailures {
   private boolean hasJustFailed;
 
   void count(boolean hasFailed, double peersShare) {
-    double usual = Math.max(LEAST_PEERS_SHARE, peersShare);
+    double usual = Math.max(Failures.LEAST_SHARE, peersShare);
     boolean isBurst = hasFailed && hasJustFailed;
     hasJustFailed = hasFailed;
     if (usual < COMMON_SHARE && !isBurst && (hasFailed || evidence > 0)) {
