@@ -79,7 +79,8 @@ final class CapacityLimit {
   /** Notes that an instance has begun to fail while these may be in quarantine. */
   void peerFails(List<InstanceCalls> instances) {
     for (InstanceCalls each : instances) {
-      each.quarantine.havePeersFailed |= each.quarantine.cause == Cause.FAILURES;
+      each.quarantine.havePeersFailed |=
+          each.quarantine.cause == Cause.FAILURES && !each.quarantine.hasFailedATrial;
     }
   }
 

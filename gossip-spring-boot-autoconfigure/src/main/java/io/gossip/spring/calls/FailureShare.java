@@ -63,6 +63,14 @@ final class FailureShare {
     return recentFailures / Math.max(1, recentCalls);
   }
 
+  /** Returns the counts over many calls alone. */
+  FailureShare withoutRecent() {
+    FailureShare older = new FailureShare();
+    older.calls = calls;
+    older.failures = failures;
+    return older;
+  }
+
   /** Adds the counts of another instance. */
   void add(FailureShare other) {
     calls += other.calls;
@@ -74,10 +82,10 @@ final class FailureShare {
   /**
    * Returns the greater of the two shares, without the counts of one instance that was added.
    *
-   * @param assumed the share before any call; it has the weight of ten calls
+   * @param assumed the share before any call; it has the weight of twenty calls
    */
   double without(FailureShare part, double assumed) {
-    double usual = (failures - part.failures + 10 * assumed) / (calls - part.calls + 10);
+    double usual = (failures - part.failures + 20 * assumed) / (calls - part.calls + 20);
     double recent = (recentFailures - part.recentFailures) / (recentCalls - part.recentCalls + 2);
     return Math.max(0, Math.max(usual, recent));
   }

@@ -11,6 +11,14 @@ final class Failures {
    */
   private static final int MOST_IN_A_ROW = 100;
 
+  private static final double COMMON_SHARE = 0.25;
+
+  /** More evidence than one failure can give. */
+  static final double SUSPICIOUS = 2.5;
+
+  /** Half of the evidence that begins a quarantine. */
+  private static final double TELLING = 4;
+
   final FailureShare share = new FailureShare();
 
   /** The share of calls that the peers fail, as last compared. */
@@ -50,6 +58,26 @@ final class Failures {
   /** Returns whether the failures since the evidence was zero are two, four, six and so on. */
   boolean areEven() {
     return failed > 0 && failed % 2 == 0;
+  }
+
+  /** Returns whether the peers have so many that one more, as in a trial, proves nothing. */
+  boolean areCommon() {
+    return peersShare >= COMMON_SHARE;
+  }
+
+  /** Returns how many answers make up for one failure. */
+  int answersForFailure() {
+    return (int) Math.ceil(ofFailure() / Evidence.OF_ANSWER);
+  }
+
+  /** Returns whether the last call has failed, and others shortly before it. */
+  boolean areSuspicious() {
+    return inARow > 0 && evidence() >= SUSPICIOUS;
+  }
+
+  /** Returns whether they are enough to keep up a quarantine. */
+  boolean areTelling() {
+    return evidence() >= TELLING;
   }
 
   /** Returns the evidence. It falls at once when the peers begin to fail too. */

@@ -20,9 +20,6 @@ final class InstanceCalls {
 
   static final String GIVEN_UP = "no answer before the caller gave up";
 
-  /** A failed trial proves nothing if the peers fail this share of their calls. */
-  private static final double COMMON_SHARE = 0.25;
-
   /** The late answers in a row, to calls that were not alone, that show an overload. */
   private static final int LATE_IN_A_ROW = 5;
 
@@ -77,6 +74,7 @@ final class InstanceCalls {
   private final CallRules rules;
   private final LongSupplier callsOfService;
   private long calledAt;
+  private long calledAtCall;
   private long answeredCallSince;
   private long failedAt;
   private long failedAtCall;
@@ -111,6 +109,7 @@ final class InstanceCalls {
   void began(Call call) {
     callee = call.callee();
     calledAt = call.since;
+    calledAtCall = callsOfService.getAsLong();
     underWay.add(call);
     busyness.begin(call.since);
     if (quarantine.isOn()) {
@@ -208,11 +207,30 @@ final class InstanceCalls {
 
   /** Returns whether the last few calls have failed or were given up, which is no verdict yet. */
   boolean beginsToFail() {
-    int inARow = Math.max(failures.inARow, rejections.inARow);
-    return inARow == 2
-        || inARow == 3
+    return failures.inARow == 2
+        || failures.areSuspicious()
+        || rejections.evidenceInARow() >= Failures.SUSPICIOUS
         || cancellations.inARow % 4 == 2
-        || (inARow == 1 && rareFailures.areSuspicious());
+        || (failures.inARow == 1 && rareFailures.areSuspicious());
+  }
+
+  /** Returns whether it has had one of the last turns, so that it knows the present requests. */
+  boolean isInTurn(int peers) {
+    return callsOfService.getAsLong() - calledAtCall <= 8L * peers;
+  }
+
+  /**
+   * Returns whether the errors that led to its quarantine have moved to the peers, and so prove
+   * nothing any more. They belong to the requests or to the load.
+   */
+  boolean haveErrorsMoved() {
+    if (quarantine.hasFailedATrial || timeOutPhi > 0 || cancellations.inARow > 0) {
+      return false;
+    }
+    return (quarantine.cause == Cause.FAILURES && failures.areCommon() && !failures.areTelling())
+        || (quarantine.cause == Cause.REJECTIONS
+            && rejections.areCommon()
+            && !rejections.areTelling());
   }
 
   /** Returns the time from the first to the last of the failures in a row. */
@@ -348,9 +366,7 @@ final class InstanceCalls {
 
   private void cancelled(long now, Call call) {
     cancellations.count(true);
-    if (call.wasTrial
-        && quarantine.cause == Cause.FAILURES
-        && cancellations.peersShare < COMMON_SHARE) {
+    if (call.wasTrial && quarantine.cause == Cause.FAILURES && !cancellations.areCommon()) {
       noteFailure(now, GIVEN_UP);
       tried(now, End.CANCELLED, /* wasTrial= */ true);
     }
@@ -370,10 +386,13 @@ final class InstanceCalls {
       }
       return;
     }
+    Failures kind = isOfRejections ? rejections : failures;
+    if (end.hasAnswer() && quarantine.takeBack(kind.answersForFailure())) {
+      return;
+    }
     quarantine.failed();
-    double peersShare = (isOfRejections ? rejections : failures).peersShare;
-    if (wasTrial && (end == End.REFUSED || peersShare < COMMON_SHARE)) {
-      quarantine.failedTrials++;
+    if (wasTrial && (end == End.REFUSED || !kind.areCommon())) {
+      quarantine.trialFailed();
       quarantine.lengthen(now, error);
     } else if (wasTrial) {
       quarantine.restart(now, error);

@@ -74,6 +74,7 @@ final class PeerComparison {
       compareWithCalledPeers(each -> each.rejections);
       compareCancellations();
       judge(compareShares());
+      endDisprovedQuarantines();
     }
     SlowStart.compare(now, rules.slowStart(), instances);
   }
@@ -182,12 +183,12 @@ final class PeerComparison {
   private void compareWithCalledPeers(Function<InstanceCalls, Failures> kind) {
     FailureShare all = new FailureShare();
     for (InstanceCalls each : instances) {
-      all.add(each.quarantine.isOn() ? NOTHING : kind.apply(each).share);
+      all.add(each.quarantine.isOn() ? NOTHING : shareOf(each, kind.apply(each)));
     }
     for (InstanceCalls each : instances) {
       Failures own = kind.apply(each);
       own.peersShare =
-          all.without(each.quarantine.isOn() ? NOTHING : own.share, ASSUMED_REJECTIONS);
+          all.without(each.quarantine.isOn() ? NOTHING : shareOf(each, own), ASSUMED_REJECTIONS);
     }
   }
 
@@ -214,13 +215,31 @@ final class PeerComparison {
     // A few bad instances must not make their failures look usual.
     boolean takesAll = isMost(doubtful);
     for (InstanceCalls each : instances) {
-      failures.add(takesAll || !isDoubtful(each) ? each.failures.share : NOTHING);
+      failures.add(takesAll || !isDoubtful(each) ? shareOf(each, each.failures) : NOTHING);
     }
     for (InstanceCalls each : instances) {
-      FailureShare own = takesAll || !isDoubtful(each) ? each.failures.share : NOTHING;
+      FailureShare own = takesAll || !isDoubtful(each) ? shareOf(each, each.failures) : NOTHING;
       each.failures.peersShare = failures.without(own, ASSUMED_FAILURES);
+      if (each.failures.areCommon()) {
+        each.rareFailures.pardon();
+      }
     }
     return doubtful;
+  }
+
+  /** The last answers of an instance that no call selects must not dilute the present errors. */
+  private FailureShare shareOf(InstanceCalls instance, Failures kind) {
+    return instance.isInTurn(instances.size()) ? kind.share : kind.share.withoutRecent();
+  }
+
+  /** Such an instance keeps its record, so that it is soon avoided again if it is broken too. */
+  private void endDisprovedQuarantines() {
+    for (InstanceCalls each : instances) {
+      if (each.haveErrorsMoved()) {
+        limit.released(now, each);
+        each.quarantine.end(now);
+      }
+    }
   }
 
   private void judge(int doubtful) {

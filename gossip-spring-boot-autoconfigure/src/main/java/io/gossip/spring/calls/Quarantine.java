@@ -49,8 +49,10 @@ final class Quarantine {
   String error = "";
   long since;
   long until;
-  int failedTrials;
   @Nullable Call trial;
+
+  /** Whether a trial has failed while the peers worked. The fault then is the instance's own. */
+  boolean hasFailedATrial;
 
   /** The pause after the first answer, whose body may still break; zero if bodies do not break. */
   long pauseNanos;
@@ -63,6 +65,7 @@ final class Quarantine {
   private long restartedAt;
   private long untilCall;
   private int doublings;
+  private int failedTrials;
   private int answers;
   private @Nullable Long endedAt;
   private long claimedUntil;
@@ -87,6 +90,7 @@ final class Quarantine {
     cause = why;
     since = now;
     failedTrials = 0;
+    hasFailedATrial = false;
     havePeersFailed = false;
     trial = null;
     restart(now, what);
@@ -159,6 +163,18 @@ final class Quarantine {
       until = now + pauseNanos;
     }
     return ++answers >= ANSWERS + doublings || cause == Cause.CLOSED;
+  }
+
+  /** Sets an error off against this many answers, and returns whether the trials had so many. */
+  boolean takeBack(int count) {
+    boolean hasEnough = answers > 0 && answers >= count;
+    answers -= hasEnough ? count : 0;
+    return hasEnough;
+  }
+
+  void trialFailed() {
+    failedTrials++;
+    hasFailedATrial = true;
   }
 
   void failed() {

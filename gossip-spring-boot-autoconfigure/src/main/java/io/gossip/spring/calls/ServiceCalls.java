@@ -191,7 +191,7 @@ public final class ServiceCalls {
       times.add(took);
     }
     if (end != End.ANSWERED && rules.errors() && instance.beginsToFail()) {
-      turns.skipOnce(instance.identity);
+      shiftTurns(call);
     }
     if (rules.feedback() && (end == End.BROKEN || end == End.REFUSED)) {
       doubted.accept(call.callee());
@@ -228,7 +228,7 @@ public final class ServiceCalls {
     } else if (call.end() == End.ANSWERED) {
       call.instance.bodyBroke(now(), call, error);
       if (rules.errors() && call.instance.failures.areEven()) {
-        turns.skipOnce(call.instance.identity);
+        shiftTurns(call);
       }
       compareBy(pauseUntil);
     }
@@ -336,6 +336,13 @@ public final class ServiceCalls {
                 all.put(identity, each.quarantine.describe(now, standing, times));
               }
             });
+  }
+
+  /** The calls of a session take no turns, and a trial must not be held up. */
+  private void shiftTurns(Call failed) {
+    if (!failed.isOfSession && !failed.instance.quarantine.isOn()) {
+      turns.skip(failed, instances.all().size());
+    }
   }
 
   private void compareBy(long time) {

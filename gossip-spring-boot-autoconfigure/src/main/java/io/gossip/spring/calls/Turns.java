@@ -3,6 +3,7 @@ package io.gossip.spring.calls;
 import io.gossip.membership.Identity;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -12,19 +13,25 @@ import org.jspecify.annotations.Nullable;
 /** Gives each call to the next instance of one service that takes its turn. Thread-safe. */
 public final class Turns {
 
-  /** One instance at a time misses a turn, because two shifts may undo each other. */
-  private record Skip(Identity instance, int since) {}
+  /** One instance at a time misses turns, because two shifts may undo each other. */
+  private record Skip(Identity instance, int since, int turns) {}
 
-  /** The turns after which an instance that has not had its own no longer holds up others. */
-  private static final int SKIP_TURNS = 1000;
+  private static final int MOST_SKIPPED = 3;
 
   private final ServiceCalls service;
   private final AtomicInteger next;
+  private final Random random;
   private final AtomicReference<@Nullable Skip> skipped = new AtomicReference<>();
+
+  /** Guarded by the service. */
+  private @Nullable Identity lastSkipped;
+
+  private long skippedAt;
 
   Turns(ServiceCalls service, int first) {
     this.service = service;
     next = new AtomicInteger(first);
+    random = new Random(first);
   }
 
   /**
@@ -57,21 +64,36 @@ public final class Turns {
   }
 
   /**
-   * Lets an instance miss its next turn. An application that makes three calls in a fixed order
-   * sends the same request to the same one of three instances each time; a shift of the turns shows
-   * whether errors belong to the request.
+   * Lets the instance of a call miss its next turn. An application that makes three calls in a
+   * fixed order sends the same request to the same one of three instances each time; a shift of the
+   * turns shows whether errors belong to the request. Further shifts are of random length, because
+   * equal shifts can fall into step with the requests too.
+   *
+   * @param round the turns after which an instance that has had none, because it is gone or not
+   *     selected, no longer holds up the shifts of others
    */
-  void skipOnce(Identity instance) {
+  void skip(Call failed, int round) {
+    Identity instance = failed.instance.identity;
+    boolean isAgain = instance.equals(lastSkipped);
+    if (isAgain && failed.since - skippedAt < 0) {
+      return; // this call does not tell whether the last shift has helped
+    }
     Skip due = skipped.get();
     int turn = next.get();
-    if (due == null || turn - due.since > SKIP_TURNS) {
-      skipped.set(new Skip(instance, turn));
+    if (due == null || turn - due.since > round) {
+      int turns = isAgain ? 1 + random.nextInt(MOST_SKIPPED) : 1;
+      skipped.set(new Skip(instance, turn, turns));
+      lastSkipped = instance;
+      skippedAt = service.now();
     }
   }
 
   private boolean isSkipped(Identity instance) {
     Skip due = skipped.get();
-    return due != null && instance.equals(due.instance) && skipped.compareAndSet(due, null);
+    return due != null
+        && instance.equals(due.instance)
+        && skipped.compareAndSet(
+            due, due.turns > 1 ? new Skip(instance, next.get(), due.turns - 1) : null);
   }
 
   /** Other threads may have had the turns of all sound instances, or there may be none. */

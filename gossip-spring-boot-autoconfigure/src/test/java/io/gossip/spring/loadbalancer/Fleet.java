@@ -143,7 +143,9 @@ final class Fleet {
 
   Fleet(long seed, int instances, CallRules rules) {
     random = new SplittableRandom(seed);
-    table = new CallTable(rules, () -> Long.MAX_VALUE - 1_000_000_000 + elapsed); // it may overflow
+    // The clock may overflow. Its start seeds the turns.
+    long start = Long.MAX_VALUE - 1_000_000_000 - 1000 * (seed - 1);
+    table = new CallTable(rules, () -> start + elapsed);
     service = table.of("stock");
     GossipServices services = new GossipServices(() -> view, true);
     choices = new InstanceChoices(services, new ServiceInstances(services), table, null, true);

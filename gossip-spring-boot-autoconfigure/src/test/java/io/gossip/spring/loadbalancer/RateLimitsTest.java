@@ -51,6 +51,24 @@ class RateLimitsTest {
         });
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {7, 17, 25})
+  void instancesThatBreakOneAfterTheOtherAreNotTakenForALimit(int seconds) {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.atRandom(150, 1500);
+          for (Fleet.Server each : fleet.servers) {
+            each.always(Reply.ERROR);
+            fleet.atRandom(150, 150 * seconds);
+            assertThat(fleet.failed).isLessThan(30);
+
+            each.replies = Order::reply;
+            fleet.atRandom(150, 450);
+          }
+        });
+  }
+
   @Test
   void briefErrorsDoNotKeepAnInstanceOutWhileItsPeerIsOverloaded() {
     Fleet.play(
