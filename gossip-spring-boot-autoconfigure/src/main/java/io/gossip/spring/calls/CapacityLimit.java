@@ -19,6 +19,9 @@ final class CapacityLimit {
   /** After this time, the next quarantine is no relapse. */
   private static final long LASTS_NANOS = Duration.ofMinutes(1).toNanos();
 
+  /** The instance that was missed may go on failing a little, and would overload its peers anew. */
+  private static final long MISSED_NANOS = Duration.ofMinutes(5).toNanos();
+
   /** Longer than the second in which most rate limits count calls. */
   private static final long LEAST_OUTAGE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -35,24 +38,38 @@ final class CapacityLimit {
 
   private boolean wasReached;
   private long reachedAt;
+  private @Nullable InstanceCalls missed;
   private @Nullable InstanceCalls failsMost;
   private int lead;
-  private long failsAloneSince;
   private long failedAt;
+
+  /** The failures of that instance over several seconds, because a few may cluster by chance. */
+  private int failures;
+
+  private long countedSince;
+  private long callsBefore;
 
   void callFailed(long now, InstanceCalls instance) {
     lead = instance.equals(failsMost) ? Math.min(lead + 1, MOST_LEAD) : lead - WEIGHT_OF_PEERS;
     if (lead <= 0 || now - failedAt >= ALONE_NANOS) {
       failsMost = instance;
       lead = 1;
-      failsAloneSince = now;
+      countAnew(now, instance);
     }
     failedAt = now;
-    if (now - failsAloneSince >= ALONE_NANOS
-        && now - reachedAt >= LEAST_OUTAGE_NANOS
-        && instance.failures.share.recentShare() >= WORTH_AN_OVERLOAD) {
-      wasReached = false;
+    failures += instance.equals(failsMost) ? 1 : 0;
+    if (instance.equals(failsMost) && now - countedSince >= ALONE_NANOS) {
+      boolean failsMany =
+          failures >= WORTH_AN_OVERLOAD * (double) (instance.busyness.calls - callsBefore);
+      wasReached &= !failsMany || now - reachedAt < LEAST_OUTAGE_NANOS;
+      countAnew(now, instance);
     }
+  }
+
+  private void countAnew(long now, InstanceCalls instance) {
+    countedSince = now;
+    callsBefore = instance.busyness.calls;
+    failures = 0;
   }
 
   /**
@@ -89,13 +106,14 @@ final class CapacityLimit {
     if (instance.quarantine.havePeersFailed) {
       wasReached = true;
       reachedAt = now;
+      missed = instance;
     }
   }
 
   /** Returns whether the errors of an instance may only mean that it gets too many calls. */
   boolean excuses(long now, InstanceCalls instance) {
     return wasReached
-        && now - reachedAt < LASTS_NANOS
+        && now - reachedAt < (instance.equals(missed) ? MISSED_NANOS : LASTS_NANOS)
         && instance.outageNanos() < LEAST_OUTAGE_NANOS;
   }
 }

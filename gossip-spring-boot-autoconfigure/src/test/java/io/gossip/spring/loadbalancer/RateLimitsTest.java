@@ -101,6 +101,23 @@ class RateLimitsTest {
         });
   }
 
+  @Test
+  void anInstanceThatGoesOnFailingALittleDoesNotOverloadItsPeersAgainAndAgain() {
+    Fleet.play(
+        3,
+        fleet -> {
+          withTenWorkersEach(fleet);
+          Function<Order, Reply> sound = fleet.first().replies;
+          fleet.first().replies =
+              order -> fleet.random.nextInt(7) == 0 ? Reply.ERROR : sound.apply(order);
+          fleet.atRandom(120, 120 * 60);
+
+          fleet.atRandom(120, 120 * 240);
+
+          assertThat(fleet.whileAvoiding).as("the calls of 10 s").isLessThan(1200);
+        });
+  }
+
   /** Each serves 50 calls a second, and refuses a call that has waited for half a second. */
   private static void withTenWorkersEach(Fleet fleet) {
     for (Fleet.Server server : fleet.servers) {
