@@ -34,7 +34,7 @@ final class PeerComparison {
    */
   private static final double ASSUMED_FAILURES = 0.025;
 
-  private static final double ASSUMED_REJECTIONS = 0.4;
+  private static final double ASSUMED_REJECTIONS = 0.3;
 
   private static final int DOUBTFUL_IN_A_ROW = 3;
   private static final int BAD_IN_A_ROW = 5;

@@ -51,6 +51,17 @@ class FaultyInstanceTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"FAILED, -1, 30", "ANSWERED, 0, 30", "REJECTED, -1, 44"})
+  void aNewCallerSoonHasItsVerdictHoweverTheTurnsShift(Call.End end, int breakMillis, int calls) {
+    for (int seed = 1; seed <= 200; seed++) {
+      Fleet fleet = new Fleet(seed, 2);
+      fleet.first().always(new Reply(end, 1, breakMillis));
+      fleet.steadily(90, calls);
+      assertThat(fleet.first().standing()).as("seed %d", seed).isEqualTo(Standing.QUARANTINED);
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"3, 1, 0.02", "2, 1, 20", "4, 2, 20", "10, 4, 1000", "200, 20, 1000"})
   void soDoUpToHalfOfTheInstancesAtAnyRate(int instances, int bad, double rate) {
     Fleet.play(
