@@ -51,10 +51,10 @@ import org.springframework.mock.http.client.MockClientHttpResponse;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Fork(
-    value = 2,
+    value = 3,
     jvmArgs = {"-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch"})
-@Warmup(iterations = 10, time = 1)
-@Measurement(iterations = 5, time = 1)
+@Warmup(iterations = 20, time = 1) // on two cores the compiler may work for more than ten seconds
+@Measurement(iterations = 10, time = 1)
 public class CallBenchmark {
 
   private static final byte[] BODY = {};
