@@ -1,13 +1,18 @@
 package io.gossip;
 
+import io.gossip.membership.Member;
+import io.gossip.membership.NodeId;
 import io.gossip.netty.SettingStore;
 import io.gossip.setting.Setting;
+import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a {@link GossipNode}. */
@@ -50,5 +55,26 @@ record NodeSettings(SettingStore store) implements Settings {
   @Override
   public Subscription subscribe(SettingsListener listener) {
     return store.subscribe(listener)::run;
+  }
+
+  @Override
+  public boolean isFetched() {
+    return store.isFetched();
+  }
+
+  @Override
+  public CompletionStage<Void> fetchFromMember() {
+    return store.fetchFromMember();
+  }
+
+  @Override
+  public CompletionStage<Map<NodeId, SettingUse>> ask(
+      Setting write, Collection<Member> members, Duration timeout) {
+    return store.ask(write, members, timeout);
+  }
+
+  @Override
+  public void answerWith(Function<Setting, SettingUse> answers) {
+    store.answerWith(answers);
   }
 }

@@ -1,13 +1,20 @@
 package io.gossip;
 
+import io.gossip.membership.Member;
+import io.gossip.membership.NodeId;
 import io.gossip.setting.Setting;
+import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +78,38 @@ public interface Settings {
    *     seeds are still being asked
    */
   CompletionStage<Void> fetch();
+
+  /**
+   * Returns whether a member has answered a {@link #fetch}. Until then, settings may be missing.
+   */
+  default boolean isFetched() {
+    return true;
+  }
+
+  /** Like {@link #fetch}, but it does not complete while this node is alone. */
+  default CompletionStage<Void> fetchFromMember() {
+    return fetch();
+  }
+
+  /**
+   * Asks other members what they do with a write.
+   *
+   * @param timeout at most a minute counts
+   * @return completes when all have decided or the time is over, with an answer for each of them
+   */
+  default CompletionStage<Map<NodeId, SettingUse>> ask(
+      Setting write, Collection<Member> members, Duration timeout) {
+    return CompletableFuture.completedStage(
+        members.stream()
+            .collect(
+                Collectors.toMap(Member::id, member -> SettingUse.of(SettingUse.State.NO_ANSWER))));
+  }
+
+  /**
+   * Sets what this node answers to {@link #ask}. The function is called like a listener. Without
+   * one, a node with listeners answers {@code APPLIED}, and any other {@code UNUSED}.
+   */
+  default void answerWith(Function<Setting, SettingUse> answers) {}
 
   /** Calls the listener after each change from now on, this node's own included. */
   Subscription subscribe(SettingsListener listener);

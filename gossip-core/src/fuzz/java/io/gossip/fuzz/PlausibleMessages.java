@@ -5,6 +5,7 @@ import io.gossip.membership.Identity;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.wire.EntryUse;
 import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
@@ -162,6 +163,15 @@ final class PlausibleMessages {
       case TABLE_REQUEST ->
           new Message.TableRequest(
               choices.of(TableName.values()), nonce(choices), 0, anyHandle(choices), List.of());
+      case TABLE_QUESTION ->
+          new Message.TableQuestion(
+              choices.of(TableName.values()), nonce(choices), choices.nextLong());
+      case TABLE_ANSWER ->
+          new Message.TableAnswer(
+              choices.of(TableName.values()),
+              nonce(choices),
+              choices.of(EntryUse.values()),
+              choices.of(NAMES));
       case TABLE_PAGE ->
           new Message.TablePage(
               choices.of(TableName.values()),

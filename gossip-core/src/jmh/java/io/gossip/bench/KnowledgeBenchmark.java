@@ -8,12 +8,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The part of {@link ClusterBenchmark} for settings, revocations and numbers. */
 record KnowledgeBenchmark(Cluster cluster, Table table, int rounds) {
   private static final Duration LONGEST = Duration.ofSeconds(15);
+  private static final int KEYS = 1_000;
 
   void run() {
     measure(
@@ -42,6 +46,31 @@ record KnowledgeBenchmark(Cluster cluster, Table table, int rounds) {
         (bytes() - bytes) / Cluster.seconds(begin, System.nanoTime()) / cluster.nodes().size(),
         "B/s",
         2_000);
+    fetchFullTable();
+  }
+
+  private void fetchFullTable() {
+    Map<String, @Nullable String> values = new TreeMap<>();
+    for (int i = 1; i < KEYS; i++) {
+      values.put("key" + i, "v".repeat(250));
+    }
+    any(0).settings().update(values);
+    cluster.await(
+        System.nanoTime(), Duration.ofMinutes(3), node -> node.settings().values().size() == KEYS);
+    List<Double> seconds = new ArrayList<>();
+    for (int round = 0; round < rounds; round++) {
+      try (GossipNode newcomer = cluster.newNode()) {
+        cluster.expectDeath(newcomer.id());
+        long begin = System.nanoTime();
+        newcomer.start();
+        newcomer.settings().fetch().toCompletableFuture().join();
+        seconds.add(
+            newcomer.settings().values().size() == KEYS
+                ? Cluster.seconds(begin, System.nanoTime())
+                : Double.POSITIVE_INFINITY);
+      }
+    }
+    table.times("a newcomer has 1,000 settings", seconds, 2);
   }
 
   private void measure(

@@ -1,16 +1,20 @@
 package io.gossip.netty;
 
 import io.gossip.crypto.Authority;
+import io.gossip.membership.Member;
+import io.gossip.membership.NodeId;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingConflict;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingRefusedException.Reason;
+import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;
 import io.gossip.swim.Table;
 import io.gossip.swim.TokenBucket;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import io.gossip.wire.Utf8;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +68,10 @@ public final class SettingStore {
             authority,
             member -> protection.revoked().find(member).isEmpty(),
             this::changed);
+    copy.questions.answerWith(
+        any ->
+            SettingUse.of(
+                subscribers.isEmpty() ? SettingUse.State.UNUSED : SettingUse.State.APPLIED));
   }
 
   /** Writes settings, or throws the reason why not. */
@@ -95,6 +104,27 @@ public final class SettingStore {
   /** Gets the settings of a member. */
   public CompletionStage<Void> fetch() {
     return whyClosed().isPresent() ? CompletableFuture.completedStage(null) : copy.fetch();
+  }
+
+  /** Gets the settings of a member, and waits for one to appear. */
+  public CompletionStage<Void> fetchFromMember() {
+    return whyClosed().isPresent() ? fetch() : fetch().thenCompose(any -> copy.firstAnswer);
+  }
+
+  /** Returns whether a member has answered a fetch. */
+  public boolean isFetched() {
+    return copy.firstAnswer.isDone();
+  }
+
+  /** Asks other members what they do with a write. */
+  public CompletionStage<Map<NodeId, SettingUse>> ask(
+      Setting write, Collection<Member> members, Duration timeout) {
+    return copy.questions.ask(write, members, timeout);
+  }
+
+  /** Sets what this node answers to other members. */
+  public void answerWith(Function<Setting, SettingUse> answers) {
+    copy.questions.answerWith(answers);
   }
 
   /** Calls the listener until the returned action is run. */

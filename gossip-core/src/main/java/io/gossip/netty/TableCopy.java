@@ -2,16 +2,19 @@ package io.gossip.netty;
 
 import io.gossip.crypto.Authority;
 import io.gossip.membership.Member;
+import io.gossip.membership.NodeId;
 import io.gossip.membership.OneLine;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingRefusedException.Reason;
+import io.gossip.swim.ListConfirmation;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.Table;
 import io.gossip.swim.TableInput;
 import io.gossip.swim.TableOutput;
 import io.gossip.wire.Header;
 import io.gossip.wire.Limits;
+import io.gossip.wire.Message;
 import io.gossip.wire.Signature;
 import io.gossip.wire.SignedBytes;
 import io.gossip.wire.TableEntry;
@@ -22,11 +25,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The copy of a table that the application reads and writes. The state machine has its own, and
@@ -35,11 +41,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableCopy implements TableOutput {
   private static final int MOST_UNCONFIRMED = 2_000;
+  private static final Logger log = LoggerFactory.getLogger(TableCopy.class);
 
   /** Is told of each entry that has won, while the copy is locked. */
   interface Observer {
     void changed(@Nullable TableEntry before, TableEntry after);
   }
+
+  final TableQuestions questions;
+
+  /** Completes when a member has answered a fetch for the first time. */
+  final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
 
   private final EventDispatcher dispatcher;
   private final Refusals refusals;
@@ -55,6 +67,8 @@ final class TableCopy implements TableOutput {
   private @Nullable CompletableFuture<Void> fetching;
   private @Nullable NodeDriver driver;
   private long tickets;
+  private boolean isFetchOpen;
+  private boolean isStored;
 
   TableCopy(
       TableName name,
@@ -70,6 +84,7 @@ final class TableCopy implements TableOutput {
     this.trusted = trusted;
     this.observer = observer;
     this.cluster = Header.clusterHash(cluster);
+    this.questions = new TableQuestions(dispatcher, this::post);
     this.receipts = dispatcher.addQueue(TableCopy.class);
     this.table = new Table(name, () -> {}); // the state machine counts what is dropped
   }
@@ -79,7 +94,7 @@ final class TableCopy implements TableOutput {
     driver = running;
     List<TableEntry> entries = table.entries();
     post((input, now) -> input.restore(entries));
-    if (fetching != null) {
+    if (isFetchOpen) {
       post((input, now) -> input.fetch());
     }
   }
@@ -94,6 +109,7 @@ final class TableCopy implements TableOutput {
   /** Ends a run of the node. */
   synchronized void end() {
     List.copyOf(unconfirmed.keySet()).forEach(ticket -> held(ticket, false));
+    questions.end();
   }
 
   /** Writes these values. The caller lets only one thread write at a time. */
@@ -118,6 +134,7 @@ final class TableCopy implements TableOutput {
       }
     }
     synchronized (this) {
+      isStored = true;
       newer.forEach(this::received);
       post((input, now) -> input.restore(newer));
     }
@@ -127,6 +144,7 @@ final class TableCopy implements TableOutput {
   synchronized CompletionStage<Void> fetch() {
     if (fetching == null) {
       fetching = new CompletableFuture<>();
+      isFetchOpen = true;
       post((input, now) -> input.fetch());
     }
     return fetching.minimalCompletionStage();
@@ -194,7 +212,46 @@ final class TableCopy implements TableOutput {
   }
 
   @Override
-  public synchronized void fetched() {
+  public void asked(NodeId asker, long nonce, TableEntry entry) {
+    questions.asked(asker, nonce, entry);
+  }
+
+  @Override
+  public void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers) {
+    questions.surveyed(ticket, answers);
+  }
+
+  @Override
+  public synchronized void leavesAsLastHolder() {
+    Set<String> keys = table.values().keySet();
+    if (table.name() == TableName.REVOCATIONS) {
+      keys.remove(ListConfirmation.KEY);
+    }
+    if (keys.isEmpty()) {
+      return;
+    }
+    boolean isSettings = table.name() == TableName.SETTINGS;
+    String what = isSettings ? "settings" : "revocations";
+    if (isStored) {
+      log.info(
+          "No member that stays is known to hold these {}; they come back from their file: {}",
+          what,
+          keys);
+    } else {
+      log.warn(
+          "No member that stays is known to hold these {}, so they end with this node: {}. To keep them, set {}",
+          what,
+          keys,
+          isSettings ? "gossip.settings.file" : "gossip.revocation.file");
+    }
+  }
+
+  @Override
+  public synchronized void fetched(boolean isFromMember) {
+    if (isFromMember) {
+      isFetchOpen = false;
+      complete(firstAnswer, true);
+    }
     if (fetching != null) {
       complete(fetching, true);
       fetching = null;
@@ -303,10 +360,11 @@ final class TableCopy implements TableOutput {
                 SignedBytes.tableEntry(cluster, entry), entry.signature().bytes()));
   }
 
-  private void post(ObjLongConsumer<TableInput> input) {
+  private synchronized boolean post(ObjLongConsumer<TableInput> input) {
     if (driver != null) {
       driver.post((swim, now) -> swim.table(now, table.name(), input));
     }
+    return driver != null;
   }
 
   private void complete(CompletableFuture<Void> future, boolean isSuccess) {

@@ -1,5 +1,7 @@
 package io.gossip.swim;
 
+import io.gossip.membership.NodeId;
+import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
 import java.util.List;
 
@@ -13,4 +15,13 @@ public interface TableInput {
 
   /** Gets the table of a member, as soon as there is one. */
   void fetch();
+
+  /**
+   * Asks members what they do with the entry of this hash, until they have decided or the time is
+   * over. The caller bounds the open tickets.
+   */
+  void survey(long now, long ticket, long hash, List<NodeId> members, long timeoutNanos);
+
+  /** Answers {@link TableOutput#asked}. */
+  void answer(long now, NodeId asker, Message.TableAnswer answer);
 }

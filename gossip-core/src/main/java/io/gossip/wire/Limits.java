@@ -77,6 +77,9 @@ public final class Limits {
   /** The hashes in a {@link Message.TableRequest}. */
   public static final int TABLE_HASHES = 48;
 
+  /** Bytes of the detail in a {@link Message.TableAnswer}. */
+  public static final int TABLE_DETAIL_BYTES = 900;
+
   /** The numbers of one member. */
   public static final int NUMBERS = 4;
 

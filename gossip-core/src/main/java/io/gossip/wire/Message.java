@@ -41,6 +41,8 @@ public sealed interface Message
         TableEntry,
         Message.TableRequest,
         Message.TablePage,
+        Message.TableQuestion,
+        Message.TableAnswer,
         NumberList {
 
   // Failure detection, SWIM §3 and Lifeguard
@@ -247,7 +249,17 @@ public sealed interface Message
    * @param held the hashes in this range that the sender has already
    */
   record TableRequest(TableName table, long nonce, long from, long to, List<Long> held)
-      implements Message {}
+      implements Message {
+    /** Returns a request that asks for no entries, but only for the root. */
+    public static TableRequest forRoot(TableName table, long nonce) {
+      return new TableRequest(table, nonce, 0, 0, List.of());
+    }
+
+    /** Returns whether this request asks only for the root. */
+    public boolean isForRoot() {
+      return to == 0;
+    }
+  }
 
   /**
    * Answers a {@link TableRequest}, behind the entries in the same packet.
@@ -259,4 +271,14 @@ public sealed interface Message
    */
   record TablePage(TableName table, long nonce, long last, long sum, boolean isWhole)
       implements Message {}
+
+  /** Asks what the application of a member does with the entry that has this hash. */
+  record TableQuestion(TableName table, long nonce, long hash) implements Message {}
+
+  /**
+   * Answers a {@link TableQuestion}.
+   *
+   * @param detail the reason for people; may be empty
+   */
+  record TableAnswer(TableName table, long nonce, EntryUse use, String detail) implements Message {}
 }

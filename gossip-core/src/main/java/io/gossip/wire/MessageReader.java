@@ -136,6 +136,9 @@ final class MessageReader {
               table ->
                   new Message.TablePage(
                       table, in.int64(), in.int64(), in.int64(), (in.int8() & 1) != 0));
+      case TABLE_QUESTION ->
+          ofTable(in, table -> new Message.TableQuestion(table, in.int64(), in.int64()));
+      case TABLE_ANSWER -> ofTable(in, table -> TableFormat.readAnswer(table, in));
     };
   }
 

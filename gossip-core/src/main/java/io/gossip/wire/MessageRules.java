@@ -26,7 +26,8 @@ final class MessageRules {
           PAGE,
           INTRODUCTION_ANSWER,
           TABLE_ROOT,
-          TABLE_PAGE ->
+          TABLE_PAGE,
+          TABLE_QUESTION ->
           null;
       case ACK -> version(((Message.Ack) message).held());
       case PING_REQ -> handle(((Message.PingReq) message).target());
@@ -63,6 +64,8 @@ final class MessageRules {
       case NUMBER_LIST -> ((NumberList) message).violation();
       case TABLE_ENTRY -> TableFormat.violation((TableEntry) message);
       case TABLE_REQUEST -> TableFormat.violation((Message.TableRequest) message);
+      case TABLE_ANSWER ->
+          text(((Message.TableAnswer) message).detail(), Limits.TABLE_DETAIL_BYTES);
     };
   }
 

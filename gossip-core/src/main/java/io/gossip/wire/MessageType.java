@@ -38,7 +38,9 @@ public enum MessageType {
   TABLE_ROOT(80),
   TABLE_ENTRY(81),
   TABLE_REQUEST(82),
-  TABLE_PAGE(83);
+  TABLE_PAGE(83),
+  TABLE_QUESTION(84),
+  TABLE_ANSWER(85);
 
   private static final @Nullable MessageType[] BY_CODE = new @Nullable MessageType[256];
 
@@ -129,6 +131,10 @@ public enum MessageType {
       return TABLE_REQUEST;
     } else if (message instanceof Message.TablePage) {
       return TABLE_PAGE;
+    } else if (message instanceof Message.TableQuestion) {
+      return TABLE_QUESTION;
+    } else if (message instanceof Message.TableAnswer) {
+      return TABLE_ANSWER;
     }
     throw new AssertionError(message);
   }

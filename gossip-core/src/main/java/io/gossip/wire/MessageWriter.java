@@ -144,6 +144,8 @@ final class MessageWriter {
       case TABLE_ENTRY -> TableFormat.write((TableEntry) message, to);
       case TABLE_REQUEST -> TableFormat.write((Message.TableRequest) message, to);
       case TABLE_PAGE -> TableFormat.write((Message.TablePage) message, to);
+      case TABLE_QUESTION -> TableFormat.write((Message.TableQuestion) message, to);
+      case TABLE_ANSWER -> TableFormat.write((Message.TableAnswer) message, to);
     }
   }
 

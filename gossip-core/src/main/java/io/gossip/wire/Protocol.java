@@ -14,8 +14,11 @@ public final class Protocol {
    */
   private static final int WITH_BROADCASTS = 2;
 
+  /** The version that has added questions about entries, and tables over streams. */
+  private static final int WITH_TABLE_QUESTIONS = 3;
+
   /** The versions that can be read. */
-  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_BROADCASTS);
+  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_TABLE_QUESTIONS);
 
   /** The versions of a member without broadcasts and journals. */
   public static final ProtocolRange FIRST = new ProtocolRange(VERSION, VERSION);
@@ -25,6 +28,11 @@ public final class Protocol {
   /** Returns whether a member with these versions passes ranges on and keeps journals. */
   public static boolean hasBroadcasts(ProtocolRange versions) {
     return versions.max() >= WITH_BROADCASTS;
+  }
+
+  /** Returns whether a member answers questions about entries, and sends tables over streams. */
+  public static boolean hasTableQuestions(ProtocolRange versions) {
+    return versions.max() >= WITH_TABLE_QUESTIONS;
   }
 
   /** Returns the same object for the usual ranges, which all records share. */

@@ -44,12 +44,31 @@ final class TableFormat {
     to.int8(page.isWhole() ? 1 : 0);
   }
 
+  static void write(Message.TableQuestion question, ByteSink to) {
+    to.int8(question.table().code);
+    to.int64(question.nonce());
+    to.int64(question.hash());
+  }
+
+  static void write(Message.TableAnswer answer, ByteSink to) {
+    to.int8(answer.table().code);
+    to.int64(answer.nonce());
+    to.int8(answer.use().code);
+    to.text(answer.detail());
+  }
+
   static void writeReplaced(TableEntry entry, ByteSink to) {
     to.varint(entry.replaced().size());
     for (TableEntry.Write write : entry.replaced()) {
       to.varint(write.writer());
       to.varint(write.stamp());
     }
+  }
+
+  static Message.TableAnswer readAnswer(TableName table, ByteSource in)
+      throws MalformedPacketException {
+    return new Message.TableAnswer(
+        table, in.int64(), EntryUse.ofCode(in.int8()), in.text(Limits.TABLE_DETAIL_BYTES));
   }
 
   static TableEntry readEntry(TableName table, ByteSource in) throws MalformedPacketException {

@@ -2,6 +2,7 @@ package io.gossip.sim;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.swim.Merge;
 import io.gossip.swim.Misconduct;
@@ -181,7 +182,16 @@ public final class RecordingOutput implements Output {
       public void held(long ticket, boolean isHeld) {}
 
       @Override
-      public void fetched() {}
+      public void fetched(boolean isFromMember) {}
+
+      @Override
+      public void asked(NodeId asker, long nonce, TableEntry entry) {}
+
+      @Override
+      public void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers) {}
+
+      @Override
+      public void leavesAsLastHolder() {}
     };
   }
 }

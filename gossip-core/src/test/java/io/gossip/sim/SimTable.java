@@ -1,11 +1,14 @@
 package io.gossip.sim;
 
 import io.gossip.membership.Member;
+import io.gossip.membership.NodeId;
 import io.gossip.swim.ListConfirmation;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.Table;
 import io.gossip.swim.TableInput;
 import io.gossip.swim.TableOutput;
+import io.gossip.wire.EntryUse;
+import io.gossip.wire.Message;
 import io.gossip.wire.SignedBytes;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
@@ -30,6 +33,10 @@ public final class SimTable implements TableOutput {
   private final List<Boolean> held = new ArrayList<>();
   private long tickets;
   private boolean isFetched;
+  private boolean isAnsweredByMember;
+  private boolean wasLastHolder;
+  private String refusal = "";
+  private final List<Map<NodeId, Message.TableAnswer>> surveys = new ArrayList<>();
 
   SimTable(SimWorld world, SimNode node, TableName name) {
     this.world = world;
@@ -67,6 +74,39 @@ public final class SimTable implements TableOutput {
   /** Asks a member for its table. */
   public void fetch() {
     call((input, now) -> input.fetch());
+  }
+
+  /** Asks members for two seconds what they do with its entry of a key. */
+  public void survey(String key, List<SimNode> members) {
+    List<NodeId> ids =
+        members.stream().map(SimNode::id).filter(id -> !id.equals(node.id())).toList();
+    call(
+        (input, now) -> {
+          TableEntry entry = table.find(key);
+          if (entry != null) {
+            input.survey(now, tickets++, entry.hash(), ids, 2_000_000_000L);
+          }
+        });
+  }
+
+  /** Answers from now on that it refuses each value. */
+  public void refuse(String reason) {
+    refusal = reason;
+  }
+
+  /** Returns the results of its surveys. */
+  public List<Map<NodeId, Message.TableAnswer>> surveys() {
+    return surveys;
+  }
+
+  /** Returns whether a member has answered a fetch. */
+  public boolean isAnsweredByMember() {
+    return isAnsweredByMember;
+  }
+
+  /** Returns whether it was told that its table ends with it. */
+  public boolean wasLastHolder() {
+    return wasLastHolder;
   }
 
   /** Returns its entries, deletions included. */
@@ -125,8 +165,27 @@ public final class SimTable implements TableOutput {
   }
 
   @Override
-  public void fetched() {
+  public void fetched(boolean isFromMember) {
     isFetched = true;
+    isAnsweredByMember |= isFromMember;
+  }
+
+  @Override
+  public void asked(NodeId asker, long nonce, TableEntry entry) {
+    Message.TableAnswer answer =
+        new Message.TableAnswer(
+            table.name(), nonce, refusal.isEmpty() ? EntryUse.APPLIED : EntryUse.REFUSED, refusal);
+    call((input, now) -> input.answer(now, asker, answer));
+  }
+
+  @Override
+  public void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers) {
+    surveys.add(answers);
+  }
+
+  @Override
+  public void leavesAsLastHolder() {
+    wasLastHolder = true;
   }
 
   private void write(

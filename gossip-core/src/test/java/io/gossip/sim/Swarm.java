@@ -61,6 +61,7 @@ final class Swarm {
       swarm.playFaults();
       swarm.endFaults();
       swarm.checkRecovery();
+      RollingRestarts.play(schedule.seed());
     } catch (Violation e) {
       throw e;
     } catch (RuntimeException | AssertionError e) {

@@ -35,7 +35,11 @@ final class TableLoad {
     String key = "key" + random.nextInt(3);
     String value = random.nextInt(4) == 0 ? null : "v".repeat(random.nextInt(800));
     switch (random.nextInt(12)) {
-      case 0, 1, 2 -> node.settings().write(key, value);
+      case 0, 1 -> node.settings().write(key, value);
+      case 2 -> {
+        node.settings().write(key, value);
+        node.settings().survey(key, capable);
+      }
       case 3 -> {
         node.revocations().write(key, value);
         node.revocations().confirm();

@@ -108,6 +108,14 @@ public final class RandomMessages {
               random.nextLong(),
               -1,
               random.longs(random.nextInt(Limits.TABLE_HASHES + 1)).boxed().toList());
+      case TABLE_QUESTION ->
+          new Message.TableQuestion(table(), random.nextLong(), random.nextLong());
+      case TABLE_ANSWER ->
+          new Message.TableAnswer(
+              table(),
+              random.nextLong(),
+              any(EntryUse.values()),
+              "x".repeat(random.nextInt(Limits.TABLE_DETAIL_BYTES + 1)));
       case TABLE_PAGE ->
           new Message.TablePage(
               table(),

@@ -99,7 +99,9 @@ final class Samples {
         new Message.TableRoot(TableName.SETTINGS, 9),
         SETTING,
         new Message.TableRequest(TableName.SETTINGS, 1, 0, -1, List.of(9L)),
-        new Message.TablePage(TableName.REVOCATIONS, 1, -1, 9, true));
+        new Message.TablePage(TableName.REVOCATIONS, 1, -1, 9, true),
+        new Message.TableQuestion(TableName.SETTINGS, 1, 9),
+        new Message.TableAnswer(TableName.SETTINGS, 1, EntryUse.REFUSED, "no"));
   }
 
   static final TableEntry SETTING =

@@ -139,6 +139,7 @@ public final class Components {
   final UrgentNews urgentNews;
   final Messaging messaging;
   final Tables tables;
+  final Handover handover;
   final NumberRounds numbers;
   final Reconnecting reconnecting;
   final Receiver receiver;
@@ -317,7 +318,7 @@ public final class Components {
     broadcasts = new Broadcasts(context, selector, roundTrips, outbox);
     urgentNews = new UrgentNews(context, broadcasts);
     messaging = new Messaging(context, self, tombstones, signatures, selector, broadcasts, outbox);
-    tables = new Tables(context, self, source, broadcasts, outbox);
+    tables = new Tables(context, self, source, broadcasts, streams, outbox);
     numbers = new NumberRounds(context, messaging.absences, broadcasts, outbox);
     leaving = new Leaving(context, self, incomingLinks, new Announcement(config, broadcasts));
     stateBroadcast = new Announcement(config, broadcasts);
@@ -329,6 +330,7 @@ public final class Components {
             joins.strangers,
             new LeaveQueries(context, selector, outbox),
             outbox);
+    handover = new Handover(context, self, tables, this.seeds, joining, reconnecting, leaving);
     deathClaims = new DeathClaims(list);
     MemberNews news =
         new MemberNews(
@@ -367,6 +369,7 @@ public final class Components {
             admission,
             links,
             incomingLinks,
+            tables,
             outbox,
             source);
     diagnosis =

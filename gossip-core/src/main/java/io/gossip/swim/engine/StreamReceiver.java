@@ -16,6 +16,7 @@ import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.probe.IncomingWatchLinks;
 import io.gossip.swim.probe.WatchLinks;
+import io.gossip.swim.table.Tables;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.StreamPings;
 import io.gossip.wire.Header;
@@ -42,8 +43,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles what happens on streams. Pings, introductions, joins and watch links each have a stream
- * of their own.
+ * Handles what happens on streams. Pings, introductions, joins, downloads of tables and watch links
+ * each have a stream of their own.
  */
 final class StreamReceiver {
 
@@ -59,6 +60,7 @@ final class StreamReceiver {
   private final Strangers strangers;
   private final WatchLinks links;
   private final IncomingWatchLinks incomingLinks;
+  private final Tables tables;
   private final Outbox outbox;
   private final PacketOrigin source;
   private final SwimStats stats;
@@ -74,6 +76,7 @@ final class StreamReceiver {
       Admission admission,
       WatchLinks links,
       IncomingWatchLinks incomingLinks,
+      Tables tables,
       Outbox outbox,
       PacketOrigin source) {
     this.list = context.list();
@@ -88,6 +91,7 @@ final class StreamReceiver {
     this.admission = admission;
     this.links = links;
     this.incomingLinks = incomingLinks;
+    this.tables = tables;
     this.outbox = outbox;
     this.source = source;
     this.stats = context.stats();
@@ -107,6 +111,14 @@ final class StreamReceiver {
     if (!messages.isEmpty() && messages.get(0) instanceof Join join) {
       if (isFreeFor(stream, incomingLinks.owns(stream))) {
         join(now, stream, packet.header(), join, messages);
+      }
+      return;
+    }
+    if (!messages.isEmpty() && Tables.handles(messages.get(0))) {
+      if (!tables.frame(now, stream, packet.header().sender(), messages)) {
+        stats.drop(Drop.UNEXPECTED);
+        closed(now, stream, StreamEnd.FAILED);
+        output.close(stream);
       }
       return;
     }

@@ -294,13 +294,13 @@ public final class Swim {
   }
 
   /**
-   * Leaves the cluster and tells the other members. {@link SwimReport.Phase#LEFT} is reached when
-   * all reachable ones have confirmed, or after the leave time-out. Packets are still answered as
-   * long as the caller hands them in.
+   * Hands the tables over, leaves the cluster and tells the other members. {@link
+   * SwimReport.Phase#LEFT} is reached when all reachable ones have confirmed, or after the leave
+   * time-out. Packets are still answered as long as the caller hands them in.
    */
   public void leave(long now) {
     enter(now);
-    components.leaving.begin(now);
+    components.handover.begin(now);
     settle(now);
   }
 
@@ -322,6 +322,7 @@ public final class Swim {
 
   /** Ends an input: starts the probes that it led to, sets timers and publishes events. */
   private void settle(long now) {
+    components.handover.proceed(now);
     for (Peer asked : components.hold.takeQuestions()) {
       if (asked.isEchoed()) {
         components.prober.verify(now, asked);

@@ -128,7 +128,7 @@ public final class Joining implements Streams.Owner {
   }
 
   /** Returns whether any attempt has a connection. */
-  boolean isConnected() {
+  public boolean isConnected() {
     return attempts.values().stream().anyMatch(attempt -> attempt.isConnected);
   }
 

@@ -1,6 +1,5 @@
 package io.gossip.swim.spread;
 
-import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
@@ -11,7 +10,6 @@ import io.gossip.swim.suspicion.LocalMember;
 /** The leave of this node. It tells the members by a broadcast and over watch links. */
 public final class Leaving {
 
-  private final SwimConfig config;
   private final MembershipList list;
   private final Timers timers;
   private final LocalMember self;
@@ -23,7 +21,7 @@ public final class Leaving {
       LocalMember self,
       IncomingWatchLinks incomingLinks,
       Announcement announcement) {
-    this.config = context.config();
+
     this.list = context.list();
     this.timers = context.timers();
     this.self = self;
@@ -31,14 +29,12 @@ public final class Leaving {
     this.announcement = announcement;
   }
 
-  public void begin(long now) {
-    if (self.isLeaving()) {
-      return;
-    }
+  /** Begins the leave, which ends at the deadline or before. */
+  public void begin(long now, long deadline) {
     self.leave(now);
     incomingLinks.leave(now);
     announcement.begin(now, list.self().left());
-    timers.always(now + config.leaveTimeout().toNanos(), then -> self.enter(Phase.LEFT));
+    timers.always(deadline, then -> self.enter(Phase.LEFT));
   }
 
   /** Ends the leave early if all members know of it. */

@@ -76,6 +76,18 @@ public final class Reconnecting {
     List<Peer> departed = new ArrayList<>(list.departedByAddress());
     double share = (double) departed.size() / list.activeCount();
     int count = (int) share + (random.nextDouble() < share - (int) share ? 1 : 0);
+    trySome(now, departed, count);
+    arm(now);
+  }
+
+  /** Tries as many addresses as one round allows, whatever the other members do. */
+  public void tryAll(long now) {
+    tried.clear();
+    List<Peer> departed = new ArrayList<>(list.departedByAddress());
+    trySome(now, departed, departed.size());
+  }
+
+  private void trySome(long now, List<Peer> departed, int count) {
     for (int i = 0; i < count && !departed.isEmpty() && tried.size() < MAX_PER_TICK; i++) {
       Peer next = departed.remove(random.nextInt(departed.size()));
       if (list.activeAt(next.address()) == null) {
@@ -83,7 +95,6 @@ public final class Reconnecting {
         ask(now, next);
       }
     }
-    arm(now);
   }
 
   private void ask(long now, Peer departed) {

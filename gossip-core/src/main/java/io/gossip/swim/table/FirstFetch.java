@@ -4,6 +4,7 @@ import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.TableOutput;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.spread.Broadcasts;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gets the table for a node that has just started. It asks until a member has answered that is not
- * new itself, or until several others have.
+ * new itself, or until several others have. A node that is alone asks when a member appears.
  */
 final class FirstFetch {
   private static final int MOST_ANSWERS = 8;
@@ -20,14 +21,17 @@ final class FirstFetch {
   private static final long NEW_NANOS = 5_000_000_000L;
 
   private final PeerSelector selector;
+  private final Broadcasts broadcasts;
   private final TableRepair repair;
   private final TableOutput output;
   private final Set<Peer> answered = new LinkedHashSet<>();
   private @Nullable Peer asked;
   private boolean isWanted;
+  private boolean isAwaited;
   private long wholeFrom = Long.MAX_VALUE;
 
-  FirstFetch(PeerSelector selector, TableRepair repair, TableOutput output) {
+  FirstFetch(PeerSelector selector, Broadcasts broadcasts, TableRepair repair, TableOutput output) {
+    this.broadcasts = broadcasts;
     this.selector = selector;
     this.repair = repair;
     this.output = output;
@@ -35,6 +39,7 @@ final class FirstFetch {
 
   void begin() {
     isWanted = true;
+    isAwaited = true;
   }
 
   /** It has to be called after every input. */
@@ -44,7 +49,9 @@ final class FirstFetch {
     }
     if (!isWanted) {
       wholeFrom = Math.min(wholeFrom, now + NEW_NANOS);
-    } else if (repair.mayBegin(now) && (asked == null || !repair.isAsking(asked))) {
+    } else if ((isAwaited || broadcasts.receivers() > 0)
+        && repair.mayBegin(now)
+        && (asked == null || !repair.isAsking(asked))) {
       askNext(now);
     }
   }
@@ -80,8 +87,11 @@ final class FirstFetch {
             .orElse(null);
     if (asked != null) {
       repair.begin(now, asked);
-    } else if (repair.isIdle()) {
+    } else if (repair.isIdle() && !answered.isEmpty()) {
       end(now);
+    } else if (repair.isIdle() && isAwaited) {
+      isAwaited = false;
+      output.fetched(false);
     }
   }
 
@@ -90,6 +100,7 @@ final class FirstFetch {
     wholeFrom = now;
     asked = null;
     answered.clear();
-    output.fetched();
+    isAwaited = false;
+    output.fetched(true);
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.swim.table;
 
+import io.gossip.membership.NodeId;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.Table;
@@ -10,6 +11,7 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.members.Streams;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.Outbox;
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** One table at this node, with the parts that keep it equal to those of the other members. */
 final class Replica implements TableInput {
 
+  /** The ways to other members. */
+  record Channels(Broadcasts broadcasts, Streams streams, Outbox outbox) {}
+
   private final MembershipList list;
   private final TableOutput output;
   private final Outbox outbox;
@@ -31,6 +36,9 @@ final class Replica implements TableInput {
   private final TableRepair repair;
   private final EntryChecks checks;
   private final FirstFetch firstFetch;
+  private final TableDownload download;
+  private final Surveys surveys;
+  final SuccessorSearch successor;
 
   Replica(
       EngineContext context,
@@ -38,17 +46,20 @@ final class Replica implements TableInput {
       TableOutput output,
       LocalMember self,
       PacketOrigin source,
-      Broadcasts broadcasts,
-      Outbox outbox) {
+      Channels channels) {
     this.list = context.list();
     this.output = output;
-    this.outbox = outbox;
+    this.outbox = channels.outbox;
     this.table = new Table(name, () -> context.stats().drop(Drop.LIMIT));
     this.pages = new TablePages(context, table, outbox);
-    this.publisher = new TablePublisher(context, self, table, output, broadcasts);
+    this.publisher = new TablePublisher(context, self, table, output, channels.broadcasts);
     this.repair = new TableRepair(context, table, outbox);
     this.checks = new EntryChecks(context, output, source);
-    this.firstFetch = new FirstFetch(new PeerSelector(context), repair, output);
+    this.firstFetch =
+        new FirstFetch(new PeerSelector(context), channels.broadcasts, repair, output);
+    this.download = new TableDownload(context, name, channels.streams, outbox);
+    this.surveys = new Surveys(context, table, output, outbox);
+    this.successor = new SuccessorSearch(context, table, output, outbox);
   }
 
   @Override
@@ -67,6 +78,16 @@ final class Replica implements TableInput {
     firstFetch.begin();
   }
 
+  @Override
+  public void survey(long now, long ticket, long hash, List<NodeId> members, long timeoutNanos) {
+    surveys.begin(now, ticket, hash, members, timeoutNanos);
+  }
+
+  @Override
+  public void answer(long now, NodeId asker, Message.TableAnswer answer) {
+    surveys.answer(now, asker, answer);
+  }
+
   /** Handles the messages of a packet that are for this table. */
   void packet(long now, Peer sender, List<Message> messages) {
     TableName name = table.name();
@@ -80,11 +101,35 @@ final class Replica implements TableInput {
       } else if (message instanceof Message.TableRoot root && root.table() == name) {
         rootReceived(now, sender, root.sum());
       } else if (message instanceof Message.TableRequest request && request.table() == name) {
-        pages.requested(now, sender, request, firstFetch.isWhole(now));
+        requestReceived(now, sender, request);
       } else if (message instanceof Message.TablePage page && page.table() == name) {
-        firstFetch.pageReceived(now, sender, repair.pageReceived(now, sender, page));
+        pageReceived(now, sender, page, messages.size() > 1);
+      } else if (message instanceof Message.TableQuestion question && question.table() == name) {
+        surveys.questionReceived(now, sender, question);
+      } else if (message instanceof Message.TableAnswer answer && answer.table() == name) {
+        surveys.answerReceived(sender, answer);
       }
     }
+  }
+
+  /** Handles a frame if it belongs to a download of this table, and returns whether it has. */
+  boolean frame(long now, long stream, Peer sender, List<Message> messages) {
+    Message last = messages.get(messages.size() - 1);
+    if (stream < 0
+        && last instanceof Message.TableRequest request
+        && request.table() == table.name()) {
+      return pages.requestedOnStream(now, stream, request, firstFetch.isWhole(now));
+    }
+    if (!download.owns(stream) || !(last instanceof Message.TablePage page)) {
+      return false;
+    }
+    for (Message message : messages) {
+      if (message instanceof TableEntry entry && entry.table() == table.name()) {
+        entryReceived(now, sender, entry);
+      }
+    }
+    download.pageReceived(now, page);
+    return true;
   }
 
   /**
@@ -104,6 +149,26 @@ final class Replica implements TableInput {
 
   boolean isNeeded(long now) {
     return publisher.isNeeded() || pages.isNeeded(now);
+  }
+
+  private void requestReceived(long now, Peer sender, Message.TableRequest request) {
+    if (request.isForRoot()) {
+      successor.requested(now, sender, request);
+    } else {
+      pages.requested(now, sender, request, firstFetch.isWhole(now));
+    }
+  }
+
+  private void pageReceived(long now, Peer sender, Message.TablePage page, boolean hasEntries) {
+    if (successor.pageReceived(sender, page)) {
+      rootReceived(now, sender, page.sum());
+      return;
+    }
+    boolean isExpected = repair.expects(sender, page.nonce());
+    firstFetch.pageReceived(now, sender, repair.pageReceived(now, sender, page));
+    if (isExpected && hasEntries && repair.isAsking(sender)) {
+      download.moreAt(now, sender, page.last() + 1);
+    }
   }
 
   private void entryReceived(long now, Peer sender, TableEntry entry) {

@@ -1,10 +1,12 @@
 package io.gossip.swim.table;
 
 import io.gossip.swim.Table;
+import io.gossip.swim.TokenBucket;
 import io.gossip.swim.journal.RepairQueue;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.TablePage;
 import io.gossip.wire.Message.TableRequest;
@@ -21,6 +23,15 @@ final class TablePages {
       PacketWriter.OVERHEAD + PacketWriter.sizeOf(new TablePage(TableName.SETTINGS, 0, 0, 0, true));
   private static final long NEXT_REQUEST_NANOS = 500_000_000L;
 
+  /** The receiver of a frame checks all its signatures before it answers the next ping. */
+  private static final int MOST_IN_FRAME = 64;
+
+  /**
+   * Enough for four newcomers with the largest table in each second, and for twice as many at once.
+   */
+  private static final int STREAM_BYTES_PER_SECOND = 1_600_000;
+
+  private final TokenBucket streamed = TokenBucket.perSecond(STREAM_BYTES_PER_SECOND, 0);
   private final Table table;
   private final Outbox outbox;
   private final RepairQueue queue;
@@ -38,6 +49,16 @@ final class TablePages {
         now, member, 0, then -> answer(then, request, isWhole, outbox.room(member) - OVERHEAD));
   }
 
+  /** Answers a request on a stream, and returns whether the budget for streams allowed that. */
+  boolean requestedOnStream(long now, long stream, TableRequest request, boolean isWhole) {
+    if (!streamed.has(now, 1)) {
+      return false;
+    }
+    List<Message> page = answer(now, request, isWhole, Limits.FRAME_BYTES - OVERHEAD);
+    streamed.spend(now, outbox.frameOutsideCap(stream, page));
+    return true;
+  }
+
   /** Returns whether a member is in the middle of this table, which may be the last copy. */
   boolean isNeeded(long now) {
     return now < neededUntil;
@@ -51,7 +72,7 @@ final class TablePages {
         table.between(request.from(), request.to()).entrySet()) {
       if (!request.held().contains(each.getKey())) {
         left -= PacketWriter.sizeOf(each.getValue());
-        if (left < 0 && !answer.isEmpty()) {
+        if ((left < 0 && !answer.isEmpty()) || answer.size() == MOST_IN_FRAME) {
           last = each.getKey() - 1;
           neededUntil = now + NEXT_REQUEST_NANOS;
           break;

@@ -6,11 +6,13 @@ import io.gossip.swim.TableOutput;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.Streams;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.EntryUse;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
@@ -27,7 +29,7 @@ public final class Tables {
   private final EngineContext context;
   private final LocalMember self;
   private final PacketOrigin source;
-  private final Broadcasts broadcasts;
+  private final Replica.Channels channels;
   private final Outbox outbox;
   private final Map<TableName, Replica> replicas = new EnumMap<>(TableName.class);
 
@@ -36,11 +38,12 @@ public final class Tables {
       LocalMember self,
       PacketOrigin source,
       Broadcasts broadcasts,
+      Streams streams,
       Outbox outbox) {
     this.context = context;
     this.self = self;
     this.source = source;
-    this.broadcasts = broadcasts;
+    this.channels = new Replica.Channels(broadcasts, streams, outbox);
     this.outbox = outbox;
   }
 
@@ -48,14 +51,16 @@ public final class Tables {
     return message instanceof Message.TableRoot
         || message instanceof TableEntry
         || message instanceof Message.TableRequest
-        || message instanceof Message.TablePage;
+        || message instanceof Message.TablePage
+        || message instanceof Message.TableQuestion
+        || message instanceof Message.TableAnswer;
   }
 
   public void start() {
     for (TableName name : TableName.values()) {
       TableOutput output = context.output().table(name);
       if (output != null) {
-        replicas.put(name, new Replica(context, name, output, self, source, broadcasts, outbox));
+        replicas.put(name, new Replica(context, name, output, self, source, channels));
       }
     }
   }
@@ -77,8 +82,41 @@ public final class Tables {
             now,
             sender.address(),
             new Message.TablePage(request.table(), request.nonce(), -1, 0, false));
+      } else if (message instanceof Message.TableQuestion question
+          && !replicas.containsKey(question.table())
+          && messages.size() == 1) {
+        outbox.sendBare(
+            now,
+            sender.address(),
+            new Message.TableAnswer(question.table(), question.nonce(), EntryUse.UNUSED, ""));
       }
     }
+  }
+
+  /** Handles a frame with messages for tables, and returns whether its stream may stay open. */
+  public boolean frame(long now, long stream, long senderHandle, List<Message> messages) {
+    Peer sender = context.list().find(senderHandle);
+    for (Replica replica : replicas.values()) {
+      if (sender != null && replica.frame(now, stream, sender, messages)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Asks some members whether they have the tables of this node, which is about to leave. */
+  public void askForSuccessor(long now) {
+    replicas.values().forEach(replica -> replica.successor.ask(now));
+  }
+
+  /** Returns whether this node may be the last one that holds an entry. */
+  public boolean lacksSuccessor() {
+    return replicas.values().stream().anyMatch(replica -> replica.successor.isOpen());
+  }
+
+  /** Reports the tables for which no successor was found. */
+  public void endSuccessorSearch() {
+    replicas.values().forEach(replica -> replica.successor.end());
   }
 
   /**

@@ -316,6 +316,11 @@ public final class Outbox {
 
   /** Writes one frame with these messages to a stream; they must fit. */
   public void frame(long now, long stream, List<? extends Message> messages) {
+    shares.spend(now, frameOutsideCap(stream, messages));
+  }
+
+  /** Writes a frame for which the caller has a budget of its own, and returns its bytes. */
+  public int frameOutsideCap(long stream, List<? extends Message> messages) {
     // Frames are rare and large. A permanent buffer for them would take most of this node's memory.
     PacketWriter frames = new PacketWriter(Limits.FRAME_BYTES);
     frames.begin(header(false), Limits.FRAME_BYTES);
@@ -333,8 +338,8 @@ public final class Outbox {
     stats.add(Counter.FRAMES_SENT);
     int bytes = frame.remaining() + frameOverhead;
     stats.add(Counter.FRAME_BYTES_SENT, bytes);
-    shares.spend(now, bytes);
     output.write(stream, frame);
+    return bytes;
   }
 
   private boolean mustStayOnMachine(Message message) {

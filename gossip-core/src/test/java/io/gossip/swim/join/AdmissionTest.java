@@ -141,7 +141,7 @@ class AdmissionTest {
         harness,
         joiner,
         new Update.Alive(
-            joiner.id, joiner.generation, 0, joiner.address, "", new ProtocolRange(3, 4), 0));
+            joiner.id, joiner.generation, 0, joiner.address, "", new ProtocolRange(4, 5), 0));
     List<Message> answer = written(harness);
     assertThat(answer).hasSize(1);
     assertThat(((JoinRefused) answer.get(0)).reason()).isEqualTo(RefusalReason.VERSION);

@@ -1,0 +1,90 @@
+package io.gossip.swim.engine;
+
+import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.join.Joining;
+import io.gossip.swim.join.SeedList;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.spread.Leaving;
+import io.gossip.swim.suspicion.LocalMember;
+import io.gossip.swim.sync.Reconnecting;
+import io.gossip.swim.table.Tables;
+
+/**
+ * The step before a leave, in which this node makes sure that a member that stays has its tables.
+ * That usually takes one round trip. If no member confirms, it asks the seeds and the addresses of
+ * departed members, where a restarted process may not yet have found this one.
+ */
+final class Handover {
+  private static final long ROUND_NANOS = 100_000_000L;
+  private static final int ROUNDS_PER_SEARCH = 4;
+
+  private final EngineContext context;
+  private final LocalMember self;
+  private final Tables tables;
+  private final SeedList seeds;
+  private final Joining joining;
+  private final Reconnecting reconnecting;
+  private final Leaving leaving;
+  private boolean isUnderWay;
+  private long since;
+
+  Handover(
+      EngineContext context,
+      LocalMember self,
+      Tables tables,
+      SeedList seeds,
+      Joining joining,
+      Reconnecting reconnecting,
+      Leaving leaving) {
+    this.context = context;
+    this.self = self;
+    this.tables = tables;
+    this.seeds = seeds;
+    this.joining = joining;
+    this.reconnecting = reconnecting;
+    this.leaving = leaving;
+  }
+
+  void begin(long now) {
+    if (!isUnderWay && !self.isLeaving()) {
+      isUnderWay = true;
+      since = now;
+      ask(now, 0);
+    }
+  }
+
+  /** Begins the leave when it is due. It has to be called after every input. */
+  void proceed(long now) {
+    if (isUnderWay && (!tables.lacksSuccessor() || now - since >= patienceNanos())) {
+      isUnderWay = false;
+      tables.endSuccessorSearch();
+      leaving.begin(now, Math.max(now, since + context.config().leaveTimeout().toNanos()));
+    }
+  }
+
+  private void ask(long now, int round) {
+    if (!isUnderWay || self.isInConflict()) {
+      return;
+    }
+    tables.askForSuccessor(now);
+    if (tables.lacksSuccessor()) {
+      if (round % ROUNDS_PER_SEARCH == 1) {
+        seeds.begin(now);
+        reconnecting.tryAll(now);
+      }
+      context.timers().always(now + ROUND_NANOS, then -> ask(then, round + 1));
+    }
+  }
+
+  /** The last third of the leave time-out is for the leave itself. */
+  private long patienceNanos() {
+    long third = context.config().leaveTimeout().toNanos() / 3;
+    if (self.isInConflict()) {
+      return 0;
+    }
+    if (context.list().activeCount() > 1 || joining.isConnected()) {
+      return 2 * third;
+    }
+    return self.phase() == Phase.ALONE && context.list().departedCount() == 0 ? 0 : third;
+  }
+}
