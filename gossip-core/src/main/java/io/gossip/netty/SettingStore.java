@@ -11,6 +11,7 @@ import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;
 import io.gossip.swim.Table;
 import io.gossip.swim.TokenBucket;
+import io.gossip.wire.Limits;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import io.gossip.wire.Utf8;
@@ -81,7 +82,11 @@ public final class SettingStore {
     if (readOnly.isPresent()) {
       throw new SettingRefusedException(Reason.NOT_ALLOWED, readOnly.get());
     }
-    checkRoom(copy.values(), copy.valuesAfter(changes));
+    // A value that no table has room for is refused as invalid, by the write.
+    if (changes.values().stream()
+        .allMatch(value -> value == null || value.length() <= Limits.TABLE_ENTRY_BYTES)) {
+      checkRoom(copy.values(), copy.valuesAfter(changes));
+    }
     if (changes.size() > MOST_KEYS || !writes.has(now(), changes.size())) {
       throw new SettingRefusedException(
           Reason.TOO_MANY,

@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import io.gossip.spring.flag.GossipFlagProvider;
+import io.gossip.spring.settings.KeyReads;
 import io.gossip.spring.settings.SettingsChangedEvent;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
@@ -35,13 +36,13 @@ public final class GossipFlagsAutoConfiguration {
   @Bean
   @Fallback
   GossipFlagProvider gossipFlagProvider(Environment environment) {
-    return new GossipFlagProvider(environment);
+    return KeyReads.ignoredIn(() -> new GossipFlagProvider(environment));
   }
 
   @Bean
   ApplicationListener<PayloadApplicationEvent<SettingsChangedEvent>> gossipFlagSettingsListener(
       GossipFlagProvider provider) {
-    return event -> provider.reportChanges();
+    return event -> KeyReads.ignoring(provider::reportChanges);
   }
 
   /** For applications that do not set up OpenFeature themselves. */
@@ -77,7 +78,7 @@ public final class GossipFlagsAutoConfiguration {
     @Bean
     ApplicationListener<EnvironmentChangeEvent> gossipFlagRefreshListener(
         GossipFlagProvider provider) {
-      return event -> provider.reportChanges();
+      return event -> KeyReads.ignoring(provider::reportChanges);
     }
   }
 

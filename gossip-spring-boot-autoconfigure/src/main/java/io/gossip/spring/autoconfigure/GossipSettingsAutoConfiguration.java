@@ -161,6 +161,11 @@ public final class GossipSettingsAutoConfiguration {
           .registerTypeIfPresent(
               loader, TrialBinding.VALIDATOR, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS)
           .registerTypeIfPresent(loader, "jakarta.validation.Validator")
+          .registerTypeIfPresent(loader, "dev.openfeature.sdk.Client")
+          .registerTypeIfPresent(
+              loader,
+              "org.springframework.cloud.context.scope.GenericScope",
+              MemberCategory.INVOKE_DECLARED_METHODS)
           .registerTypeIfPresent(loader, "tools.jackson.core.JsonParser")
           .registerTypeIfPresent(
               loader, "org.springframework.cloud.context.environment.EnvironmentChangeEvent");

@@ -59,6 +59,7 @@ final class Isolation extends EnumerablePropertySource<Object> {
     values.put("gossip.revocation.file", "");
     values.put("gossip.revocation.when-stale", "serve"); // no authority can reach the test
     values.put("gossip.settings.file", "");
+    values.put("gossip.settings.startup-timeout", "0s");
     values.put("gossip.shutdown.drain-delay", "0s");
   }
 

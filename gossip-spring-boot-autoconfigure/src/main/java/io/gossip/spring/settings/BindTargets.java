@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -20,12 +23,16 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindMethod;
+import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.validation.annotation.Validated;
 
 /** The beans of a context that properties are bound to. They are found without creating any. */
@@ -52,12 +59,41 @@ final class BindTargets {
     boolean binds(ConfigurationPropertyName property) {
       return prefix.isAncestorOf(property);
     }
+
+    /** Returns whether the class has a field or a setter for the first element after the prefix. */
+    boolean declares(ConfigurationPropertyName property) {
+      if (!binds(property)) {
+        return false;
+      }
+      String element =
+          property.getElement(prefix.getNumberOfElements(), ConfigurationPropertyName.Form.UNIFORM);
+      List<String> members = new ArrayList<>();
+      ReflectionUtils.doWithFields(
+          type,
+          field ->
+              members.add(
+                  "set"
+                      + (field.isAnnotationPresent(Name.class)
+                          ? field.getAnnotation(Name.class).value()
+                          : field.getName())));
+      ReflectionUtils.doWithMethods(type, method -> members.add(method.getName()));
+      return type.isInterface()
+          || Map.class.isAssignableFrom(type)
+          || members.stream()
+              .anyMatch(
+                  each -> StringUtils.deleteAny(each, "-_").equalsIgnoreCase("set" + element));
+    }
   }
 
   private static final Logger log = LoggerFactory.getLogger(BindTargets.class);
 
   final List<PropertiesBean> beans = new ArrayList<>();
   final Map<ConfigurationPropertyName, List<Injection>> injections = new HashMap<>();
+
+  /** The beans whose annotations refer to each property. */
+  final Map<ConfigurationPropertyName, Set<String>> injectedBeans = new HashMap<>();
+
+  private final List<Injection> ofCurrentBean = new ArrayList<>();
   private final ConfigurableListableBeanFactory factory;
 
   BindTargets(ConfigurableListableBeanFactory factory) {
@@ -68,7 +104,29 @@ final class BindTargets {
       } catch (RuntimeException | LinkageError e) {
         log.debug("Settings are not checked against bean {}", name, e);
       }
+      ofCurrentBean.stream()
+          .flatMap(Injection::properties)
+          .forEach(
+              property ->
+                  injectedBeans.computeIfAbsent(property, any -> new TreeSet<>()).add(name));
+      ofCurrentBean.clear();
     }
+  }
+
+  /** As in Spring Boot, the annotation of a {@code @Bean} method wins against that of the class. */
+  static @Nullable ConfigurationProperties annotationOf(
+      ConfigurableListableBeanFactory factory, String name) {
+    Method method =
+        factory.getMergedBeanDefinition(name) instanceof RootBeanDefinition root
+            ? root.getResolvedFactoryMethod()
+            : null;
+    ConfigurationProperties own =
+        method == null
+            ? null
+            : AnnotatedElementUtils.findMergedAnnotation(method, ConfigurationProperties.class);
+    return own != null
+        ? own
+        : factory.findAnnotationOnBean(name, ConfigurationProperties.class, false);
   }
 
   private void inspect(String name) {
@@ -78,8 +136,7 @@ final class BindTargets {
       return;
     }
     Class<?> type = ClassUtils.getUserClass(found);
-    ConfigurationProperties annotation =
-        factory.findAnnotationOnBean(name, ConfigurationProperties.class, false);
+    ConfigurationProperties annotation = annotationOf(factory, name);
     if (annotation != null) {
       beans.add(
           new PropertiesBean(
@@ -98,7 +155,10 @@ final class BindTargets {
     Arrays.stream(type.getDeclaredConstructors()).forEach(this::inspect);
     ReflectionUtils.doWithFields(type, field -> add(field, () -> new TypeDescriptor(field)));
     ReflectionUtils.doWithMethods(
-        type, this::inspectMethod, method -> method.getDeclaredAnnotations().length > 0);
+        type,
+        this::inspectMethod,
+        method ->
+            method.getDeclaredAnnotations().length > 0 && !method.isAnnotationPresent(Bean.class));
   }
 
   private void inspectMethod(Method method) {
@@ -131,6 +191,7 @@ final class BindTargets {
   }
 
   private void add(Injection injection) {
+    ofCurrentBean.add(injection);
     injection
         .properties()
         .forEach(name -> injections.computeIfAbsent(name, any -> new ArrayList<>()).add(injection));

@@ -1,20 +1,20 @@
 package io.gossip.spring.settings;
 
 import io.gossip.membership.OneLine;
+import io.gossip.spring.settings.BindTargets.PropertiesBean;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.logging.LoggerGroups;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.ApplicationEvent;
@@ -29,85 +29,125 @@ import org.springframework.util.ClassUtils;
  * logged and counted.
  */
 final class BoundContext {
-
   private static final int MAX_LOGGED_KEYS = 20;
   private static final Logger log = LoggerFactory.getLogger(BoundContext.class);
 
+  /** Spring Cloud exempts it by default, because it fails when all its setters are called. */
+  private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
+
   final ConfigurableApplicationContext context;
   final TrialBinding trial;
-  private final LongAdder failures;
-  private final @Nullable Cloud cloud;
-  private final Set<String> failedBeans = ConcurrentHashMap.newKeySet();
-  private final AtomicReference<Set<String>> untold = new AtomicReference<>(Set.of());
+  final PropertiesBeans beans;
+  volatile @Nullable RefreshedBeans refreshed;
+
+  private final SettingsBinding binding;
+  private final boolean hasCloud;
+  private final Map<String, Map<String, String>> atLateCreation = new ConcurrentHashMap<>();
   private volatile Map<String, String> atStart = Map.of();
   private Map<String, String> bound = Map.of();
+  private volatile Map<String, String> settled = Map.of();
+  private volatile Map<String, String> told = Map.of();
   private volatile boolean isStarted;
 
-  BoundContext(ConfigurableApplicationContext context, LongAdder failures) {
+  BoundContext(ConfigurableApplicationContext context, SettingsBinding binding) {
     this.context = context;
     this.trial = new TrialBinding(context);
-    this.failures = failures;
-    this.cloud =
+    this.beans = new PropertiesBeans(context, trial);
+    this.binding = binding;
+    this.hasCloud =
         ClassUtils.isPresent(
-                "org.springframework.cloud.context.environment.EnvironmentChangeEvent",
-                context.getClassLoader())
-            ? new Cloud()
-            : null;
+            "org.springframework.cloud.context.environment.EnvironmentChangeEvent",
+            context.getClassLoader());
   }
 
   /** Notes the values with which the beans are created. */
   void createdWith(Map<String, String> values) {
     atStart = values;
     bound = values;
+    settled = values;
+    told = values;
+    if (hasCloud
+        && context.getBeanFactory().getRegisteredScope(RefreshedBeans.SCOPE)
+            instanceof RefreshScope scope) {
+      refreshed = new RefreshedBeans(this, scope, binding::refuse);
+    }
+  }
+
+  /** Notes a bean whose properties are set, before its init methods run. */
+  void beforeInit(String name, Object bean) {
+    beans.beforeInit(name, bean);
+    if (isStarted
+        && context.containsBeanDefinition(name)
+        && !context.getBeanFactory().containsSingleton(name)) {
+      atLateCreation.put(name, settled);
+    }
   }
 
   /** Follows the settings from now on. */
   void start() {
     isStarted = true;
-    if (cloud != null && !atStart.isEmpty()) {
-      cloud.announce(atStart.keySet()); // log levels were set before the file was read
+    RefreshedBeans scope = refreshed;
+    if (scope != null) {
+      scope.start(atStart);
+    }
+    if (hasCloud && binding.contexts.contains(this)) {
+      CloudEvents.exemptListeners(context, multicaster());
+    }
+    if (!atStart.isEmpty()) {
+      setLogLevels(
+          affectedBy(atStart.keySet())); // Spring Boot has set them before the file was read
+      announce(atStart.keySet());
     }
   }
 
-  /** Binds what has changed since the last call, and returns whether anything has. */
-  boolean follow(Map<String, String> values) {
+  /** Binds what has changed since the last call, and returns what the beans have not taken. */
+  List<LateRefusal> follow(Map<String, String> values) {
     if (!isStarted || values.equals(bound)) {
-      return false;
+      return List.of();
     }
-    Set<String> keys = new TreeSet<>(values.keySet());
-    keys.addAll(bound.keySet());
-    keys.removeIf(key -> Objects.equals(values.get(key), bound.get(key)));
+    Map<String, List<ConfigurationPropertyName>> changed = affectedBy(differences(bound, values));
     bound = values;
-    Set<String> changed = Collections.unmodifiableSet(keys);
-    log.info(
-        "Settings have changed: {}",
-        changed.size() > MAX_LOGGED_KEYS ? changed.size() + " keys" : changed);
-    if (cloud != null) {
-      cloud.rebind(changed);
+    setLogLevels(changed);
+    return beans.follow(changed, settled, this::mayChange);
+  }
+
+  /** Ends a change, and returns whether any value is new. */
+  boolean settle() {
+    Set<String> changed = differences(settled, bound);
+    settled = bound;
+    if (!changed.isEmpty()) {
+      log.info(
+          "Settings have changed: {}",
+          changed.size() > MAX_LOGGED_KEYS ? changed.size() + " keys" : changed);
     }
-    untold.accumulateAndGet(changed, BoundContext::union);
-    return true;
+    return !changed.isEmpty();
   }
 
   boolean hasUntold() {
-    return !Objects.requireNonNull(untold.get()).isEmpty();
+    return !told.equals(settled);
   }
 
   /** Tells the listeners what has been bound since the last call. */
   void tell() {
-    Set<String> keys = untold.getAndSet(Set.of());
+    Map<String, String> values = settled;
+    Set<String> keys = differences(told, values);
+    told = values;
     if (!keys.isEmpty()) {
-      if (cloud != null) {
-        cloud.announce(keys);
-      }
+      announce(keys);
       publish(new SettingsChangedEvent(keys));
     }
   }
 
-  /** Drops the beans of the refresh scope. During the start, nobody is told. */
+  /** Builds the beans of the refresh scope again that need it. During the start, nobody is told. */
   void refreshScope(boolean isStarting) {
-    if (cloud != null && isStarted) {
-      cloud.refreshScope(isStarting);
+    RefreshedBeans scope = refreshed;
+    if (scope != null && isStarted) {
+      Set<String> rebuilt = scope.rebuild();
+      if (!isStarting) {
+        attempt(
+            "A listener of the refresh scope",
+            () -> context.publishEvent(CloudEvents.refreshed(rebuilt)));
+      }
     }
   }
 
@@ -117,10 +157,7 @@ final class BoundContext {
       attempt(
           "A listener of " + event.getClass().getSimpleName(),
           () ->
-              context
-                  .getBean(
-                      AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
-                      ApplicationEventMulticaster.class)
+              multicaster()
                   .multicastEvent(
                       event instanceof ApplicationEvent own
                           ? own
@@ -128,104 +165,90 @@ final class BoundContext {
     }
   }
 
-  /** Returns why accepted settings have no effect, by key. */
-  Map<String, String> withoutEffect(Map<String, String> values) {
-    Map<String, String> reasons = new HashMap<>();
-    trial
-        .keysByBean(values.keySet())
-        .forEach(
-            (bean, keys) -> {
-              boolean isFixed =
-                  bean.isSingleton()
-                      && (bean.isImmutable() || cloud == null || !cloud.canRebind(bean));
-              for (String key : keys) {
-                if (failedBeans.contains(bean.name())) {
-                  reasons.put(key, "binding " + bean.name() + " has failed: see the log");
-                } else if (isFixed && !Objects.equals(values.get(key), atStart.get(key))) {
-                  reasons.put(
-                      key,
-                      bean.type().getSimpleName()
-                          + " is bound only at the start: use a class with setters that Spring"
-                          + " Cloud may refresh, or restart with gossip.settings.file");
-                }
-              }
-            });
-    for (String key : values.keySet()) {
-      String source = SettingsSource.overriddenBy(context.getEnvironment(), key);
-      if (source != null) {
-        reasons.put(key, "the property source " + source + " overrides it: remove it there");
-      }
-    }
-    return reasons;
+  /** Returns the settings that the singletons have. */
+  Map<String, String> values() {
+    return settled;
   }
 
-  private static Set<String> union(Set<String> some, Set<String> more) {
-    Set<String> all = new TreeSet<>(some);
-    all.addAll(more);
-    return Collections.unmodifiableSet(all);
+  /** Returns whether a singleton exists that was created with another value of this key. */
+  boolean isOlderThan(String bean, String key) {
+    return context.getBeanFactory().containsSingleton(bean)
+        && !Objects.equals(atLateCreation.getOrDefault(bean, atStart).get(key), settled.get(key));
   }
 
-  private boolean attempt(String what, Runnable action) {
+  boolean hasChangedSinceStart(String key) {
+    return !Objects.equals(atStart.get(key), settled.get(key));
+  }
+
+  BindTargets targets() {
+    return trial.targets();
+  }
+
+  /** Returns the properties that change with each key. */
+  Map<String, List<ConfigurationPropertyName>> affectedBy(Set<String> keys) {
+    Placeholders placeholders = new Placeholders(context.getEnvironment());
+    Map<String, List<ConfigurationPropertyName>> affected = new TreeMap<>();
+    keys.forEach(key -> affected.put(key, placeholders.affectedBy(key)));
+    return affected;
+  }
+
+  static Set<String> differences(Map<String, ?> some, Map<String, ?> others) {
+    Set<String> keys = new TreeSet<>(some.keySet());
+    keys.addAll(others.keySet());
+    keys.removeIf(key -> Objects.equals(some.get(key), others.get(key)));
+    return Collections.unmodifiableSet(keys);
+  }
+
+  void attempt(String what, Runnable action) {
     try {
       action.run();
-      return true;
     } catch (Throwable e) { // of the application's code; the other beans must still follow
-      failures.increment();
+      binding.failures.increment();
       log.warn(
           "{} failed after a change of the settings; the change stays", what, OneLine.trace(e));
-      return false;
     }
   }
 
-  /** What needs Spring Cloud Context. */
-  private final class Cloud {
+  private void announce(Set<String> keys) {
+    if (hasCloud) {
+      publish(CloudEvents.changed(keys));
+    }
+  }
 
-    void rebind(Set<String> keys) {
-      ConfigurationPropertiesRebinder rebinder = own(ConfigurationPropertiesRebinder.class);
-      for (BindTargets.PropertiesBean bean : trial.keysByBean(keys).keySet()) {
-        if (rebinder != null && !bean.isImmutable()) {
-          failedBeans.remove(bean.name());
-          if (!attempt("Binding " + bean.name(), () -> rebind(rebinder, bean))) {
-            failedBeans.add(bean.name());
-          }
-        }
+  private void setLogLevels(Map<String, List<ConfigurationPropertyName>> changed) {
+    changed.values().stream()
+        .flatMap(List::stream)
+        .filter(LogLevels.LEVELS::isAncestorOf)
+        .forEach(
+            property ->
+                attempt(
+                    "Setting " + property,
+                    () ->
+                        binding.logLevels.follow(
+                            property,
+                            trial.binder(),
+                            context.getBeanProvider(LoggerGroups.class).getIfUnique())));
+  }
+
+  /** What the application keeps out of Spring Cloud's refresh does not follow settings either. */
+  private boolean mayChange(PropertiesBean bean) {
+    if (!hasCloud) {
+      return false;
+    }
+    String type = bean.type().getName();
+    for (ConfigurationPropertiesRebinder rebinder :
+        context.getBeansOfType(ConfigurationPropertiesRebinder.class, false, false).values()) {
+      Set<String> never = rebinder.getNeverRefreshable();
+      if (!never.contains(bean.name()) && (type.equals(HIKARI) || !never.contains(type))) {
+        return true;
       }
     }
+    return false;
+  }
 
-    private void rebind(ConfigurationPropertiesRebinder rebinder, BindTargets.PropertiesBean bean) {
-      if (bean.needsArguments()
-          && canRebind(bean)
-          && rebinder.getBeanNames().contains(bean.name())) {
-        // Spring Boot skips such a bean for good if its prefix had no property at the start.
-        trial.bindInPlace(bean);
-      }
-      rebinder.rebind(bean.name());
-    }
-
-    boolean canRebind(BindTargets.PropertiesBean bean) {
-      ConfigurationPropertiesRebinder rebinder = own(ConfigurationPropertiesRebinder.class);
-      return rebinder != null
-          && Collections.disjoint(
-              rebinder.getNeverRefreshable(), List.of(bean.name(), bean.type().getName()));
-    }
-
-    /**
-     * With the context as the source, Spring Cloud would reset and bind all beans of the
-     * application.
-     */
-    void announce(Set<String> keys) {
-      publish(new EnvironmentChangeEvent(SettingsSource.NAME, keys));
-    }
-
-    void refreshScope(boolean isStarting) {
-      RefreshScope scope = own(RefreshScope.class);
-      if (scope != null) {
-        attempt("The refresh scope", isStarting ? scope::destroy : scope::refreshAll);
-      }
-    }
-
-    private <T> @Nullable T own(Class<T> type) {
-      return context.getBeansOfType(type, false, false).values().stream().findFirst().orElse(null);
-    }
+  private ApplicationEventMulticaster multicaster() {
+    return context.getBean(
+        AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
+        ApplicationEventMulticaster.class);
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -45,4 +46,21 @@ public interface ClusterSettings {
    *     gossip.settings.keys}, a value cannot be bound, or this member may not write
    */
   CompletionStage<Receipt> update(Map<String, @Nullable String> changes);
+
+  /** Asks all members what they do with the last write of a key. Blocks for up to two seconds. */
+  default SettingOutcome outcome(String key) {
+    return SettingOutcome.notAsked(key, values().get(key), "these settings have no members");
+  }
+
+  /**
+   * Blocks until the outcome for a value is {@linkplain SettingOutcome#complete complete}, a member
+   * has refused it, or the time is over.
+   *
+   * @param service {@code null} for all members
+   * @param timeout at most ten minutes count
+   */
+  default SettingOutcome awaitApplied(
+      String key, String value, @Nullable String service, Duration timeout) {
+    return outcome(key);
+  }
 }

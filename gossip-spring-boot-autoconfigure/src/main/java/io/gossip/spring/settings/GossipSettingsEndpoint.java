@@ -2,12 +2,15 @@ package io.gossip.spring.settings;
 
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
+import io.gossip.setting.SettingUse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -20,12 +23,22 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** The settings of the cluster: {@code /actuator/gossipsettings}. Read-only by default. */
 @Endpoint(id = "gossipsettings", defaultAccess = Access.READ_ONLY)
-@RegisterReflectionForBinding({ClusterSettings.Receipt.class, GossipSettingsEndpoint.Refusal.class})
+@RegisterReflectionForBinding({
+  GossipSettingsEndpoint.Written.class,
+  SettingOutcome.class,
+  GossipSettingsEndpoint.Refusal.class
+})
 public final class GossipSettingsEndpoint {
 
   /** Why a write was refused, with the remedy. */
   public record Refusal(SettingRefusedException.Reason reason, String message) {}
 
+  /**
+   * The answer to a write: its {@link ClusterSettings.Receipt}, and what the members do with it.
+   */
+  public record Written(boolean heldByOthers, boolean stored, SettingOutcome outcome) {}
+
+  private static final int TIMED_OUT = 504;
   private static final int ACCEPTED = 202;
   private static final int FORBIDDEN = 403;
   private static final int CONFLICT = 409;
@@ -44,6 +57,7 @@ public final class GossipSettingsEndpoint {
     return new SettingsDescriptor(
         service.properties.keys(),
         service.table.whyReadOnly().orElse(null),
+        service.table.isFetched(),
         entries(),
         service.conflicts.stream()
             .map(
@@ -60,6 +74,33 @@ public final class GossipSettingsEndpoint {
                 keeper.file.path().toString(), keeper.file.problems()));
   }
 
+  /**
+   * Returns what the members do with a key. With a time-out it waits for them, and the status is
+   * 409 if one refuses the value and 504 if the time is over.
+   *
+   * @param value the value to wait for; {@code null} for that of the last write
+   * @param service {@code null} for all members
+   */
+  @ReadOperation
+  public WebEndpointResponse<SettingOutcome> outcome(
+      @Selector(match = Selector.Match.ALL_REMAINING) String[] key,
+      @Nullable String value,
+      @Nullable String service,
+      @Nullable Duration timeout) {
+    OutcomeQuery query = new OutcomeQuery(this.service, keyOf(key), service);
+    if (timeout == null) {
+      return new WebEndpointResponse<>(
+          query.ask(value, OutcomeQuery.ROUND),
+          query.lastWrite() == null
+              ? WebEndpointResponse.STATUS_NOT_FOUND
+              : WebEndpointResponse.STATUS_OK);
+    }
+    SettingOutcome outcome = query.await(value, timeout);
+    int failure = outcome.refused().isEmpty() ? TIMED_OUT : CONFLICT;
+    return new WebEndpointResponse<>(
+        outcome, outcome.complete() ? WebEndpointResponse.STATUS_OK : failure);
+  }
+
   /** Sets a key. The status is 202 if only the memory of this process has the write. */
   @WriteOperation
   public WebEndpointResponse<?> set(String key, String value) {
@@ -70,19 +111,38 @@ public final class GossipSettingsEndpoint {
   @DeleteOperation
   public WebEndpointResponse<?> remove(
       @Selector(match = Selector.Match.ALL_REMAINING) String... key) {
-    return write(String.join("/", key), null); // the key of a map may have slashes
+    return write(keyOf(key), null);
+  }
+
+  /**
+   * Deletes a key that is given as a parameter, because servers refuse some characters in a path.
+   */
+  @DeleteOperation
+  public WebEndpointResponse<?> removeByParameter(String key) {
+    return write(key, null);
+  }
+
+  /** The key of a map may have slashes, and the server drops repeated ones. */
+  private String keyOf(String[] path) {
+    String key = String.join("/", path);
+    Set<String> held = service.table.values().keySet();
+    return held.contains(key)
+        ? key
+        : held.stream()
+            .filter(each -> each.replaceAll("/+", "/").equals(key))
+            .findFirst()
+            .orElse(key);
   }
 
   private WebEndpointResponse<?> write(String key, @Nullable String value) {
     try {
-      ClusterSettings.Receipt receipt =
-          service
-              .settings()
-              .update(Collections.singletonMap(key, value))
-              .toCompletableFuture()
-              .join();
+      OutcomeQuery query = new OutcomeQuery(service, key, null);
+      CompletionStage<ClusterSettings.Receipt> kept =
+          service.settings().update(Collections.singletonMap(key, value));
+      SettingOutcome outcome = query.ask(value, OutcomeQuery.ROUND);
+      ClusterSettings.Receipt receipt = kept.toCompletableFuture().join();
       return new WebEndpointResponse<>(
-          receipt,
+          new Written(receipt.heldByOthers(), receipt.stored(), outcome),
           receipt.heldByOthers() || receipt.stored() ? WebEndpointResponse.STATUS_OK : ACCEPTED);
     } catch (SettingRefusedException e) {
       int status =
@@ -103,16 +163,19 @@ public final class GossipSettingsEndpoint {
     List<Setting> held = service.table.entries();
     Map<String, String> allowed = binding.allowed(held);
     Map<String, String> values = binding.source.values();
-    Map<String, String> reasons = new HashMap<>(binding.refusals());
-    binding.contexts.forEach(context -> reasons.putAll(context.withoutEffect(values)));
+    LocalUse uses = new LocalUse(service, allowed.keySet());
     List<SettingsDescriptor.Entry> entries = new ArrayList<>();
     for (Setting entry : held) {
       String key = entry.key();
       String value = entry.value();
-      if (value == null) {
+      if (value == null || LastGoodValues.isRecord(key)) {
         continue;
       }
-      String whyNot = reasons.getOrDefault(key, binding.keys.whyRefused(key, value));
+      SettingUse use = uses.of(key);
+      String whyNot =
+          use.state() == SettingUse.State.REFUSED || use.state() == SettingUse.State.NEEDS_RESTART
+              ? use.detail()
+              : binding.keys.whyRefused(key, value);
       if (whyNot == null && !value.equals(values.get(key))) {
         whyNot =
             allowed.containsKey(key)

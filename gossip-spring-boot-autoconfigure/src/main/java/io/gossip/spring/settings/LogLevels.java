@@ -2,24 +2,25 @@ package io.gossip.spring.settings;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
+import org.springframework.boot.logging.LoggerGroup;
+import org.springframework.boot.logging.LoggerGroups;
 import org.springframework.boot.logging.LoggingSystem;
 
-/**
- * The log levels that settings have replaced. Spring Cloud sets levels, but never resets one. Not
- * thread-safe.
- */
+/** The log levels that settings change. Other loggers keep theirs. Not thread-safe. */
 final class LogLevels {
 
-  private static final String PREFIX = "logging.level.";
-  private static final ConfigurationPropertyName LEVELS =
-      ConfigurationPropertyName.of("logging.level");
+  static final ConfigurationPropertyName LEVELS = ConfigurationPropertyName.of("logging.level");
 
   private final Map<String, Optional<LogLevel>> replaced = new HashMap<>();
 
@@ -36,29 +37,29 @@ final class LogLevels {
         : key + " needs a log level: one of " + Arrays.toString(LogLevel.values());
   }
 
-  /** Notes levels before Spring Cloud changes them, and puts back those of deleted keys. */
-  void follow(Set<String> before, Set<String> after) {
-    before.stream().filter(key -> !after.contains(key)).forEach(key -> follow(key, false));
-    after.stream().filter(key -> !before.contains(key)).forEach(key -> follow(key, true));
-  }
-
-  private void follow(String key, boolean isSet) {
-    if (!key.startsWith(PREFIX)) {
-      return;
-    }
-    LoggingSystem system = LoggingSystem.get(LoggingSystem.class.getClassLoader());
+  /** Sets the level of a logger or a group, or puts back the one from before the setting. */
+  void follow(ConfigurationPropertyName property, Binder binder, @Nullable LoggerGroups groups) {
     String name =
-        key.equalsIgnoreCase(PREFIX + "root")
-            ? LoggingSystem.ROOT_LOGGER_NAME
-            : key.substring(PREFIX.length());
-    if (isSet) {
-      replaced.computeIfAbsent(
-          name,
-          any ->
-              Optional.ofNullable(system.getLoggerConfiguration(name))
-                  .map(LoggerConfiguration::getConfiguredLevel));
-    } else if (replaced.containsKey(name)) {
-      system.setLogLevel(name, replaced.remove(name).orElse(null));
+        IntStream.range(LEVELS.getNumberOfElements(), property.getNumberOfElements())
+            .mapToObj(index -> property.getElement(index, ConfigurationPropertyName.Form.ORIGINAL))
+            .collect(Collectors.joining("."));
+    LogLevel level = binder.bind(property, Bindable.of(LogLevel.class)).orElse(null);
+    LoggerGroup group = groups == null ? null : groups.get(name);
+    LoggingSystem system = LoggingSystem.get(LoggingSystem.class.getClassLoader());
+    for (String logger :
+        group != null && group.hasMembers()
+            ? group.getMembers()
+            : List.of(name.equalsIgnoreCase("root") ? LoggingSystem.ROOT_LOGGER_NAME : name)) {
+      if (level != null) {
+        replaced.computeIfAbsent(
+            logger,
+            any ->
+                Optional.ofNullable(system.getLoggerConfiguration(logger))
+                    .map(LoggerConfiguration::getConfiguredLevel));
+        system.setLogLevel(logger, level);
+      } else if (replaced.containsKey(logger)) {
+        system.setLogLevel(logger, replaced.remove(logger).orElse(null));
+      }
     }
   }
 }

@@ -21,7 +21,8 @@ final class Placeholders {
 
   Placeholders(ConfigurableEnvironment environment) {
     for (PropertySource<?> source : environment.getPropertySources()) {
-      if (source instanceof EnumerablePropertySource<?> listed) {
+      if (source instanceof EnumerablePropertySource<?> listed
+          && !(source instanceof SettingsSource)) {
         char separator = source instanceof SystemEnvironmentPropertySource ? '_' : '.';
         for (String key : listed.getPropertyNames()) {
           if (source.getProperty(key) instanceof String value) {

@@ -23,7 +23,8 @@ public final class SettingKeys {
 
   /** Narrower than Spring Boot, which skips the characters that it does not know. */
   private static final Pattern NAME =
-      Pattern.compile("\\p{Alnum}[\\w-]*(\\.\\p{Alnum}[\\w-]*|\\[[\\w./:-]+])*");
+      Pattern.compile(
+          "\\p{Alnum}[\\w-]*(\\.\\p{Alnum}[\\w-]*|\\[[^\\[\\]{}\\p{C}\\p{Zl}\\p{Zp}]+])*");
 
   /** Spring would read another property, run an expression, or decrypt a secret. */
   private static final List<String> EVALUATED = List.of("${", "#{", "{cipher}");
@@ -91,6 +92,16 @@ public final class SettingKeys {
       }
     }
     return null;
+  }
+
+  /** Returns whether a name is allowed, or has allowed ones below it. */
+  boolean concerns(ConfigurationPropertyName name) {
+    for (ConfigurationPropertyName prefix : prefixes) {
+      if (prefix.isAncestorOf(name) || prefix.equals(name) || name.isAncestorOf(prefix)) {
+        return true;
+      }
+    }
+    return names.stream().anyMatch(each -> each.equals(name) || name.isAncestorOf(each));
   }
 
   private static boolean isName(String name) {

@@ -2,10 +2,15 @@ package io.gossip.spring.settings;
 
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -13,15 +18,15 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Decides which settings of the cluster this application accepts, and binds them. The result
- * depends on the present settings only, so that an instance has the same values after a restart.
- * Thread-safe.
+ * Decides which settings of the cluster this application accepts, and binds them. A refused value
+ * leaves the last good one in force. Thread-safe.
  */
 final class SettingsBinding {
 
@@ -32,12 +37,20 @@ final class SettingsBinding {
   private static final Logger log = LoggerFactory.getLogger(SettingsBinding.class);
 
   final SettingKeys keys;
-  final SettingsSource source = new SettingsSource();
+  final SettingsSource source = new SettingsSource(this::noteRead);
+  final LastGoodValues lastGood = new LastGoodValues();
+  final KeyReads readAtStart = new KeyReads();
+  final KeyReads readLater = new KeyReads();
   final LongAdder failures = new LongAdder();
   final List<BoundContext> contexts = new CopyOnWriteArrayList<>();
   private final Lock telling = new ReentrantLock();
-  private final LogLevels logLevels = new LogLevels();
+  final LogLevels logLevels = new LogLevels();
   private Map<String, String> offered = Map.of();
+  private final Map<String, LateRefusal> lateRefusals = new HashMap<>();
+  private volatile boolean hasFollowedCluster;
+  private volatile Map<String, Long> boundStamps = Map.of();
+  private volatile Map<String, Long> toldStamps = Map.of();
+  private volatile boolean hasBeans;
   private volatile Map<String, String> refusals = Map.of();
 
   SettingsBinding(SettingKeys keys) {
@@ -71,22 +84,32 @@ final class SettingsBinding {
     return changed;
   }
 
-  /** Checks values, and changes nothing. */
+  /** Checks values, and changes nothing. Of two that do not go together, the one in force stays. */
   Choice choose(Map<String, String> values) {
     Map<String, String> refused = new TreeMap<>();
-    Map<String, String> accepted = new TreeMap<>();
-    values.forEach(
-        (key, value) -> {
-          String reason = keys.whyRefused(key, value);
-          if (reason == null) {
-            accepted.put(key, value);
-          } else {
-            refused.put(key, reason);
-          }
-        });
-    for (BoundContext each : contexts) {
-      refused.putAll(each.trial.refusals(accepted));
-      accepted.keySet().removeAll(refused.keySet());
+    Map<String, String> accepted = new LinkedHashMap<>();
+    Map<String, String> inForce = source.values();
+    values.entrySet().stream()
+        .sorted(Comparator.comparing(each -> !each.getValue().equals(inForce.get(each.getKey()))))
+        .forEach(
+            each -> {
+              String reason = keys.whyRefused(each.getKey(), each.getValue());
+              if (reason == null) {
+                accepted.put(each.getKey(), each.getValue());
+              } else {
+                refused.put(each.getKey(), reason);
+              }
+            });
+    for (BoundContext each : values.isEmpty() ? List.<BoundContext>of() : contexts) {
+      KeyReads.ignoring(
+          () -> {
+            refused.putAll(
+                new ConfiguredValues(each.context.getEnvironment(), keys)
+                    .refusals(accepted, this::lastGoodOf));
+            accepted.keySet().removeAll(refused.keySet());
+            refused.putAll(each.trial.refusals(accepted));
+            accepted.keySet().removeAll(refused.keySet());
+          });
     }
     return new Choice(accepted, refused);
   }
@@ -104,6 +127,7 @@ final class SettingsBinding {
   /** Lets a context follow, now that its beans exist. */
   void start(BoundContext context) {
     synchronized (this) {
+      hasBeans = true;
       context.start();
       follow();
     }
@@ -114,14 +138,41 @@ final class SettingsBinding {
   boolean apply(Settings table) {
     boolean hasChanged;
     synchronized (this) {
-      Map<String, String> values = allowed(table.entries());
-      if (!values.equals(offered)) {
+      List<Setting> entries = table.entries();
+      Map<String, String> values = allowed(entries);
+      Map<String, Long> stamps =
+          entries.stream().collect(Collectors.toMap(Setting::key, Setting::stamp));
+      boolean hasNewRecords = lastGood.read(entries);
+      Set<String> written = new HashSet<>(BoundContext.differences(boundStamps, stamps));
+      written.addAll(BoundContext.differences(offered, values));
+      if (forgetLateRefusals(written) || hasNewRecords || !values.equals(offered)) {
         accept(values);
       }
       hasChanged = follow();
+      hasFollowedCluster = true;
+      boundStamps = stamps;
     }
     tell();
     return hasChanged;
+  }
+
+  /** Goes back to the last good values. Listeners are told by the next {@link #apply}. */
+  synchronized void refuse(List<LateRefusal> late) {
+    if (addLateRefusals(late)) {
+      follow();
+    }
+  }
+
+  /** Returns whether beans and listeners have got a write, or it is refused. */
+  boolean hasHandled(Setting write) {
+    return Objects.equals(toldStamps.get(write.key()), write.stamp());
+  }
+
+  /** Notes that the application has looked up a name. */
+  void noteRead(ConfigurationPropertyName name) {
+    if (keys.concerns(name)) {
+      KeyReads.note(name, hasBeans ? readLater : readAtStart);
+    }
   }
 
   /** Returns why allowed keys are not accepted. */
@@ -130,7 +181,7 @@ final class SettingsBinding {
   }
 
   private void accept(Map<String, String> values) {
-    Choice choice = choose(values);
+    Choice choice = chooseWithLastGood(values);
     choice.refusals.forEach(
         (key, reason) -> {
           if (!reason.equals(refusals.get(key))) {
@@ -139,15 +190,75 @@ final class SettingsBinding {
         });
     offered = values;
     refusals = choice.refusals;
-    logLevels.follow(source.values().keySet(), choice.accepted.keySet());
+
     source.set(choice.accepted);
     contexts.forEach(each -> source.placeIn(each.context.getEnvironment()));
   }
 
+  /** Each round replaces a refused value by the last good one, or drops that if it fails too. */
+  private Choice chooseWithLastGood(Map<String, String> values) {
+    Map<String, String> candidates = new TreeMap<>(values);
+    Map<String, String> reasons = new TreeMap<>();
+    lateRefusals.forEach(
+        (key, late) -> {
+          reasons.put(key, late.reason());
+          String good = late.lastGood() != null ? late.lastGood() : lastGood.find(key);
+          candidates.compute(key, (same, refused) -> good);
+        });
+    while (true) {
+      Choice choice = choose(candidates);
+      if (choice.refusals.isEmpty()) {
+        return new Choice(choice.accepted, reasons);
+      }
+      choice.refusals.forEach(
+          (key, reason) -> {
+            String good = reasons.putIfAbsent(key, reason) == null ? lastGoodOf(key) : null;
+            candidates.compute(key, (same, refused) -> good);
+          });
+    }
+  }
+
+  /** What a file has brought may be older than the record of the cluster. */
+  private @Nullable String lastGoodOf(String key) {
+    String own = source.valueOf(key);
+    String recorded = lastGood.find(key);
+    return own == null || (!hasFollowedCluster && recorded != null) ? recorded : own;
+  }
+
+  /** A value is tried again when it, or a key beside it, is written. */
+  private boolean forgetLateRefusals(Set<String> written) {
+    return lateRefusals
+        .keySet()
+        .removeIf(
+            key ->
+                written.stream()
+                    .anyMatch(
+                        other ->
+                            SettingKeys.parse(other)
+                                .getParent()
+                                .equals(SettingKeys.parse(key).getParent())));
+  }
+
+  private boolean addLateRefusals(List<LateRefusal> late) {
+    int before = lateRefusals.size();
+    late.forEach(each -> lateRefusals.putIfAbsent(each.key(), each));
+    if (lateRefusals.size() == before) {
+      return false;
+    }
+    failures.increment();
+    accept(offered);
+    return true;
+  }
+
   private boolean follow() {
+    List<LateRefusal> late = new ArrayList<>();
+    do {
+      late.clear();
+      KeyReads.ignoring(() -> contexts.forEach(each -> late.addAll(each.follow(source.values()))));
+    } while (addLateRefusals(late));
     boolean hasChanged = false;
     for (BoundContext each : contexts) {
-      hasChanged |= each.follow(source.values());
+      hasChanged |= each.settle();
     }
     return hasChanged;
   }
@@ -167,10 +278,13 @@ final class SettingsBinding {
         return;
       }
       try {
+        Map<String, Long> stamps = boundStamps;
         contexts.forEach(BoundContext::tell);
+        toldStamps = stamps;
       } finally {
         telling.unlock();
       }
-    } while (contexts.stream().anyMatch(BoundContext::hasUntold));
+    } while (!toldStamps.equals(boundStamps)
+        || contexts.stream().anyMatch(BoundContext::hasUntold));
   }
 }

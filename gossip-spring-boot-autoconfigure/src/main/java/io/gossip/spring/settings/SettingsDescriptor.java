@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keys the value of {@code gossip.settings.keys}
  * @param whyReadOnly {@code null} if this member may write
+ * @param fetched whether another member has sent its settings; until then some may be missing
  * @param settings all that the cluster holds, ordered by key
  * @param conflicts the latest, the newest first
  * @param file {@code null} without {@code gossip.settings.file}
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record SettingsDescriptor(
     List<String> keys,
     @Nullable String whyReadOnly,
+    boolean fetched,
     List<Entry> settings,
     List<Conflict> conflicts,
     @Nullable FileState file) {

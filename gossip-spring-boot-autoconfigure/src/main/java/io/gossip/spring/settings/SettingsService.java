@@ -6,6 +6,7 @@ import io.gossip.Subscription;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.OneLine;
+import io.gossip.setting.Setting;
 import io.gossip.setting.SettingConflict;
 import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.Background;
@@ -22,9 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
@@ -32,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -42,6 +42,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
 
   private static final int MAX_CONFLICTS = 20;
   private static final long RECEIPT_SECONDS = 10;
+  private static final long RECORD_MILLIS_PER_MEMBER = 10;
   private static final Logger log = LoggerFactory.getLogger(SettingsService.class);
 
   final GossipSettingsProperties properties;
@@ -51,10 +52,11 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   final @Nullable FileKeeper keeper;
   final Deque<SettingConflict> conflicts = new ConcurrentLinkedDeque<>();
   final LongAdder lostWrites = new LongAdder();
-  private final @Nullable GossipNode node;
+  final @Nullable GossipNode node;
   private final IntSupplier wave;
   private final Background changes = new Background("gossip-settings");
   private final Background refresh = new Background("gossip-settings-refresh");
+  private final Background records = new Background("gossip-settings-last-good");
   private final AtomicBoolean isScopeStale = new AtomicBoolean();
   private final @Nullable Subscription subscription;
   private volatile boolean running;
@@ -89,6 +91,9 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     this.keeper =
         start.file == null ? null : new FileKeeper(new FileSync(start.file, table, writer::write));
     this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
+    if (subscription != null) {
+      table.answerWith(write -> LocalUse.answer(this, write));
+    }
   }
 
   /** Returns what applications use. */
@@ -96,7 +101,19 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     return new ClusterSettings() {
       @Override
       public Map<String, String> values() {
+        binding.noteRead(ConfigurationPropertyName.EMPTY);
         return binding.source.values();
+      }
+
+      @Override
+      public SettingOutcome outcome(String key) {
+        return new OutcomeQuery(SettingsService.this, key, null).ask(null, OutcomeQuery.ROUND);
+      }
+
+      @Override
+      public SettingOutcome awaitApplied(
+          String key, String value, @Nullable String service, Duration timeout) {
+        return new OutcomeQuery(SettingsService.this, key, service).await(value, timeout);
       }
 
       @Override
@@ -109,13 +126,14 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   @Override
   public void start() {
     if (isUsed() && !running) {
-      fetch();
+      StartWait.await(table, properties.startupTimeout());
       if (keeper != null) {
         keeper.start();
       }
       apply();
       refreshScope(true);
       refresh.start();
+      records.start();
       changes.start();
       apply(); // what has arrived in between
     }
@@ -127,6 +145,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     running = false;
     changes.stop();
     refresh.stop();
+    records.stop();
     if (keeper != null) {
       keeper.stop();
     }
@@ -191,22 +210,6 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
         .anyMatch(each -> !each.id().equals(self) && Protocol.hasBroadcasts(each.protocol()));
   }
 
-  private void fetch() {
-    long millis = properties.startupTimeout().toMillis();
-    try {
-      table.fetch().toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      if (millis > 0) {
-        log.warn(
-            "No member has sent its settings within {} ms; the application starts with its own, and"
-                + " gets the others later. To wait longer, raise gossip.settings.startup-timeout",
-            millis);
-      }
-    }
-  }
-
   private void apply() {
     try {
       if (binding.apply(table) && properties.refreshScope()) {
@@ -215,6 +218,14 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
       if (isScopeStale.get()) {
         refresh.once(
             () -> refreshScope(false), properties.waveInterval().multipliedBy(wave.getAsInt()));
+      }
+      if (node != null
+          && !binding.refusals().isEmpty()) { // at random times, so that usually one member writes
+        records.once(
+            this::keepLastGood,
+            Duration.ofMillis(
+                ThreadLocalRandom.current()
+                    .nextLong(RECORD_MILLIS_PER_MEMBER * (1 + node.members().members().size()))));
       }
     } catch (RuntimeException e) {
       binding.failures.increment();
@@ -225,6 +236,17 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   private void refreshScope(boolean isStarting) {
     if (isScopeStale.getAndSet(false)) {
       binding.contexts.forEach(context -> context.refreshScope(isStarting));
+      apply(); // a bean may have refused a value
+    }
+  }
+
+  private void keepLastGood() {
+    for (Setting write : table.entries()) {
+      if (write.value() != null
+          && binding.hasHandled(write)
+          && binding.refusals().containsKey(write.key())) {
+        binding.lastGood.keep(table, write, binding.source.valueOf(write.key()));
+      }
     }
   }
 
@@ -240,6 +262,9 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
 
     @Override
     public void onConflict(SettingConflict conflict) {
+      if (LastGoodValues.isRecord(conflict.lost().key())) {
+        return;
+      }
       conflicts.addFirst(conflict);
       if (conflicts.size() > MAX_CONFLICTS) {
         conflicts.removeLast();

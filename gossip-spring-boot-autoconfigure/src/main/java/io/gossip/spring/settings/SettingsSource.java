@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -27,13 +28,22 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
 
   private final AtomicReference<Content> content;
 
-  SettingsSource() {
-    this(new AtomicReference<>(new Content(Map.of(), Map.of())));
+  private final Consumer<ConfigurationPropertyName> onRead;
+
+  SettingsSource(Consumer<ConfigurationPropertyName> onRead) {
+    this(new AtomicReference<>(new Content(Map.of(), Map.of())), onRead);
   }
 
-  private SettingsSource(AtomicReference<Content> content) {
+  private SettingsSource(
+      AtomicReference<Content> content, Consumer<ConfigurationPropertyName> onRead) {
     super(NAME);
     this.content = content;
+    this.onRead = onRead;
+  }
+
+  /** Returns the value of a key in any spelling. */
+  @Nullable String valueOf(String key) {
+    return content().byName.get(SettingKeys.parse(key));
   }
 
   Map<String, String> values() {
@@ -50,7 +60,7 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
   void placeIn(ConfigurableEnvironment environment) {
     // After two threads have used a Binder at once, Spring Boot keeps the names of a source for
     // good. It reads those of a new object.
-    new SettingsSource(content).placeIn(environment.getPropertySources());
+    new SettingsSource(content, onRead).placeIn(environment.getPropertySources());
   }
 
   void placeIn(MutablePropertySources sources) {
@@ -89,12 +99,14 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
 
   @Override
   public @Nullable Object getProperty(String key) {
-    Content now = content();
-    String exact = now.values.get(key);
     // Spring first asks for a whole placeholder with its default, such as "shop.limit:5".
-    return exact != null || now.byName.isEmpty() || key.indexOf(':') >= 0
-        ? exact
-        : now.byName.get(SettingKeys.parse(key));
+    if (key.lastIndexOf(':') > key.lastIndexOf(']')
+        || key.lastIndexOf(':', key.indexOf('[')) >= 0) {
+      return null;
+    }
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    onRead.accept(name);
+    return content().byName.get(name);
   }
 
   private Content content() {

@@ -60,7 +60,7 @@ public final class SettingsStart
     this.properties = properties;
     this.binding = binding;
     this.file = file;
-    this.context = new BoundContext(context, binding.failures);
+    this.context = new BoundContext(context, binding);
     this.isDue = hasKeys();
   }
 
@@ -79,6 +79,28 @@ public final class SettingsStart
       addSettings();
     }
     return null;
+  }
+
+  @Override
+  public boolean postProcessAfterInstantiation(Object bean, String name) {
+    if (hasKeys()) {
+      context.beans.created(name, bean, binding.source.values().keySet());
+    }
+    return true;
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    if (hasKeys()) {
+      context.beforeInit(name, bean);
+    }
+    return bean;
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    context.beans.afterInit(name);
+    return bean;
   }
 
   /** Puts the settings above the property sources that a refresh has added. */
@@ -127,6 +149,7 @@ public final class SettingsStart
     if (file == null) {
       return null;
     }
+    binding.lastGood.read(file.writes());
     Map<String, String> written = binding.allowed(file.writes());
     if (file.edits().isEmpty() || StringUtils.hasText(properties.authority())) {
       return written; // with an authority, an edit counts when it is signed

@@ -42,6 +42,11 @@ final class SettingsWriter {
               });
       Map<String, @Nullable String> spelled = inHeldSpelling(changes);
       checkValues(spelled);
+      for (String key : List.copyOf(spelled.keySet())) {
+        if (spelled.get(key) == null && binding.lastGood.find(key) != null) {
+          spelled.put(LastGoodValues.recordOf(key), null);
+        }
+      }
       CompletionStage<Void> held = table.update(spelled);
       accepted.increment();
       return new Written(
@@ -70,6 +75,11 @@ final class SettingsWriter {
           }
           List<String> spellings =
               held.computeIfAbsent(SettingKeys.parse(key), name -> List.of(key));
+          String confusion =
+              spellings.contains(key) ? null : Spellings.whyConfused(key, spellings.get(0));
+          if (confusion != null) {
+            throw new SettingRefusedException(Reason.INVALID, confusion);
+          }
           spellings.forEach(spelling -> spelled.putIfAbsent(spelling, null));
           if (value != null && spelled.put(spellings.get(0), value) != null) {
             throw new SettingRefusedException(

@@ -20,7 +20,6 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
-import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
@@ -31,6 +30,7 @@ import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.ConverterNotFoundException;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.env.MutablePropertySources;
@@ -91,7 +91,7 @@ public final class TrialBinding {
   }
 
   /** Returns the beans that these keys concern. */
-  Map<PropertiesBean, List<String>> keysByBean(Set<String> keys) {
+  private Map<PropertiesBean, List<String>> keysByBean(Set<String> keys) {
     Map<PropertiesBean, List<String>> found = new LinkedHashMap<>();
     if (keys.isEmpty()) {
       return found;
@@ -108,21 +108,32 @@ public final class TrialBinding {
     return found;
   }
 
-  /** Binds the present properties to the bean itself. */
-  void bindInPlace(PropertiesBean bean) {
-    binder(context.getEnvironment().getPropertySources())
-        .bind(
-            bean.prefix(),
-            Bindable.ofInstance(context.getBean(bean.name())),
-            bean.annotation().ignoreInvalidFields() ? new IgnoreErrorsBindHandler() : null);
+  BindTargets targets() {
+    return targets.obtain();
+  }
+
+  ConversionService conversion() {
+    return conversion.obtain();
+  }
+
+  /** Returns a binder for the present properties. */
+  Binder binder() {
+    return binder(context.getEnvironment().getPropertySources());
   }
 
   private Binder binder(MutablePropertySources sources) {
+    List<ConversionService> services = new ArrayList<>(List.of(conversion.obtain()));
+    String own = ConfigurableApplicationContext.CONVERSION_SERVICE_BEAN_NAME;
+    if (context.getBeanFactory().getSingleton(own) instanceof ConversionService service) {
+      services.add(0, service);
+    }
     return new Binder(
         ConfigurationPropertySources.from(sources),
         new PropertySourcesPlaceholdersResolver(sources),
-        conversion.obtain(),
-        context.getBeanFactory()::copyRegisteredEditorsTo);
+        services,
+        context.getBeanFactory()::copyRegisteredEditorsTo,
+        null,
+        null);
   }
 
   private void checkInjections(Map<String, String> values, Map<String, String> refusals) {
@@ -146,7 +157,7 @@ public final class TrialBinding {
 
   /** Returns the property sources with these settings, above all others or in their usual place. */
   private MutablePropertySources sourcesWith(Map<String, String> values, boolean isOnTop) {
-    SettingsSource tried = new SettingsSource();
+    SettingsSource tried = new SettingsSource(name -> {});
     tried.set(values);
     MutablePropertySources sources =
         new MutablePropertySources(context.getEnvironment().getPropertySources());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,7 @@ class SettingsEndpointTest {
       assertThat(post(open, "shop.limit", "5")).as("no other member has it").isEqualTo(202);
       assertThat(post(open, "spring.a", "5")).isEqualTo(403);
       assertThat(post(open, "shop.text", "x".repeat(1000))).isEqualTo(400);
+      assertThat(post(open, "shop.text", "x".repeat(300_000))).isEqualTo(400);
 
       ConfigurableApplicationContext second =
           cluster.web("shop", Actuator.open(KEYS, "gossip.settings.startup-timeout=30s"));
@@ -41,6 +43,20 @@ class SettingsEndpointTest {
       assertThat(entry.path("inForce").asBoolean()).isTrue();
 
       Cluster.awaitMembers(first, 2);
+      JsonNode outcome = open.get(PATH + "/shop.limit?value=5&service=shop&timeout=30s");
+      assertThat(outcome.path("applied").asInt()).isPositive();
+      assertThat(outcome.path("members").asInt()).isEqualTo(2);
+      assertThat(open.status(HttpMethod.GET, PATH + "/shop.limit?value=6&timeout=1ms", null))
+          .isEqualTo(504);
+      assertThat(open.status(HttpMethod.GET, PATH + "/shop.none", null)).isEqualTo(404);
+      for (String key :
+          List.of("shop.prices[http://a/x]", "shop.prices[café]", "shop.prices[a@b.de]")) {
+        for (String form : List.of("/", "?key=")) {
+          assertThat(post(open, key, "1")).isEqualTo(200);
+          assertThat(open.status(HttpMethod.DELETE, PATH + form + key, null)).isEqualTo(200);
+          assertThat(Cluster.node(first).settings().values()).containsOnlyKeys("shop.limit");
+        }
+      }
       assertThat(open.status(HttpMethod.DELETE, PATH + "/shop.limit", null)).isEqualTo(200);
       await()
           .atMost(Cluster.PATIENCE)

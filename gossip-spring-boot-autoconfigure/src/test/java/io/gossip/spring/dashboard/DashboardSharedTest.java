@@ -82,7 +82,7 @@ class DashboardSharedTest {
         "gossipsettings",
         200,
         new SettingsDescriptor(
-            List.of("feature.*"), null, List.of(setting), List.of(conflict), null));
+            List.of("feature.*"), null, true, List.of(setting), List.of(conflict), null));
     var revoked =
         new RevocationsDescriptor.Entry("certificate", "ab".repeat(32), THEN, List.of("stock-3"));
     stub.expose(

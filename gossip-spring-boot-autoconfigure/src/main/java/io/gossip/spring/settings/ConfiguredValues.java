@@ -1,0 +1,132 @@
+package io.gossip.spring.settings;
+
+import io.gossip.spring.flag.FlagKind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The configuration of an application without the settings, and the settings that would damage it.
+ */
+final class ConfiguredValues {
+  private static final ConfigurationPropertyName FLAGS = ConfigurationPropertyName.of("feature");
+  private static final boolean HAS_FLAGS =
+      ClassUtils.isPresent("dev.openfeature.sdk.Client", ConfiguredValues.class.getClassLoader());
+
+  private final Map<ConfigurationPropertyName, ConfigurationProperty> byName = new HashMap<>();
+  private final Map<ConfigurationPropertyName, String> spellings = new HashMap<>();
+  private final Environment environment;
+
+  ConfiguredValues(ConfigurableEnvironment environment, SettingKeys keys) {
+    this.environment = environment;
+    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+      if (source instanceof IterableConfigurationPropertySource names
+          && !(source.getUnderlyingSource() instanceof SettingsSource)) {
+        for (ConfigurationPropertyName name : names) {
+          ConfigurationProperty property =
+              keys.concerns(name) ? source.getConfigurationProperty(name) : null;
+          if (property != null && byName.putIfAbsent(name, property) == null) {
+            spellings.put(
+                name,
+                IntStream.range(0, name.getNumberOfElements())
+                    .mapToObj(
+                        index -> name.getElement(index, ConfigurationPropertyName.Form.ORIGINAL))
+                    .collect(Collectors.joining(".")));
+          }
+        }
+      }
+    }
+  }
+
+  static boolean isFlag(ConfigurationPropertyName name) {
+    return HAS_FLAGS && FLAGS.isAncestorOf(name);
+  }
+
+  boolean has(ConfigurationPropertyName name) {
+    return byName.containsKey(name);
+  }
+
+  /** Returns the reasons by key, if these values were all the settings. */
+  Map<String, String> refusals(
+      Map<String, String> values, Function<String, @Nullable String> lastGood) {
+    Set<ConfigurationPropertyName> all =
+        values.keySet().stream().map(SettingKeys::parse).collect(Collectors.toSet());
+    Map<String, String> refusals = new HashMap<>();
+    values.forEach(
+        (key, value) -> {
+          ConfigurationPropertyName name = SettingKeys.parse(key);
+          Stream.of(
+                  Spellings.whyConfused(key, spellings.getOrDefault(name, key)),
+                  whyListIsLost(key, name, all),
+                  isFlag(name) ? whyWrongKind(key, value, lastGood.apply(key)) : null)
+              .filter(Objects::nonNull)
+              .findFirst()
+              .ifPresent(reason -> refusals.put(key, reason));
+        });
+    return refusals;
+  }
+
+  private @Nullable String whyWrongKind(String key, String value, @Nullable String lastGood) {
+    ConfigurationProperty configured = byName.get(SettingKeys.parse(key));
+    String model =
+        configured == null
+            ? lastGood
+            : environment.resolvePlaceholders(configured.getValue().toString());
+    FlagKind kind = model == null ? FlagKind.TEXT : FlagKind.of(model);
+    return kind.accepts(value)
+        ? null
+        : key
+            + " needs "
+            + kind.need()
+            + (configured == null
+                ? ", like its last value. For another kind of value, delete it first"
+                : ", like its configured value");
+  }
+
+  /** Spring Boot takes a list from one source only, so a part of it hides all the rest. */
+  private @Nullable String whyListIsLost(
+      String key, ConfigurationPropertyName name, Set<ConfigurationPropertyName> settings) {
+    int index =
+        IntStream.range(1, name.getNumberOfElements())
+            .filter(name::isNumericIndex)
+            .findFirst()
+            .orElse(-1);
+    if (index < 0) {
+      return null;
+    }
+    ConfigurationPropertyName list = name.chop(index);
+    ConfigurationPropertyName first = list.append("[0]");
+    List<ConfigurationPropertyName> configured =
+        byName.keySet().stream().filter(list::isAncestorOf).toList();
+    ConfigurationProperty commas = byName.get(list);
+    boolean isList = configured.stream().anyMatch(each -> each.chop(index + 1).equals(first));
+    List<ConfigurationPropertyName> hidden =
+        isList ? configured.stream().filter(each -> !settings.contains(each)).toList() : List.of();
+    boolean hidesOthers =
+        !hidden.isEmpty() || (commas != null && commas.getValue().toString().contains(","));
+    boolean isLost =
+        hidden.stream().anyMatch(name.chop(index + 1)::isAncestorOf)
+            || (hidesOthers && settings.stream().filter(list::isAncestorOf).count() == 1);
+    return isLost
+        ? key
+            + " is one part of a list, and would hide the rest of the configured "
+            + list
+            + ": set the whole list, with commas between the elements or with all its keys in one update"
+        : null;
+  }
+}

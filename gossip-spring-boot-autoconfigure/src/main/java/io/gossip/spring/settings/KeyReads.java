@@ -1,0 +1,72 @@
+package io.gossip.spring.settings;
+
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** The names that one reader has looked up in the environment. Thread-safe. */
+public final class KeyReads {
+  private static final int MOST_NAMES = 20_000;
+  private static final KeyReads IGNORED = new KeyReads();
+  private static final ThreadLocal<KeyReads> READER = new ThreadLocal<>();
+
+  private final Set<ConfigurationPropertyName> names = ConcurrentHashMap.newKeySet();
+
+  KeyReads() {}
+
+  /** Runs work of the starter that goes through all keys, which is no use of them. */
+  public static void ignoring(Runnable work) {
+    ignoredIn(
+        () -> {
+          work.run();
+          return true;
+        });
+  }
+
+  /** Like {@link #ignoring}, with a result. */
+  public static <T> T ignoredIn(Supplier<T> work) {
+    KeyReads outer = IGNORED.enter();
+    try {
+      return work.get();
+    } finally {
+      leave(outer);
+    }
+  }
+
+  /** Notes a look-up for the reader of this thread, or else for the given one. */
+  static void note(ConfigurationPropertyName name, KeyReads otherwise) {
+    KeyReads reader = Objects.requireNonNullElse(READER.get(), otherwise);
+    if (reader != IGNORED && !reader.names.contains(name)) {
+      reader.names.add(reader.names.size() < MOST_NAMES ? name : ConfigurationPropertyName.EMPTY);
+    }
+  }
+
+  /** Makes this the reader of the current thread, and returns the argument for {@link #leave}. */
+  @Nullable KeyReads enter() {
+    KeyReads outer = READER.get();
+    READER.set(this);
+    return outer;
+  }
+
+  static void leave(@Nullable KeyReads outer) {
+    if (outer == null) {
+      READER.remove();
+    } else {
+      READER.set(outer);
+    }
+  }
+
+  /**
+   * Returns whether the property was read, by itself or as a part of a map, a list or an object.
+   *
+   * @param leastElements the length of the shortest name that counts
+   */
+  boolean include(ConfigurationPropertyName property, int leastElements) {
+    return IntStream.rangeClosed(leastElements, property.getNumberOfElements())
+        .anyMatch(size -> names.contains(property.chop(size)));
+  }
+}

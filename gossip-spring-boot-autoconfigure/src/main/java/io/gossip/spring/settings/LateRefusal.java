@@ -1,0 +1,43 @@
+package io.gossip.spring.settings;
+
+import io.gossip.membership.OneLine;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+
+/**
+ * A value that has passed the trial, but that a real bean has not taken.
+ *
+ * @param lastGood the value with which the bean has worked; {@code null} for no setting
+ */
+record LateRefusal(String key, String reason, @Nullable String lastGood) {
+  private static final Logger log = LoggerFactory.getLogger(LateRefusal.class);
+
+  /** Logs the failure. Its message stays in this log, because it may quote a secret. */
+  static List<LateRefusal> of(
+      Collection<String> keys, String bean, Throwable failure, Map<String, String> before) {
+    log.warn(
+        "Bean {} fails with the new value of {}, and keeps the last good one",
+        bean,
+        keys,
+        OneLine.trace(failure));
+    String cause = NestedExceptionUtils.getMostSpecificCause(failure).getClass().getSimpleName();
+    return keys.stream()
+        .map(
+            key ->
+                new LateRefusal(
+                    key,
+                    key
+                        + " is refused by bean "
+                        + bean
+                        + " ("
+                        + cause
+                        + "): see the log of that member, and send a value that it accepts",
+                    before.get(key)))
+        .toList();
+  }
+}

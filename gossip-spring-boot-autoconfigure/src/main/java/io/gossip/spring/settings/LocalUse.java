@@ -1,0 +1,154 @@
+package io.gossip.spring.settings;
+
+import io.gossip.setting.Setting;
+import io.gossip.setting.SettingUse;
+import io.gossip.setting.SettingUse.State;
+import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** What this application does with some keys, at one moment. */
+final class LocalUse {
+  /** Of the answers of several beans, the first in this order counts. */
+  private static final List<State> ORDER =
+      List.of(State.REFUSED, State.NEEDS_RESTART, State.WAITING, State.APPLIED);
+
+  private static final SettingUse APPLIED = SettingUse.of(State.APPLIED);
+
+  /** These build their objects from the properties once. */
+  private static final List<String> COPYING_LIBRARIES =
+      List.of("org.springframework.boot.", "io.github.resilience4j.");
+
+  private final SettingsService service;
+  private final SettingsBinding binding;
+  private final Map<String, SettingUse> uses = new HashMap<>();
+
+  LocalUse(SettingsService service, Set<String> keys) {
+    this.service = service;
+    this.binding = service.binding;
+    Set<String> allowed = keys.stream().filter(binding::isAllowed).collect(Collectors.toSet());
+    if (!allowed.isEmpty()) {
+      KeyReads.ignoring(() -> binding.contexts.forEach(context -> inspect(context, allowed)));
+    }
+  }
+
+  /** Returns the answer for the writer of a setting. */
+  static SettingUse answer(SettingsService service, Setting write) {
+    return service.binding.isAllowed(write.key()) && !service.binding.hasHandled(write)
+        ? SettingUse.of(State.UNDECIDED)
+        : new LocalUse(service, Set.of(write.key())).of(write.key());
+  }
+
+  SettingUse of(String key) {
+    String refusal = binding.refusals().get(key);
+    return refusal != null
+        ? new SettingUse(State.REFUSED, refusal)
+        : uses.getOrDefault(key, SettingUse.of(State.UNUSED));
+  }
+
+  private void inspect(BoundContext context, Set<String> keys) {
+    RefreshedBeans scope = context.refreshed;
+    Set<String> inScope = new HashSet<>();
+    if (scope != null) {
+      scope.users(keys).values().forEach(inScope::addAll);
+      inScope.forEach(
+          key -> add(key, scope.have(key, context.values().get(key)) ? APPLIED : waiting()));
+    }
+    ConfiguredValues configured =
+        new ConfiguredValues(context.context.getEnvironment(), binding.keys);
+    context
+        .affectedBy(keys)
+        .forEach(
+            (key, properties) -> {
+              String source = SettingsSource.overriddenBy(context.context.getEnvironment(), key);
+              if (source != null && context.values().containsKey(key)) {
+                add(
+                    key,
+                    new SettingUse(
+                        State.REFUSED,
+                        "the property source " + source + " overrides it: remove it there"));
+              }
+              for (ConfigurationPropertyName property : properties) {
+                inspectBeans(context, key, property, inScope.contains(key));
+                if (LogLevels.LEVELS.isAncestorOf(property)
+                    || (ConfiguredValues.isFlag(property) && configured.has(property))) {
+                  add(key, APPLIED);
+                }
+              }
+              if (!uses.containsKey(key)) {
+                inspectReads(context, key);
+              }
+            });
+  }
+
+  private void inspectBeans(
+      BoundContext context, String key, ConfigurationPropertyName property, boolean isInScope) {
+    for (PropertiesBean bean : context.targets().beans) {
+      if (context.beans.has(bean, property)) {
+        boolean isCopied =
+            !isInScope && COPYING_LIBRARIES.stream().anyMatch(bean.type().getName()::startsWith);
+        String why =
+            isCopied
+                ? "is read only at the start"
+                : context.beans.whyOnlyAtStart(bean.name(), key, property);
+        add(
+            key,
+            why != null && context.isOlderThan(bean.name(), key)
+                ? restart(bean.type().getSimpleName() + " " + why)
+                : APPLIED);
+      }
+    }
+    for (String bean : context.targets().injectedBeans.getOrDefault(property, Set.of())) {
+      add(
+          key,
+          context.isOlderThan(bean, key)
+              ? restart("bean " + bean + " reads it only at the start")
+              : APPLIED);
+    }
+  }
+
+  /**
+   * Spring Boot looks up the prefix of each bean, which says nothing about a mistyped key below it.
+   */
+  private void inspectReads(BoundContext context, String key) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    boolean isBelowBean = context.targets().beans.stream().anyMatch(bean -> bean.binds(name));
+    int least = isBelowBean ? name.getNumberOfElements() : 0;
+    if (binding.readLater.include(name, least)) {
+      add(key, APPLIED);
+    } else if (binding.readAtStart.include(name, least)) {
+      add(
+          key,
+          context.hasChangedSinceStart(key)
+              ? restart("it has been read only during the start")
+              : APPLIED);
+    }
+  }
+
+  private SettingUse waiting() {
+    return service.properties.refreshScope()
+        ? new SettingUse(State.WAITING, "beans of the refresh scope wait for their wave")
+        : restart("gossip.settings.refresh-scope is false");
+  }
+
+  private SettingUse restart(String why) {
+    return new SettingUse(
+        State.NEEDS_RESTART,
+        why
+            + (service.keeper == null
+                ? ": use @RefreshScope, or restart with gossip.settings.file"
+                : ": it waits for the next start"));
+  }
+
+  private void add(String key, SettingUse use) {
+    uses.merge(
+        key, use, BinaryOperator.minBy(Comparator.comparing(each -> ORDER.indexOf(each.state()))));
+  }
+}

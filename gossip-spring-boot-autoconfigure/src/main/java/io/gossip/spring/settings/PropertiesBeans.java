@@ -1,0 +1,179 @@
+package io.gossip.spring.settings;
+
+import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.live.LiveBean;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindMethod;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** The singletons of a context that follow settings through their setters. Thread-safe. */
+final class PropertiesBeans {
+  private static final Logger log = LoggerFactory.getLogger(PropertiesBeans.class);
+
+  private record Change(String bean, String key, ConfigurationPropertyName property) {}
+
+  private final ConfigurableApplicationContext context;
+  private final TrialBinding trial;
+  private final Map<String, LiveBean> beans = new ConcurrentHashMap<>();
+  private final Set<Change> putOff = ConcurrentHashMap.newKeySet();
+
+  PropertiesBeans(ConfigurableApplicationContext context, TrialBinding trial) {
+    this.context = context;
+    this.trial = trial;
+  }
+
+  /** Notes a bean before Spring Boot binds it with the settings that have these keys. */
+  void created(String name, Object bean, Set<String> keys) {
+    ConfigurableListableBeanFactory factory = context.getBeanFactory();
+    if (!factory.containsBeanDefinition(name)) {
+      return;
+    }
+    BeanDefinition definition = factory.getMergedBeanDefinition(name);
+    ConfigurationProperties annotation =
+        definition.isSingleton()
+                && definition.getAttribute(BindMethod.class.getName()) != BindMethod.VALUE_OBJECT
+            ? BindTargets.annotationOf(factory, name)
+            : null;
+    if (annotation != null && ConfigurationPropertyName.isValid(annotation.prefix())) {
+      LiveBean live =
+          new LiveBean(
+              bean,
+              ConfigurationPropertyName.of(annotation.prefix()),
+              definition,
+              trial::conversion);
+      beans.put(name, live);
+      for (String key : keys) {
+        try {
+          live.remember(SettingKeys.parse(key));
+        } catch (RuntimeException e) {
+          log.debug("The default of {} in bean {} cannot be read", key, name, e);
+        }
+      }
+    }
+  }
+
+  void beforeInit(String name, Object bean) {
+    LiveBean live = beans.get(name);
+    if (live != null) {
+      ConfigurableListableBeanFactory factory = context.getBeanFactory();
+      String maker = factory.getMergedBeanDefinition(name).getFactoryBeanName();
+      live.beforeInit(
+          bean,
+          Arrays.stream(factory.getDependenciesForBean(name))
+              .anyMatch(
+                  other ->
+                      !other.equals(maker)
+                          && !beans.containsKey(other)
+                          && !other.equals(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME)));
+    }
+  }
+
+  void afterInit(String name) {
+    LiveBean live = beans.get(name);
+    if (live != null) {
+      live.afterInit();
+    }
+  }
+
+  /**
+   * Sets the properties that have changed.
+   *
+   * @param changed the properties by the key that has changed them
+   */
+  List<LateRefusal> follow(
+      Map<String, List<ConfigurationPropertyName>> changed,
+      Map<String, String> before,
+      Predicate<PropertiesBean> mayChange) {
+    List<LateRefusal> refusals = new ArrayList<>();
+    for (PropertiesBean bean : trial.targets().beans) {
+      List<Change> changes = new ArrayList<>();
+      changed.forEach(
+          (key, properties) ->
+              properties.stream()
+                  .filter(bean::binds)
+                  .forEach(property -> changes.add(new Change(bean.name(), key, property))));
+      LiveBean live = beans.get(bean.name());
+      if (live != null && !changes.isEmpty() && mayChange.test(bean)) {
+        refusals.addAll(follow(bean, live, changes, before));
+      } else if (live != null) {
+        putOff.addAll(changes);
+      }
+    }
+    return refusals;
+  }
+
+  /** Returns whether a bean has a property. */
+  boolean has(PropertiesBean bean, ConfigurationPropertyName property) {
+    LiveBean live = beans.get(bean.name());
+    try {
+      return live == null ? bean.declares(property) : live.has(property);
+    } catch (RuntimeException e) {
+      return true; // its getter has thrown
+    }
+  }
+
+  /** Returns why a singleton does not follow a property; {@code null} if it does. */
+  @Nullable String whyOnlyAtStart(String bean, String key, ConfigurationPropertyName property) {
+    LiveBean live = beans.get(bean);
+    return live == null || putOff.contains(new Change(bean, key, property))
+        ? "is bound only at the start"
+        : live.whyOnlyAtStart(property);
+  }
+
+  private List<LateRefusal> follow(
+      PropertiesBean bean, LiveBean live, List<Change> changes, Map<String, String> before) {
+    changes.forEach(putOff::remove);
+    changes.removeIf(change -> !has(bean, change.property));
+    // A setter may take a value only after another one, as with the two sizes of a pool.
+    Map<Change, Throwable> failed = set(live, set(live, changes).keySet());
+    List<LateRefusal> refusals = new ArrayList<>();
+    failed.forEach(
+        (change, failure) -> {
+          if (failure instanceof UnsupportedOperationException
+              || (failure instanceof IllegalStateException
+                  && live.whyOnlyAtStart(change.property) != null)) {
+            putOff.add(change);
+          } else if (!bean.annotation().ignoreInvalidFields()) {
+            refusals.addAll(LateRefusal.of(List.of(change.key), bean.name(), failure, before));
+          }
+        });
+    try {
+      if (changes.size() > failed.size()) {
+        live.derive();
+      }
+    } catch (RuntimeException | LinkageError | AssertionError e) {
+      refusals.addAll(
+          LateRefusal.of(changes.stream().map(Change::key).toList(), bean.name(), e, before));
+    }
+    return refusals;
+  }
+
+  private Map<Change, Throwable> set(LiveBean live, Collection<Change> changes) {
+    Binder binder = trial.binder();
+    Map<Change, Throwable> failed = new LinkedHashMap<>();
+    for (Change change : changes) {
+      try {
+        live.change(change.property, binder);
+      } catch (RuntimeException | LinkageError | AssertionError e) {
+        failed.put(change, e);
+      }
+    }
+    return failed;
+  }
+}

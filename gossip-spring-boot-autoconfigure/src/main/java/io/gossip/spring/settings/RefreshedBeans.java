@@ -1,0 +1,173 @@
+package io.gossip.spring.settings;
+
+import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import java.lang.reflect.Method;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The beans of the refresh scope. Each is built again when a key that it uses has changed.
+ * Thread-safe.
+ */
+final class RefreshedBeans {
+  static final String SCOPE = "refresh";
+
+  /** The public way works only for beans with a proxy, and tells Eureka to register again. */
+  private static final Method DESTROY =
+      Objects.requireNonNull(
+          ReflectionUtils.findMethod(RefreshScope.class, "destroy", String.class));
+
+  private final BoundContext bound;
+  private final ConfigurableListableBeanFactory factory;
+  private final RefreshScope scope;
+  private final WatchedScope watched;
+  private final Consumer<List<LateRefusal>> refuse;
+
+  /** The changed keys that each bean has not yet been built with. */
+  private final Map<String, Set<String>> inTrial = new ConcurrentHashMap<>();
+
+  private volatile Map<String, String> builtWith = Map.of();
+  private volatile boolean hasRefused;
+
+  RefreshedBeans(BoundContext bound, RefreshScope scope, Consumer<List<LateRefusal>> refuse) {
+    this.bound = bound;
+    this.factory = bound.context.getBeanFactory();
+    this.scope = scope;
+    this.refuse = refuse;
+    this.watched = new WatchedScope(scope, this::recover);
+    factory.registerScope(SCOPE, watched);
+  }
+
+  void start(Map<String, String> values) {
+    builtWith = values;
+    for (String name : factory.getBeanDefinitionNames()) {
+      if (ScopedProxyUtils.isScopedTarget(name)
+          && SCOPE.equals(factory.getBeanDefinition(name).getScope())
+          && factory.getBean(ScopedProxyUtils.getOriginalBeanName(name)) instanceof Advised proxy
+          && !proxy.isFrozen()) {
+        watched.watchCalls(name, proxy);
+      }
+    }
+  }
+
+  /** Returns whether the beans have been built with this value. */
+  boolean have(String key, @Nullable String value) {
+    return Objects.equals(builtWith.get(key), value);
+  }
+
+  /** Returns the keys that each bean uses, of these. */
+  Map<String, Set<String>> users(Set<String> keys) {
+    Map<String, Set<String>> users = new TreeMap<>();
+    if (watched.reads.isEmpty()) {
+      return users;
+    }
+    Map<String, Set<String>> direct = new HashMap<>();
+    bound
+        .affectedBy(keys)
+        .forEach(
+            (key, properties) ->
+                directUsers(key, properties)
+                    .forEach(
+                        bean -> direct.computeIfAbsent(bean, any -> new TreeSet<>()).add(key)));
+    for (String bean : watched.reads.keySet()) {
+      for (String source : new BeanDependencies(factory).of(bean, direct.keySet())) {
+        if (direct.containsKey(source)) {
+          users.computeIfAbsent(bean, any -> new TreeSet<>()).addAll(direct.get(source));
+        }
+      }
+    }
+    return users;
+  }
+
+  /**
+   * Builds the beans again whose keys have changed, at once, so that their tasks go on. Returns
+   * their names.
+   */
+  synchronized Set<String> rebuild() {
+    hasRefused = false;
+    Map<String, String> values = bound.values();
+    Map<String, Set<String>> stale = users(BoundContext.differences(builtWith, values));
+    inTrial.putAll(stale);
+    replace(stale.keySet());
+    inTrial.clear();
+    if (hasRefused) { // other beans may have taken the value
+      Map<String, String> tried = values;
+      values = bound.values();
+      replace(users(BoundContext.differences(tried, values)).keySet());
+    }
+    builtWith = values;
+    return stale.keySet();
+  }
+
+  /** A bean goes after those that it depends on, so that a caller cannot build it from old ones. */
+  private void replace(Set<String> beans) {
+    BeanDependencies dependencies = new BeanDependencies(factory);
+    List<String> order =
+        beans.stream()
+            .sorted(Comparator.comparing(name -> dependencies.of(name, beans).size()))
+            .toList();
+    ReflectionUtils.makeAccessible(DESTROY);
+    order.forEach(
+        name ->
+            bound.attempt(
+                "Destroying bean " + name,
+                () -> ReflectionUtils.invokeMethod(DESTROY, scope, name)));
+    order.forEach(name -> bound.attempt("Building bean " + name, () -> factory.getBean(name)));
+  }
+
+  private Set<String> directUsers(String key, List<ConfigurationPropertyName> properties) {
+    Set<String> users = new HashSet<>();
+    Map<String, Integer> shortestRead = new HashMap<>();
+    for (PropertiesBean bean : bound.targets().beans) {
+      if (properties.stream().anyMatch(property -> bound.beans.has(bean, property))
+          && !(bean.isSingleton() && bean.isImmutable())) {
+        users.add(bean.name());
+      }
+      if (bean.binds(SettingKeys.parse(key))) {
+        shortestRead.put(bean.name(), bean.prefix().getNumberOfElements() + 1);
+      }
+    }
+    watched.reads.forEach(
+        (bean, reads) -> {
+          if (reads.include(SettingKeys.parse(key), shortestRead.getOrDefault(bean, 0))) {
+            users.add(bean);
+          }
+        });
+    return users;
+  }
+
+  /**
+   * Goes back to the last good values, on the thread of whichever caller meets the failure first.
+   */
+  private boolean recover(String bean, RuntimeException failure) {
+    Set<String> keys = inTrial.get(bean);
+    if (keys != null) {
+      hasRefused = true;
+      refuse.accept(
+          LateRefusal.of(
+              keys,
+              ScopedProxyUtils.isScopedTarget(bean)
+                  ? ScopedProxyUtils.getOriginalBeanName(bean)
+                  : bean,
+              failure,
+              builtWith));
+    }
+    return hasRefused;
+  }
+}

@@ -1,0 +1,47 @@
+package io.gossip.spring.settings;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Tells other spellings of a key from other keys that Spring Boot would take for the same. */
+final class Spellings {
+  private Spellings() {}
+
+  /**
+   * Returns why a key cannot exist beside one with an equal name; {@code null} if both mean the
+   * same.
+   */
+  static @Nullable String whyConfused(String key, String other) {
+    Set<Integer> own = wordStarts(key, false);
+    Set<Integer> others = wordStarts(other, false);
+    boolean isSame =
+        wordStarts(key, true).equals(wordStarts(other, true))
+            && (own.containsAll(others) || others.containsAll(own));
+    return isSame
+        ? null
+        : key
+            + " would replace "
+            + other
+            + ", because Spring Boot ignores hyphens: put both keys of a map into brackets, as in prices[sku-1]";
+  }
+
+  /** Returns the number of letters and digits before each word. */
+  private static Set<Integer> wordStarts(String key, boolean isOnlyInNumbers) {
+    Set<Integer> starts = new HashSet<>();
+    int count = 0;
+    char last = ' ';
+    for (int i = 0; i < key.length(); i++) {
+      char next = key.charAt(i);
+      if (Character.isLetterOrDigit(next)) {
+        boolean isStart = i > 0 && !Character.isLetterOrDigit(key.charAt(i - 1));
+        if (isStart && (!isOnlyInNumbers || (Character.isDigit(last) && Character.isDigit(next)))) {
+          starts.add(count);
+        }
+        last = next;
+        count++;
+      }
+    }
+    return starts;
+  }
+}

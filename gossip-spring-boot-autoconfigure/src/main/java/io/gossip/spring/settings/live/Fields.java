@@ -1,0 +1,93 @@
+package io.gossip.spring.settings.live;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.CollectionFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** The fields of objects, and copies of their values. */
+final class Fields {
+  private static final Set<Class<?>> COPIED =
+      Set.of(
+          ArrayList.class,
+          LinkedList.class,
+          HashSet.class,
+          LinkedHashSet.class,
+          TreeSet.class,
+          HashMap.class,
+          LinkedHashMap.class,
+          TreeMap.class,
+          EnumMap.class,
+          ConcurrentHashMap.class,
+          Properties.class,
+          CopyOnWriteArrayList.class);
+
+  private Fields() {}
+
+  /** Returns the instance fields that can be read, inherited ones included. */
+  static List<Field> of(Class<?> type) {
+    List<Field> fields = new ArrayList<>();
+    ReflectionUtils.doWithFields(
+        type,
+        fields::add,
+        field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+    return fields;
+  }
+
+  /** Returns the values of the fields, with copies of the usual collections. */
+  static Map<Field, @Nullable Object> snapshot(Object bean) {
+    Map<Field, @Nullable Object> values = new HashMap<>();
+    of(bean.getClass())
+        .forEach(field -> values.put(field, copyOf(ReflectionUtils.getField(field, bean))));
+    return values;
+  }
+
+  /** Returns a copy of a usual collection or map, and any other value itself. */
+  static @Nullable Object copyOf(@Nullable Object value) {
+    if (value == null || !COPIED.contains(value.getClass())) {
+      return value;
+    }
+    if (value instanceof Collection<?> elements) {
+      Collection<Object> copy =
+          value instanceof CopyOnWriteArrayList
+              ? new CopyOnWriteArrayList<>()
+              : CollectionFactory.createApproximateCollection(elements, elements.size());
+      copy.addAll(elements);
+      return copy;
+    }
+    return copyOfMap((Map<?, ?>) value);
+  }
+
+  /** Returns a copy that can be changed, of the same kind. */
+  static Map<Object, Object> copyOfMap(Map<?, ?> map) {
+    boolean hasOwnKind =
+        !(map instanceof SortedMap)
+            && Modifier.isPublic(map.getClass().getModifiers())
+            && ClassUtils.hasConstructor(map.getClass());
+    Map<Object, Object> copy =
+        hasOwnKind
+            ? CollectionFactory.createMap(map.getClass(), map.size())
+            : CollectionFactory.createApproximateMap(map, map.size());
+    copy.putAll(map);
+    return copy;
+  }
+}

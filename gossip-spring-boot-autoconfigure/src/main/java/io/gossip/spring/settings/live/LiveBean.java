@@ -1,0 +1,172 @@
+package io.gossip.spring.settings.live;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.context.properties.bind.BindConstructorProvider;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.convert.ConversionService;
+
+/**
+ * A singleton with {@code @ConfigurationProperties} and setters. A change calls the setter of that
+ * one property with a complete value. Thread-safe.
+ */
+public final class LiveBean {
+  /** The bean itself, as the start of each path. */
+  private record Root(ConfigurationPropertyName name, Bindable<?> type, Object get)
+      implements Place {
+    @Override
+    public boolean isWritable() {
+      return false;
+    }
+
+    @Override
+    public void set(@Nullable Object value) {
+      throw new UnsupportedOperationException(name + " is the bean itself");
+    }
+  }
+
+  private final ConfigurationPropertyName prefix;
+  private final BeanDefinition definition;
+  private final Supplier<ConversionService> conversion;
+
+  /** What places held before a setting replaced it. They get that back when it is deleted. */
+  private final Map<ConfigurationPropertyName, Optional<Object>> replaced =
+      new ConcurrentHashMap<>();
+
+  private volatile Object bean;
+  private volatile @Nullable InitMethods init;
+  private volatile boolean hasCollaborators;
+
+  /** Takes a bean that Spring Boot has not yet bound. */
+  public LiveBean(
+      Object bean,
+      ConfigurationPropertyName prefix,
+      BeanDefinition definition,
+      Supplier<ConversionService> conversion) {
+    this.bean = bean;
+    this.prefix = prefix;
+    this.definition = definition;
+    this.conversion = conversion;
+  }
+
+  /** Notes the value from code of a property that a setting is about to replace. */
+  public void remember(ConfigurationPropertyName property) {
+    Place place = find(property);
+    if (place != null && place.isReadable()) {
+      replaced.putIfAbsent(place.name(), Optional.ofNullable(Fields.copyOf(place.get())));
+    }
+  }
+
+  /**
+   * Notes that the init methods are about to run, as they do again in a refresh of Spring Cloud.
+   *
+   * @param usesOtherBeans whether they could call other beans
+   */
+  public void beforeInit(Object instance, boolean usesOtherBeans) {
+    bean = instance;
+    hasCollaborators = usesOtherBeans;
+    init = new InitMethods(instance, definition);
+  }
+
+  /** Notes that the init methods have run. */
+  public void afterInit() {
+    InitMethods methods = init;
+    if (methods != null) {
+      methods.haveRun();
+    }
+  }
+
+  /** Returns whether the bean has a place for this property. */
+  public boolean has(ConfigurationPropertyName property) {
+    return find(property) != null;
+  }
+
+  /**
+   * Gives one property its present value. Throws what the setter throws.
+   *
+   * @throws UnsupportedOperationException if only a new bean can get the value
+   */
+  public void change(ConfigurationPropertyName property, Binder binder) {
+    Place place = find(property);
+    if (place == null) {
+      return;
+    }
+    Object value = binder.bind(place.name(), place.type()).orElse(null);
+    if (value != null) {
+      remember(property);
+      place.set(value);
+    } else if (replaced.containsKey(place.name())) {
+      place.set(replaced.get(place.name()).orElse(null));
+      replaced.remove(place.name());
+    } else if (!place.isReadable()) {
+      throw new UnsupportedOperationException("the default of " + property + " is not known");
+    }
+  }
+
+  /**
+   * Lets the bean derive its state again, where that is safe. Throws what an init method throws.
+   */
+  public void derive() {
+    InitMethods methods = init;
+    if (methods != null && !hasCollaborators && methods.canBeRepeated()) {
+      methods.repeat();
+    }
+  }
+
+  /** Returns why a property may have no effect although it is set; {@code null} if it has one. */
+  public @Nullable String whyOnlyAtStart(ConfigurationPropertyName property) {
+    Boolean isFollowed = KnownPools.follows(bean, property);
+    if (isFollowed != null) {
+      return isFollowed ? null : "reads it only when the pool starts";
+    }
+    InitMethods methods = init;
+    return methods != null && methods.exist() && (hasCollaborators || !methods.canBeRepeated())
+        ? "has the value, but its init method is not repeated, because it uses other beans or resources"
+        : null;
+  }
+
+  /** Returns the deepest place on the way to a property that can be replaced by itself. */
+  private @Nullable Place find(ConfigurationPropertyName property) {
+    if (!prefix.isAncestorOf(property)) {
+      return null;
+    }
+    ResolvableType declared = definition.getResolvableType();
+    Place place =
+        new Root(
+            prefix,
+            declared.resolve() == null ? Bindable.of(bean.getClass()) : Bindable.of(declared),
+            bean);
+    while (place != null
+        && place.name().isAncestorOf(property)
+        && !replaced.containsKey(place.name())) {
+      Object value = place.get();
+      if (value instanceof Map<?, ?> map) {
+        place = MapEntry.of(place, map, property, conversion.get());
+      } else if (value == null
+          || value instanceof Collection
+          || value.getClass().isArray()
+          || (!(place instanceof Root) && isBuiltByConstructor(value.getClass()))) {
+        return place;
+      } else {
+        place = BeanProperty.find(value, property.chop(place.name().getNumberOfElements() + 1));
+      }
+    }
+    return place;
+  }
+
+  private static boolean isBuiltByConstructor(Class<?> type) {
+    return !BeanUtils.isSimpleValueType(type)
+        && BindConstructorProvider.DEFAULT.getBindConstructor(type, false) != null
+        && Arrays.stream(type.getMethods()).noneMatch(method -> method.getName().startsWith("set"));
+  }
+}

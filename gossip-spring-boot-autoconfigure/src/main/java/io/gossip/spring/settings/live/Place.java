@@ -1,0 +1,31 @@
+package io.gossip.spring.settings.live;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** A place in a bean that holds the value of a configuration property. */
+interface Place {
+  ConfigurationPropertyName name();
+
+  Bindable<?> type();
+
+  /** Returns whether {@link #get} knows the present value. */
+  default boolean isReadable() {
+    return true;
+  }
+
+  /** Returns whether {@link #set} may work. */
+  default boolean isWritable() {
+    return true;
+  }
+
+  @Nullable Object get();
+
+  /**
+   * Replaces the value in one step.
+   *
+   * @throws UnsupportedOperationException if there is no way to do that
+   */
+  void set(@Nullable Object value);
+}

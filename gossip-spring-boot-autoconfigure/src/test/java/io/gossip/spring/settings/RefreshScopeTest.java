@@ -1,0 +1,142 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.local;
+import static io.gossip.spring.settings.Applications.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Test;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.util.Assert;
+import org.springframework.util.function.SingletonSupplier;
+
+class RefreshScopeTest {
+  static class Readers {
+    final List<String> built = new CopyOnWriteArrayList<>();
+
+    @Bean
+    @RefreshScope
+    IntSupplier byValue(@Value("${shop.limit:7}") int limit) {
+      Assert.isTrue(limit != 13, "unlucky");
+      return reader("byValue", limit);
+    }
+
+    @Bean
+    @RefreshScope
+    IntSupplier byEnvironment(Environment environment) {
+      return reader("byEnvironment", environment.getProperty("shop.limit", int.class, 7));
+    }
+
+    @Bean
+    @RefreshScope
+    IntSupplier byBinder(Environment environment) {
+      return reader(
+          "byBinder",
+          Binder.get(environment)
+              .bind("shop", Bindable.mapOf(String.class, Integer.class))
+              .orElseGet(Map::of)
+              .getOrDefault("limit", 7));
+    }
+
+    @Bean
+    @RefreshScope
+    IntSupplier byBean(Shop shop) {
+      return reader("byBean", shop.getLimit());
+    }
+
+    @Bean
+    @RefreshScope
+    IntSupplier byProvider(ObjectProvider<Shop> shop) {
+      return reader("byProvider", shop.getObject().getLimit());
+    }
+
+    @Bean
+    @RefreshScope
+    IntSupplier byOtherReader(@Qualifier("byValue") IntSupplier other) {
+      return reader("byOtherReader", other.getAsInt());
+    }
+
+    @Bean
+    @RefreshScope
+    IntSupplier atFirstCall(Environment environment) {
+      return SingletonSupplier.of(() -> environment.getProperty("shop.limit", int.class, 7))
+          ::obtain;
+    }
+
+    @Bean
+    @RefreshScope
+    Runnable bystander() {
+      built.add("bystander");
+      return () -> {};
+    }
+
+    private IntSupplier reader(String name, int value) {
+      built.add(name);
+      return () -> value;
+    }
+  }
+
+  @Test
+  void beansThatUseAKeyAreBuiltAgainHoweverTheyReadItAndNoOthers() {
+    local(Readers.class, Shop.bean())
+        .run(
+            context -> {
+              List<String> built = context.getBean(Readers.class).built;
+              assertThat(limits(context)).containsOnly(7);
+              built.clear();
+              set(context, "feature.banner", "on");
+              assertThat(limits(context)).containsOnly(7);
+              assertThat(built).isEmpty();
+              assertThat(set(context, "shop.limit", "8").applied()).isOne();
+              assertThat(built).as("built without a call").hasSize(6).doesNotContain("bystander");
+              assertThat(limits(context)).containsOnly(8);
+            });
+  }
+
+  @Test
+  void beanThatCannotBeBuiltBringsTheLastGoodValueBack() {
+    local(Readers.class, Shop.bean())
+        .run(
+            context -> {
+              set(context, "shop.limit", "8");
+              assertThat(set(context, "shop.limit", "13").refused().get("local"))
+                  .contains("bean byValue");
+              assertThat(limits(context)).containsOnly(8);
+              assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(8);
+              assertThat(set(context, "shop.limit", "14").complete()).isTrue();
+              assertThat(limits(context)).containsOnly(14);
+            });
+  }
+
+  @Test
+  void listenersOfTheScopeAreStillTold() {
+    local()
+        .run(
+            context -> {
+              List<Object> events = new CopyOnWriteArrayList<>();
+              context.addApplicationListener(events::add);
+              set(context, "shop.limit", "8");
+              assertThat(events).hasAtLeastOneElementOfType(RefreshScopeRefreshedEvent.class);
+            });
+  }
+
+  private static List<Integer> limits(ApplicationContext context) {
+    return context.getBeanProvider(IntSupplier.class).stream()
+        .filter(AopUtils::isAopProxy)
+        .map(IntSupplier::getAsInt)
+        .toList();
+  }
+}

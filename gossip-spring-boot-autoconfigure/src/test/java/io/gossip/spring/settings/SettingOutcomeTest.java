@@ -1,0 +1,162 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.configured;
+import static io.gossip.spring.settings.Applications.local;
+import static io.gossip.spring.settings.Applications.member;
+import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.spring.Cluster;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.task.TaskExecutionProperties;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+
+class SettingOutcomeTest {
+  static class Till {
+    @Value("${shop.till:1}")
+    int number;
+  }
+
+  @Test
+  void flagAcceptsOnlyValuesOfItsKind() {
+    local()
+        .withInitializer(
+            configured(
+                Map.of("feature.payments", true, "feature.limit", 5, "feature.theme", "dark")))
+        .run(
+            context -> {
+              ClusterSettings settings = settings(context);
+              Map<String, @Nullable String> good =
+                  new HashMap<>(
+                      Map.of(
+                          "feature.payments",
+                          "off",
+                          "feature.banner",
+                          "25%",
+                          "feature.limit",
+                          "6",
+                          "feature.theme",
+                          "off"));
+              settings.update(good);
+              for (String wrong : List.of("flase", "0", "150%", "2,5%", "")) {
+                assertThatThrownBy(() -> settings.set("feature.payments", wrong))
+                    .hasMessageContaining("percentage");
+                assertThatThrownBy(() -> settings.set("feature.banner", wrong))
+                    .hasMessageContaining("delete it first");
+              }
+              assertThatThrownBy(() -> settings.set("feature.limit", "6OO"))
+                  .hasMessageContaining("a number");
+              assertThat(settings.values()).isEqualTo(good);
+              assertThat(set(context, "feature.theme", "light").applied()).isOne();
+            });
+  }
+
+  @Test
+  void keyThatNothingReadsIsPointedOut() {
+    local(Shop.bean())
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limt", "1").warning()).contains("check its spelling");
+              assertThat(set(context, "feature.paymnts", "off").notUsing())
+                  .containsExactly("local");
+              assertThat(context.getEnvironment().getProperty("shop.limt")).isEqualTo("1");
+              assertThat(settings(context).outcome("shop.LIMT").applied()).isOne();
+            });
+  }
+
+  @Test
+  void whatIsReadOnlyAtTheStartIsNotCountedAsApplied() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("pool")
+      TaskExecutionProperties tasks() {
+        return new TaskExecutionProperties();
+      }
+
+      @Bean
+      String greeting(Environment environment) {
+        return environment.getProperty("shop.greeting", "");
+      }
+    }
+    local(Till.class, Beans.class)
+        .run(
+            context -> {
+              for (String key : List.of("shop.till", "shop.greeting", "pool.pool.core-size")) {
+                assertThat(set(context, key, "2").needRestart().get("local"))
+                    .as(key)
+                    .contains("gossip.settings.file");
+                settings(context).remove(key);
+                assertThat(settings(context).outcome(key).needRestart()).isEmpty();
+              }
+            });
+  }
+
+  @Test
+  void writerLearnsWhoRefusesAndTheLastGoodValueSurvivesARestart() {
+    member("admin")
+        .run(
+            admin -> {
+              ClusterSettings writer = settings(admin);
+              GossipSettingsEndpoint endpoint =
+                  new GossipSettingsEndpoint(admin.getBean(SettingsService.class));
+              assertThat(endpoint.settings().fetched()).isFalse();
+              ApplicationContextRunner shops =
+                  member("shop", Shop.bean())
+                      .withPropertyValues(
+                          "gossip.seeds=127.0.0.1:" + Cluster.port(admin),
+                          "gossip.settings.startup-timeout=30s");
+              shops.run(
+                  shop -> {
+                    writer.set("shop.limit", "500");
+                    assertThat(writer.awaitApplied("shop.limit", "500", null, Cluster.PATIENCE))
+                        .returns(true, SettingOutcome::complete)
+                        .returns(1, SettingOutcome::applied)
+                        .returns(List.of("admin"), SettingOutcome::notUsing);
+                    assertThat(
+                            writer
+                                .awaitApplied("shop.limit", "500", "none", Duration.ZERO)
+                                .complete())
+                        .isFalse();
+                    writer.set("shop.limit", "6OO");
+                    assertThat(
+                            writer
+                                .awaitApplied("shop.limit", "6OO", null, Cluster.PATIENCE)
+                                .refused())
+                        .isEqualTo(Map.of("shop", "shop.limit needs a value of type int"));
+                    assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500);
+                    await()
+                        .atMost(Cluster.PATIENCE)
+                        .until(
+                            () ->
+                                Cluster.node(admin).settings().values().containsValue("500")
+                                    && endpoint.settings().fetched());
+                  });
+              shops.run(shop -> assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500));
+              assertThat(endpoint.settings().settings()).hasSize(1);
+              writer.remove("shop.limit");
+              assertThat(Cluster.node(admin).settings().values()).isEmpty();
+            });
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void lastHolderNamesTheKeysThatEndWithIt(CapturedOutput output) {
+    member("shop").run(context -> settings(context).set("shop.limit", "5"));
+    assertThat(output).contains("they end with this node: [shop.limit]");
+  }
+}
