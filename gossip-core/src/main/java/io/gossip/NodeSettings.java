@@ -33,6 +33,11 @@ record NodeSettings(SettingStore store) implements Settings {
   }
 
   @Override
+  public CompletionStage<Void> fill(Map<String, String> values) {
+    return store.fill(values);
+  }
+
+  @Override
   public Optional<String> whyClosed() {
     return store.whyClosed();
   }

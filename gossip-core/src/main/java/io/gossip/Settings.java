@@ -2,6 +2,7 @@ package io.gossip;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
+import io.gossip.netty.SettingStore;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -53,6 +55,22 @@ public interface Settings {
    * @throws SettingRefusedException if one of the changes is not allowed
    */
   CompletionStage<Void> update(Map<String, @Nullable String> changes);
+
+  /**
+   * Gives initial values to the keys that the cluster has never written or deleted; otherwise like
+   * {@link #update}. If this node learns only later of a write or of an earlier initial value, that
+   * one wins, and no conflict is reported.
+   */
+  default CompletionStage<Void> fill(Map<String, String> values) {
+    Map<String, @Nullable String> unwritten = new TreeMap<>(values);
+    entries().forEach(entry -> unwritten.remove(entry.key()));
+    return update(unwritten);
+  }
+
+  /** Returns whether an entry comes from {@link #fill}. Its stamp is then a rank, not a time. */
+  static boolean isFill(Setting entry) {
+    return SettingStore.isFill(entry.stamp());
+  }
 
   /** Returns why the configuration of this node does not let it hold settings, with the remedy. */
   Optional<String> whyClosed();

@@ -106,6 +106,19 @@ class SettingsTest {
   }
 
   @Test
+  void theEarlierOfTwoInitialValuesStays() {
+    Settings a = nodes.start("a").settings();
+    Settings b = nodes.start("b", builder -> builder.seeds(List.of())).settings();
+    a.fill(Map.of("limit", "5"));
+    long filledAt = System.currentTimeMillis();
+    until(() -> System.currentTimeMillis() > filledAt + 100);
+    b.fill(Map.of("limit", "6"));
+    b.restore(a.entries());
+    assertThat(b.values()).containsEntry("limit", "5");
+    assertThat(b.entries()).allMatch(Settings::isFill);
+  }
+
+  @Test
   void writesBeyondALimitChangeNothing() {
     Settings a = nodes.start("a").settings();
     assertRefused(

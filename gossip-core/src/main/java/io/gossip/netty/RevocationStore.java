@@ -43,10 +43,14 @@ public final class RevocationStore {
   private final RevocationWriter writer;
   private final EventDispatcher dispatcher;
   private final Clock clock;
+  private final WriterClocks clocks;
   private final Map<CallQueue, Runnable> listeners = new ConcurrentHashMap<>();
   private final AtomicLong changes = new AtomicLong();
   private volatile Current current =
       new Current(RevocationList.UNKNOWN, 0, Instant.MIN, Instant.MAX);
+
+  /** The first list that a node gets may have entries that ended long ago. */
+  private volatile boolean hasHadList;
 
   // Guarded by this
   private List<Revocation> answer = List.of();
@@ -62,6 +66,7 @@ public final class RevocationStore {
       Clock clock) {
     this.dispatcher = dispatcher;
     this.clock = clock;
+    this.clocks = new WriterClocks(clock);
     this.copy =
         new TableCopy(
             TableName.REVOCATIONS,
@@ -166,6 +171,11 @@ public final class RevocationStore {
           after.writer(),
           after.writer());
     }
+    String end = after.value();
+    if (hasHadList && end != null && (before == null || !end.equals(before.value()))) {
+      RevocationWriter.read(Map.of(after.key(), end))
+          .forEach(revocation -> clocks.checkRevocation(after, revocation));
+    }
     changed();
   }
 
@@ -195,6 +205,7 @@ public final class RevocationStore {
         && !last.equals(confirmation)
         && isPlausible(Instant.ofEpochMilli(last.millis()))) {
       confirmation = last;
+      hasHadList = true;
       // Another holder of the key may have a clock that is late.
       long known = confirmedAt == null ? 0 : confirmedAt.toEpochMilli();
       confirmedAt = notAfterNow(Instant.ofEpochMilli(Math.max(known, last.millis())));

@@ -16,6 +16,8 @@ import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import io.gossip.wire.Utf8;
 import java.time.Duration;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -38,6 +40,10 @@ public final class SettingStore {
   private static final int WRITES_PER_SECOND = 10;
   private static final Logger log = LoggerFactory.getLogger(SettingStore.class);
 
+  // Initial values have stamps in years that no clock shows, not even one that starts in 1970.
+  private static final long FILL_STAMPS_FROM = Instant.parse("1971-01-01T00:00:00Z").toEpochMilli();
+  private static final long FILL_STAMPS_TO = Instant.parse("1973-01-01T00:00:00Z").toEpochMilli();
+
   private record Subscriber(SettingsListener listener, Runnable onChange, CallQueue calls) {}
 
   final TableCopy copy;
@@ -49,6 +55,7 @@ public final class SettingStore {
   private final long createdAt = System.nanoTime();
   private final TokenBucket writes = new TokenBucket(MOST_KEYS, WRITES_PER_SECOND);
   private final TokenBucket logLines = new TokenBucket(20, 1);
+  private final WriterClocks clocks = new WriterClocks(Clock.systemUTC());
 
   SettingStore(
       RunSettings run,
@@ -77,7 +84,26 @@ public final class SettingStore {
 
   /** Writes settings, or throws the reason why not. */
   public synchronized CompletionStage<Void> update(Map<String, @Nullable String> wanted) {
-    Map<String, @Nullable String> changes = new TreeMap<>(wanted);
+    return write(new TreeMap<>(wanted), copy::write);
+  }
+
+  /** Writes initial values for the keys without an entry, or throws the reason why not. */
+  public synchronized CompletionStage<Void> fill(Map<String, String> values) {
+    Map<String, @Nullable String> unwritten = new TreeMap<>(values);
+    entries().forEach(entry -> unwritten.remove(entry.key()));
+    // The stamp falls by one in 100 ms, so that the first of two initial values stays.
+    long stamp = FILL_STAMPS_TO - System.currentTimeMillis() / 100;
+    return write(unwritten, changes -> copy.fill(changes, stamp));
+  }
+
+  /** Returns whether this is the stamp of an initial value. */
+  public static boolean isFill(long stamp) {
+    return stamp >= FILL_STAMPS_FROM && stamp <= FILL_STAMPS_TO;
+  }
+
+  private CompletionStage<Void> write(
+      Map<String, @Nullable String> changes,
+      Function<Map<String, @Nullable String>, CompletionStage<Void>> commit) {
     Optional<String> readOnly = whyReadOnly();
     if (readOnly.isPresent()) {
       throw new SettingRefusedException(Reason.NOT_ALLOWED, readOnly.get());
@@ -96,7 +122,7 @@ public final class SettingStore {
               + WRITES_PER_SECOND
               + " a second: wait, or use a number or a message for what changes often");
     }
-    CompletionStage<Void> held = copy.write(changes);
+    CompletionStage<Void> held = commit.apply(changes);
     writes.spend(now(), changes.size());
     return held;
   }
@@ -212,23 +238,26 @@ public final class SettingStore {
 
   private void changed(@Nullable TableEntry before, TableEntry after) {
     announceChange();
+    clocks.checkSetting(after);
     String self = dispatcher.view().self().id().value();
-    if (before != null && after.conflictsWith(before, self)) {
+    if (before != null && !isFill(before.stamp()) && after.conflictsWith(before, self)) {
       report(
-          new SettingConflict(Setting.of(before), Setting.of(after), before.writer().equals(self)));
+          new SettingConflict(Setting.of(before), Setting.of(after), before.writer().equals(self)),
+          clocks.whyAhead(after));
     }
     dispatcher.deliver();
   }
 
-  private void report(SettingConflict conflict) {
+  private void report(SettingConflict conflict, @Nullable String whyAhead) {
     if (logLines.take(now(), 1)) {
       log.warn(
           "Setting {} was written by {} and by {}, which may not have known of it. The later write,"
-              + " by {}, is in force; set it again if that is wrong",
+              + " by {}, is in force; set it again if that is wrong{}",
           conflict.won().key(),
           conflict.isOwn() ? "this node" : conflict.lost().writer(),
           conflict.won().writer(),
-          conflict.won().writer());
+          conflict.won().writer(),
+          whyAhead == null ? "" : ". " + whyAhead);
     }
     for (Subscriber each : subscribers) {
       if (each.calls.waiting() < Table.MOST_VALUES) {

@@ -117,6 +117,17 @@ final class TableCopy implements TableOutput {
     return commit(prepare(changes).stream().map(this::sign).toList());
   }
 
+  /** Writes these values with a given stamp, also if an entry that is held wins against it. */
+  CompletionStage<Void> fill(Map<String, @Nullable String> values, long stamp) {
+    String writer = dispatcher.view().self().id().value();
+    List<TableEntry> entries = new ArrayList<>();
+    values.forEach(
+        (key, value) ->
+            entries.add(
+                sign(new TableEntry(table.name(), key, value, stamp, writer, List.of(), null))));
+    return commit(entries);
+  }
+
   /** Adds stored entries, and returns those that are refused. */
   List<Setting> restore(Collection<Setting> stored) {
     List<Setting> refused = new ArrayList<>();
