@@ -89,7 +89,9 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
           whyClosed);
     }
     this.keeper =
-        start.file == null ? null : new FileKeeper(new FileSync(start.file, table, writer::write));
+        start.file == null
+            ? null
+            : new FileKeeper(new FileSync(start.file, table, writer::write, writer::fill));
     this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
     if (subscription != null) {
       table.answerWith(write -> LocalUse.answer(this, write));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -32,7 +33,18 @@ final class SettingsWriter {
     this.binding = binding;
   }
 
-  synchronized Written write(Map<String, @Nullable String> changes) {
+  Written write(Map<String, @Nullable String> changes) {
+    return write(changes, table::update);
+  }
+
+  /** Writes initial values, after the same checks. */
+  void fill(Map<String, String> values) {
+    write(new LinkedHashMap<>(values), spelled -> table.fill(values));
+  }
+
+  private synchronized Written write(
+      Map<String, @Nullable String> changes,
+      Function<Map<String, @Nullable String>, CompletionStage<Void>> commit) {
     try {
       table
           .whyReadOnly()
@@ -47,7 +59,7 @@ final class SettingsWriter {
           spelled.put(LastGoodValues.recordOf(key), null);
         }
       }
-      CompletionStage<Void> held = table.update(spelled);
+      CompletionStage<Void> held = commit.apply(spelled);
       accepted.increment();
       return new Written(
           table.entries().stream().filter(entry -> spelled.containsKey(entry.key())).toList(),

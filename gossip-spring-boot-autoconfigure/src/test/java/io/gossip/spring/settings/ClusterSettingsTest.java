@@ -284,6 +284,23 @@ class ClusterSettingsTest {
   }
 
   @Test
+  void initialValuesOfAFileAreCheckedLikeWrites(@TempDir Path folder) throws Exception {
+    Path file = folder.resolve("settings.json");
+    Files.writeString(
+        file,
+        "{'version':1,'settings':{'shop.name':'a','shop.max-items':'many','spring.a':1}}"
+            .replace('\'', '"'));
+    member()
+        .withPropertyValues("gossip.settings.file=" + file)
+        .run(
+            context ->
+                assertThat(Cluster.node(context).settings().entries())
+                    .allMatch(Settings::isFill)
+                    .extracting("key")
+                    .containsExactly("shop.name"));
+  }
+
+  @Test
   void loserOfAConflictIsToldAndOfTwoSpellingsTheNewerCounts() {
     member()
         .withInitializer(

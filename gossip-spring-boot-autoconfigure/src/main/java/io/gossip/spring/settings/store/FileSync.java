@@ -36,6 +36,7 @@ public final class FileSync {
   private final String cluster;
   private final Settings table;
   private final Consumer<Map<String, @Nullable String>> writer;
+  private final InitialLines initial;
 
   /** Edits that were written to the cluster, but that the file still shows as edits. */
   private final Set<Edit> taken = new HashSet<>();
@@ -46,17 +47,28 @@ public final class FileSync {
   private volatile Map<String, Setting> stored = Map.of();
   private volatile List<String> problems = List.of();
 
+  /** Like the other constructor, but only the node checks initial values. */
+  public FileSync(
+      SettingsFile file, Settings table, Consumer<Map<String, @Nullable String>> writer) {
+    this(file, table, writer, table::fill);
+  }
+
   /**
    * Gives the node what the file held at the start.
    *
    * @param writer checks edits and writes them, or throws {@link SettingRefusedException}
+   * @param filler does the same for initial values, with {@link Settings#fill}
    */
   public FileSync(
-      SettingsFile file, Settings table, Consumer<Map<String, @Nullable String>> writer) {
+      SettingsFile file,
+      Settings table,
+      Consumer<Map<String, @Nullable String>> writer,
+      Consumer<Map<String, String>> filler) {
     this.file = file.file;
     this.cluster = file.cluster;
     this.table = table;
     this.writer = writer;
+    this.initial = new InitialLines(file.file.path(), table, filler);
     table.restore(file.writes());
   }
 
@@ -64,11 +76,12 @@ public final class FileSync {
   public synchronized void sync() {
     List<String> found = new ArrayList<>();
     try {
-      if (!Arrays.equals(content, file.read())) {
+      if (!Arrays.equals(content, FileLimits.read(file))) {
         load(); // also if there is no right to take the lock
       } else if (table.entries().equals(synced)) {
         return;
       }
+      initial.fill();
       file.locked(() -> merge(found));
     } catch (DamagedFileException e) {
       synced = null;
@@ -82,6 +95,7 @@ public final class FileSync {
               + e
               + ". Check the space and the rights of the file and its directory");
     }
+    found.addAll(initial.problems());
     List<String> shown = found.stream().limit(MAX_PROBLEMS).toList();
     shown.stream()
         .filter(problem -> !problems.contains(problem))
@@ -110,10 +124,11 @@ public final class FileSync {
 
   private SettingsDocument load() throws IOException {
     synced = null;
-    byte[] bytes = file.read();
+    byte[] bytes = FileLimits.read(file);
     SettingsDocument document = new SettingsDocument(bytes, cluster);
     if (!Arrays.equals(content, bytes)) {
       refused = Set.copyOf(table.restore(document.writes().values()));
+      initial.read(document);
       content = bytes;
     }
     return document;
@@ -122,13 +137,15 @@ public final class FileSync {
   private void merge(List<String> found) throws IOException {
     SettingsDocument document = load();
     found.addAll(document.skipped());
+    boolean isComplete = initial.fill();
     List<Edit> edits = document.edits();
+    taken.addAll(initial.settled());
     taken.retainAll(Set.copyOf(edits));
     // An edit that the file cannot record would be written again at each start.
     if (!taken.containsAll(edits) && !file.replace(content, Objects.requireNonNull(content))) {
       return;
     }
-    boolean isComplete = take(document, edits, found);
+    isComplete &= take(document, edits, found);
     List<Setting> entries = table.entries();
     if (record(document, edits, entries, found) || content == null) {
       byte[] bytes = document.toBytes();
@@ -137,6 +154,8 @@ public final class FileSync {
       }
       content = bytes;
       isComplete &= found.isEmpty(); // lines have moved, and refused edits may be replaced
+      initial.read(initial.problems().isEmpty() ? document : new SettingsDocument(bytes, cluster));
+      isComplete &= initial.fill();
     }
     taken.clear();
     document.writes().values().removeAll(refused);
@@ -149,52 +168,24 @@ public final class FileSync {
     Map<String, String> values = table.values();
     List<Edit> open = new ArrayList<>();
     for (Edit edit : edits) {
-      String twin = edit.value() == null ? null : document.otherSpelling(edit.key());
       if (taken.contains(edit) || Objects.equals(edit.value(), values.get(edit.key()))) {
         taken.add(edit);
-      } else if (twin != null) {
-        found.add(
-            at(
-                document,
-                edit.key(),
-                edit.key()
-                    + " is the same property as "
-                    + twin
-                    + " in line "
-                    + document.line(twin)
-                    + ": keep one"));
-      } else {
+      } else if (!document.isInitial(edit.key())) {
         open.add(edit);
       }
     }
-    // First together, because a value may be valid only with another one.
-    if (open.size() > 1 && write(open) == null) {
-      return true;
-    }
-    boolean isComplete = true;
-    for (Edit edit : open) {
-      SettingRefusedException refusal = write(List.of(edit));
-      if (refusal != null) {
-        found.add(at(document, edit.key(), "the edit is refused: " + refusal.getMessage()));
-        isComplete &=
-            refusal.reason() != SettingRefusedException.Reason.TOO_MANY
-                && refusal.reason() != SettingRefusedException.Reason.NOT_RUNNING;
-      }
-    }
-    return isComplete;
+    EditWriter attempt = new EditWriter(document, this::write);
+    attempt.write(open);
+    found.addAll(attempt.problems());
+    return !attempt.mustRepeat();
   }
 
-  private @Nullable SettingRefusedException write(List<Edit> edits) {
+  private void write(List<Edit> edits) {
     Map<String, @Nullable String> changes = new LinkedHashMap<>();
     edits.forEach(edit -> changes.put(edit.key(), edit.value()));
-    try {
-      writer.accept(changes);
-    } catch (SettingRefusedException e) {
-      return e;
-    }
+    writer.accept(changes);
     taken.addAll(edits);
     log.info("Settings file {}: {} edited key(s) written to the cluster", path(), edits.size());
-    return null;
   }
 
   /** Puts the entries into the document, and returns whether that has changed it. */
@@ -216,8 +207,7 @@ public final class FileSync {
       } else if (old != null && refused.contains(old) && (now == null || old.winsAgainst(now))) {
         if (old.value() != null) {
           found.add(
-              at(
-                  document,
+              document.at(
                   key,
                   key + " is not signed by gossip.settings.authority: set it again, or remove it"));
         }
@@ -226,9 +216,5 @@ public final class FileSync {
       }
     }
     return hasChanged;
-  }
-
-  private static String at(SettingsDocument document, String key, String problem) {
-    return "line " + document.line(key) + ": " + problem;
   }
 }

@@ -19,7 +19,8 @@ record FileText(String text, String lineEnd) {
     CharBuffer out = CharBuffer.allocate(bytes.length);
     boolean failed = charset.newDecoder().decode(ByteBuffer.wrap(bytes), out, true).isError();
     String raw = out.flip().toString();
-    String text = raw.replaceFirst("^\uFEFF+", "").replaceAll("\r\n?", "\n");
+    String text =
+        StringUtils.trimLeadingCharacter(raw, '\uFEFF').replace("\r\n", "\n").replace('\r', '\n');
     if (failed) {
       throw new DamagedFileException(
           1 + StringUtils.countOccurrencesOf(text, "\n"),

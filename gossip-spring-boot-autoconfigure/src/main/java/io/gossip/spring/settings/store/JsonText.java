@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -33,6 +34,7 @@ final class JsonText {
               JsonReadFeature.ALLOW_JAVA_COMMENTS,
               JsonReadFeature.ALLOW_YAML_COMMENTS,
               JsonReadFeature.ALLOW_TRAILING_COMMA)
+          .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES) // no key repeats often
           .build();
   private static final Pattern COMMENT_OR_COMMA =
       Pattern.compile("(//[^\n]*|#[^\n]*|/\\*.*?\\*/)|,", Pattern.DOTALL);
@@ -109,6 +111,28 @@ final class JsonText {
     spans.computeIfPresent(name, (key, old) -> new Span(old.gap, old.name, ""));
   }
 
+  /** Returns whether this comment stands directly before a field, in the same line. */
+  boolean hasMark(String name, String comment) {
+    Span span = spans.get(name);
+    return span != null && StringUtils.trimTrailingCharacter(span.gap, ' ').endsWith(comment);
+  }
+
+  void addMark(String name, String comment) {
+    if (!hasMark(name, comment)) {
+      spans.computeIfPresent(
+          name, (key, old) -> new Span(old.gap + comment + " ", old.name, old.value));
+    }
+  }
+
+  void removeMark(String name, String comment) {
+    if (hasMark(name, comment)) {
+      spans.computeIfPresent(
+          name,
+          (key, old) ->
+              new Span(old.gap.substring(0, old.gap.lastIndexOf(comment)), old.name, old.value));
+    }
+  }
+
   @Override
   public String toString() {
     StringBuilder out = new StringBuilder(head);
@@ -132,6 +156,7 @@ final class JsonText {
     int end = offset(in) + 1;
     head = text.substring(0, end);
     while (in.nextToken() == JsonToken.PROPERTY_NAME) {
+      FileLimits.check(fields.size() + 1L, FileLimits.MAX_FIELDS, "keys", line(in));
       String name = in.currentName();
       int nameStart = offset(in);
       String gap = withoutComma(text.substring(end, nameStart));

@@ -1,6 +1,8 @@
 package io.gossip.spring.settings.store;
 
 import io.gossip.setting.Setting;
+import io.gossip.wire.TableEntry;
+import io.gossip.wire.Utf8;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,11 +32,22 @@ final class SettingsDocument {
    * @param value {@code null} if the key was removed
    * @param before the write that the file has for this key
    */
-  record Edit(String key, @Nullable String value, @Nullable Setting before) {}
+  record Edit(String key, @Nullable String value, @Nullable Setting before) {
+    /** Returns the bytes of key and value in UTF-8. */
+    int size() {
+      return Utf8.length(key) + (value == null ? 0 : Utf8.length(value));
+    }
+  }
 
   private static final int VERSION = 1;
   private static final String SETTINGS = "settings";
   private static final String WRITES = "writes";
+
+  /**
+   * Keeps a refused line an initial value when the file gets {@code writes}. It is a comment,
+   * because earlier versions report unknown fields.
+   */
+  private static final String INITIAL = "/* initial */";
 
   @SuppressWarnings("InlineFormatString") // a whole document
   private static final String EMPTY =
@@ -59,6 +72,7 @@ final class SettingsDocument {
   private final Map<ConfigurationPropertyName, List<String>> spellings = new HashMap<>();
   private final Set<String> unknownKeys = new HashSet<>();
   private final List<String> skipped = new ArrayList<>();
+  private final FileLimits limits = new FileLimits();
   private boolean isWritable = true;
 
   /** Reads a file, or begins one if there are no bytes. */
@@ -97,6 +111,7 @@ final class SettingsDocument {
     settingsText = section(SETTINGS);
     writesText =
         isLater || root.fields().containsKey(WRITES) ? section(WRITES) : new JsonText("{}", 1, 1);
+    FileLimits.checkNewLines(settingsText, writesText);
     Set<String> keys = new LinkedHashSet<>(settingsText.fields().keySet());
     keys.addAll(writesText.fields().keySet());
     for (String key : keys) {
@@ -131,12 +146,32 @@ final class SettingsDocument {
     return edits;
   }
 
+  /** Returns the edits that may only fill a key. */
+  List<Edit> initialLines() {
+    return edits().stream().filter(edit -> isInitial(edit.key())).toList();
+  }
+
+  boolean isInitial(String key) {
+    return !writes.containsKey(key)
+        && (!root.fields().containsKey(WRITES) || settingsText.hasMark(key, INITIAL));
+  }
+
+  /** Returns a name that is equal for all spellings of a key. */
+  static ConfigurationPropertyName property(String key) {
+    return ConfigurationPropertyName.adapt(key, '.');
+  }
+
   /** Returns the key of another line that means the same property. */
   @Nullable String otherSpelling(String key) {
-    return spellings.getOrDefault(ConfigurationPropertyName.adapt(key, '.'), List.of()).stream()
+    return spellings.getOrDefault(property(key), List.of()).stream()
         .filter(other -> !other.equals(key))
         .findFirst()
         .orElse(null);
+  }
+
+  /** Returns a problem with the line of its key. */
+  String at(String key, String problem) {
+    return "line " + line(key) + ": " + problem;
   }
 
   int line(String key) {
@@ -155,6 +190,7 @@ final class SettingsDocument {
     String value = write == null ? null : write.value();
     boolean isNewValue = !Objects.equals(value, values.get(key));
     boolean isNewWrite = !Objects.equals(write, writes.get(key));
+    settingsText.removeMark(key, INITIAL);
     if (value == null) {
       values.remove(key);
       settingsText.remove(key);
@@ -181,6 +217,7 @@ final class SettingsDocument {
   }
 
   byte[] toBytes() {
+    initialLines().forEach(line -> settingsText.addMark(line.key(), INITIAL));
     root.put("cluster", JsonText.quote(cluster));
     root.put(SETTINGS, settingsText.toString());
     root.put(WRITES, writesText.toString());
@@ -220,9 +257,7 @@ final class SettingsDocument {
     }
     if (value != null && value.type() != JsonToken.VALUE_NULL) {
       values.put(key, value.text());
-      spellings
-          .computeIfAbsent(ConfigurationPropertyName.adapt(key, '.'), name -> new ArrayList<>())
-          .add(key);
+      spellings.computeIfAbsent(property(key), name -> new ArrayList<>()).add(key);
     }
   }
 
@@ -238,13 +273,15 @@ final class SettingsDocument {
             positive(parts, "stamp"),
             parts.required("writer", "a string", JsonToken.VALUE_STRING).text(),
             parts.required("proof", "a string", JsonToken.VALUE_STRING).text());
-    if (!write.isIntact()) {
+    TableEntry entry = write.toEntry().orElse(null);
+    if (entry == null) {
       throw new DamagedFileException(
           field.line(),
           "the write of "
               + key
               + " does not match its proof: remove it from \"writes\", and edit only \"settings\"");
     }
+    limits.count(entry, field.line());
     return write;
   }
 

@@ -16,9 +16,6 @@ public final class SettingsFile {
 
   private static final String PROPERTY = "gossip.settings.file";
 
-  /** Above the largest table with every character escaped. */
-  private static final int MAX_BYTES = 8 << 20;
-
   final SharedFile file;
   final String cluster;
   private final List<Setting> writes;
@@ -35,16 +32,16 @@ public final class SettingsFile {
       throw new InvalidGossipPropertyException(
           PROPERTY, path, "needs the library tools.jackson.core:jackson-core");
     }
-    this.file = new SharedFile(SharedFile.parse(PROPERTY, path), MAX_BYTES);
+    this.file = new SharedFile(SharedFile.parse(PROPERTY, path), FileLimits.MAX_BYTES);
     this.cluster = cluster;
     try {
-      SettingsDocument document = new SettingsDocument(file.read(), cluster);
+      SettingsDocument document = new SettingsDocument(FileLimits.read(file), cluster);
       writes = List.copyOf(document.writes().values());
       document.edits().stream()
           .filter(edit -> document.otherSpelling(edit.key()) == null)
           .forEach(edit -> edits.put(edit.key(), edit.value()));
       if (!edits.isEmpty() && !canRecordEdits()) {
-        edits.clear();
+        edits.keySet().removeIf(key -> !document.isInitial(key));
       }
     } catch (IOException e) {
       InvalidGossipPropertyException invalid =
@@ -65,7 +62,8 @@ public final class SettingsFile {
   }
 
   /**
-   * Returns the changes by hand, unless the file cannot be written; {@code null} for a removed key.
+   * Returns the changes by hand; {@code null} for a removed key. Of a file that cannot be written,
+   * it returns only the initial values.
    */
   public Map<String, @Nullable String> edits() {
     return Collections.unmodifiableMap(edits);

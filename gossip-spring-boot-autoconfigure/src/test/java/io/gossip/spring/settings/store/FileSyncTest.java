@@ -181,6 +181,15 @@ class FileSyncTest {
     assertThat(Files.readString(path)).contains(LIMIT);
   }
 
+  @Test
+  void manyLinesWithoutRoomAreNotTriedOneByOne() throws IOException {
+    edit(LIMIT, LIMIT + ", " + FileLimitsTest.lines(1_500, 1));
+    Instance one = start();
+    assertThat(one.table.values()).hasSize(1_000);
+    assertThat(written).hasSizeLessThan(30);
+    assertThat(one.file.problems()).singleElement().asString().contains("delete some first");
+  }
+
   private void edit(String old, String text) throws IOException {
     Files.writeString(path, Files.readString(path).replace(old, text));
   }
