@@ -1,11 +1,14 @@
 package io.gossip.spring.revocation;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.StoredRevocations;
 import io.gossip.setting.Setting;
 import io.gossip.spring.service.RevocationText;
+import io.gossip.swim.Table;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -13,7 +16,10 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.zip.CRC32;
 
 /**
@@ -29,56 +35,53 @@ final class RevocationFormat {
 
   private static final String HEADER = "gossip-revocations ";
   private static final String DELETED = "!";
+  private static final String BYTE_ORDER_MARK = new String("\uFEFF".getBytes(UTF_8), ISO_8859_1);
+  private static final int MAX_SIGNED = Table.MOST_VALUES + Table.MOST_DELETIONS;
+  private static final int MAX_UNKNOWN = 10_000;
+  private static final int MAX_LINE_BYTES = 65_536;
+
+  /** The answer of a source has no limit of its own, but fewer of its lines fit into a file. */
+  private static final int MAX_LINES = 500_000;
 
   private RevocationFormat() {}
 
   static byte[] write(StoredRevocations stored) {
-    List<String> lines = new ArrayList<>(List.of(HEADER + VERSION));
-    for (Setting entry : stored.signed()) {
-      String value = entry.value() == null ? DELETED : URLEncoder.encode(entry.value(), UTF_8);
-      lines.add(
-          String.join(
-              " ",
-              "signed",
-              URLEncoder.encode(entry.key(), UTF_8),
-              value,
-              Long.toString(entry.stamp()),
-              URLEncoder.encode(entry.writer(), UTF_8),
-              entry.proof()));
-    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    CRC32 checksum = new CRC32();
+    Consumer<String> lines =
+        line -> {
+          byte[] bytes = (line + "\n").getBytes(UTF_8);
+          checksum.update(bytes);
+          out.writeBytes(bytes);
+        };
+    lines.accept(HEADER + VERSION);
+    stored.signed().forEach(entry -> lines.accept(line(entry)));
     if (stored.askedAt() != null) {
-      lines.add("asked " + stored.askedAt());
+      lines.accept("asked " + stored.askedAt());
     }
-    for (Revocation entry : stored.answer()) {
-      lines.add(
-          String.join(
-              " ",
-              "answer",
-              RevocationText.name(entry.kind()),
-              URLEncoder.encode(entry.subject(), UTF_8),
-              entry.until().toString()));
-    }
-    lines.add(lastLine(lines));
-    return (String.join("\n", lines) + "\n").getBytes(UTF_8);
+    stored.answer().forEach(entry -> lines.accept(line(entry)));
+    lines.accept(lastLine(checksum));
+    return out.toByteArray();
   }
 
+  /** Holds one line at a time, because a list of short lines is many times as large as the file. */
   static Content read(byte[] bytes) throws IOException {
-    List<String> lines =
-        new String(bytes, UTF_8).replaceFirst("^\uFEFF", "").strip().lines().toList();
-    if (lines.isEmpty() || !lines.get(0).matches(HEADER + "[1-9]\\d{0,8}")) {
+    String raw = new String(bytes, ISO_8859_1); // one byte for each, whatever the file contains
+    String text =
+        raw.substring(raw.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length() : 0).strip();
+    Iterator<String> lines = text.lines().iterator();
+    String first = lines.hasNext() ? lines.next() : "";
+    if (!first.matches(HEADER + "[1-9]\\d{0,8}")) {
       throw new IOException("line 1 must be '" + HEADER + VERSION + "'");
     }
-    int last = lines.size() - 1;
-    if (!lines.get(last).equals(lastLine(lines.subList(0, last)))) {
-      throw new IOException(
-          "it was cut off or edited: line " + lines.size() + " is not its checksum");
-    }
-    int version = Integer.parseInt(lines.get(0).substring(HEADER.length()));
+    int last = checkLines(text);
+    int version = Integer.parseInt(first.substring(HEADER.length()));
     List<Setting> signed = new ArrayList<>();
     List<Revocation> answer = new ArrayList<>();
     Instant askedAt = null;
-    for (int index = 1; index < last; index++) {
-      String[] words = lines.get(index).split(" ", -1);
+    int unknown = 0;
+    for (int number = 2; number < last; number++) {
+      String[] words = new String(lines.next().getBytes(ISO_8859_1), UTF_8).split(" ", -1);
       try {
         switch (words[0]) {
           case "signed" -> signed.add(setting(words));
@@ -88,8 +91,9 @@ final class RevocationFormat {
         }
       } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException e) {
         if (version == VERSION) {
-          throw new IOException("line " + (index + 1) + " is not valid", e);
+          throw new IOException("line " + number + " is not valid", e);
         }
+        checkLimit(++unknown, MAX_UNKNOWN, "lines of a later version");
       }
     }
     return new Content(version, new StoredRevocations(signed, answer, askedAt));
@@ -98,7 +102,58 @@ final class RevocationFormat {
   static String lastLine(List<String> before) {
     CRC32 checksum = new CRC32();
     before.forEach(line -> checksum.update((line + "\n").getBytes(UTF_8)));
+    return lastLine(checksum);
+  }
+
+  private static String lastLine(CRC32 checksum) {
     return "end " + HexFormat.of().toHexDigits((int) checksum.getValue());
+  }
+
+  /** Checks the limits and the checksum, and returns the number of lines. */
+  private static int checkLines(String text) throws IOException {
+    CRC32 checksum = new CRC32();
+    int count = 0;
+    int signed = 0;
+    for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
+      String line = lines.next();
+      checkLimit(++count, MAX_LINES, "lines");
+      checkLimit(line.length(), MAX_LINE_BYTES, "bytes in a line");
+      if (line.startsWith("signed ")) {
+        checkLimit(++signed, MAX_SIGNED, "signed entries");
+      }
+      if (!lines.hasNext() && !line.equals(lastLine(checksum))) {
+        throw new IOException("it was cut off or edited: line " + count + " is not its checksum");
+      }
+      checksum.update(line.getBytes(ISO_8859_1));
+      checksum.update('\n');
+    }
+    return count;
+  }
+
+  private static void checkLimit(int count, int limit, String what) throws IOException {
+    if (count > limit) {
+      throw new IOException(String.format(Locale.ROOT, "it has more than %,d %s", limit, what));
+    }
+  }
+
+  private static String line(Setting entry) {
+    return String.join(
+        " ",
+        "signed",
+        URLEncoder.encode(entry.key(), UTF_8),
+        entry.value() == null ? DELETED : URLEncoder.encode(entry.value(), UTF_8),
+        Long.toString(entry.stamp()),
+        URLEncoder.encode(entry.writer(), UTF_8),
+        entry.proof());
+  }
+
+  private static String line(Revocation entry) {
+    return String.join(
+        " ",
+        "answer",
+        RevocationText.name(entry.kind()),
+        URLEncoder.encode(entry.subject(), UTF_8),
+        entry.until().toString());
   }
 
   private static Setting setting(String[] words) {

@@ -6,17 +6,23 @@ import io.gossip.GossipNode;
 import io.gossip.Revocations;
 import io.gossip.crypto.Authority;
 import io.gossip.revocation.Revocation;
+import io.gossip.revocation.StoredRevocations;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyFactory;
 import java.security.PublicKey;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RevocationFileTest {
 
@@ -103,6 +109,42 @@ class RevocationFileTest {
 
     assertThat(file.save()).isTrue();
     assertThat(subjectsAfterStart("sample", false)).containsExactly("stock-1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 | x                | 2000000 | 500,000 lines
+          1 | signed a a 1 a a | 5001    | 5,000 signed entries
+          2 | x                | 10001   | 10,000 lines of a later version
+          """)
+  void fileBeyondALimitIsRefusedAndKept(int version, String line, int count, String limit)
+      throws Exception {
+    List<String> lines = new ArrayList<>(Collections.nCopies(count, line));
+    lines.add(0, "gossip-revocations " + version);
+    lines.add(RevocationFormat.lastLine(lines));
+    byte[] before = Files.readAllBytes(Files.write(path(), lines));
+    RevocationFile file = new RevocationFile(path(), revocations("sample"), true);
+
+    file.open();
+
+    assertThat(file.failures().problem()).contains("gossip.revocation.file", "more than " + limit);
+    assertThat(file.save()).isFalse();
+    assertThat(Files.readAllBytes(path())).isEqualTo(before);
+  }
+
+  @Test
+  void answerOfASourceOpensWholeThoughItIsLongerThanASignedList() throws Exception {
+    List<Revocation> answer =
+        IntStream.range(0, 12_000)
+            .mapToObj(index -> Revocation.member("ü" + index, Instant.MAX))
+            .toList();
+    Files.write(
+        path(), RevocationFormat.write(new StoredRevocations(List.of(), answer, Instant.EPOCH)));
+
+    assertThat(subjectsAfterStart("sample", true)).hasSameSizeAs(answer).contains("ü0");
   }
 
   private Path path() {
