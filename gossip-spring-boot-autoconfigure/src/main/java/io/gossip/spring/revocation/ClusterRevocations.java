@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The bean that reads and changes which members and certificates must not serve. Thread-safe. */
 public final class ClusterRevocations {
@@ -25,6 +27,8 @@ public final class ClusterRevocations {
 
   /** Members without the authority's key never confirm, and clients have time-outs. */
   private static final int CONFIRMATION_SECONDS = 2;
+
+  private static final Logger log = LoggerFactory.getLogger(ClusterRevocations.class);
 
   private final @Nullable RevocationMonitor monitor;
 
@@ -58,7 +62,18 @@ public final class ClusterRevocations {
    *     source, the end is in the past, or the list is full
    */
   public CompletionStage<Receipt> revoke(Revocation revocation) {
-    return write(list -> list.revoke(revocation));
+    CompletionStage<Receipt> receipt = write(list -> list.revoke(revocation));
+    // It is no refusal, or a member could prevent its revocation by claiming a wrong time.
+    clockWarning(revocation).ifPresent(log::warn);
+    return receipt;
+  }
+
+  /**
+   * Returns a text that names the clocks, if this member signs and knows that the revocation has
+   * already ended by the clock of another member.
+   */
+  public Optional<String> clockWarning(Revocation revocation) {
+    return Optional.ofNullable(monitor == null ? null : monitor.clocks().whyEnded(revocation));
   }
 
   /** Removes an entry from the signed list before its end; otherwise like {@link #revoke}. */

@@ -40,17 +40,14 @@ public final class GossipRevocationsEndpoint {
   }
 
   /**
-   * Revokes a member or a certificate.
+   * Revokes a member or a certificate. The status is 202 if the clock of a member is beyond the
+   * end.
    *
    * @param until an instant, or a duration from now with a unit
    */
   @WriteOperation
   public WebEndpointResponse<?> revoke(String kind, String subject, String until) {
-    return answer(
-        () ->
-            receipt(
-                revocations.revoke(
-                    new Revocation(RevocationText.kind(kind), subject, end(until)))));
+    return answer(() -> sign(new Revocation(RevocationText.kind(kind), subject, end(until))));
   }
 
   /** Makes all members ask their sources now, if the action is {@code refresh}. */
@@ -77,6 +74,19 @@ public final class GossipRevocationsEndpoint {
               ? receipt(revocations.lift(wanted, name))
               : error("the list has no entry for " + kind + " " + name, 404);
         });
+  }
+
+  private WebEndpointResponse<?> sign(Revocation revocation) {
+    CompletionStage<ClusterRevocations.Receipt> change = revocations.revoke(revocation);
+    String warning = revocations.clockWarning(revocation).orElse(null);
+    if (warning == null) {
+      return receipt(change);
+    }
+    ClusterRevocations.Receipt receipt = change.toCompletableFuture().join();
+    return new WebEndpointResponse<>(
+        Map.of(
+            "heldByOthers", receipt.heldByOthers(), "stored", receipt.stored(), "warning", warning),
+        202);
   }
 
   private static Instant end(String until) {

@@ -15,6 +15,7 @@ import io.gossip.spring.lifecycle.LookUpPreparation;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.service.RevocationObserver;
 import io.gossip.spring.service.RevocationText;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ public final class RevocationMonitor implements SmartLifecycle, LookUpPreparatio
   private final SourcePoller poller;
   private final OwnStanding standing;
   private final @Nullable RevocationFile file;
+  private final MemberClocks clocks = new MemberClocks(Clock.systemUTC(), System::nanoTime);
   private final Background background = new Background("gossip-revocation");
   private final Debouncer saving =
       new Debouncer("gossip-revocation-file", Duration.ZERO, Duration.ZERO, this::save);
@@ -183,6 +185,10 @@ public final class RevocationMonitor implements SmartLifecycle, LookUpPreparatio
     return poller;
   }
 
+  MemberClocks clocks() {
+    return clocks;
+  }
+
   long fileFailures() {
     return file == null ? 0 : file.failures().count();
   }
@@ -206,6 +212,9 @@ public final class RevocationMonitor implements SmartLifecycle, LookUpPreparatio
       checkFailures.succeeded();
     } catch (Exception e) { // also checked ones, of the application's listeners
       checkFailures.failed(e);
+    }
+    if (isWritable()) {
+      clocks.observe(node.id(), node.members().members());
     }
     poller.askIfDue();
     if (file != null && file.failures().problem() != null) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.GossipNode;
+import io.gossip.membership.Member;
+import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
 import io.gossip.revocation.Revocation;
@@ -28,6 +31,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mockito.Mockito;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -237,6 +241,45 @@ class RevocationSourceTest {
               revocations(context).refresh();
               assertThat(revocations(context).list().entries()).isEmpty();
             });
+  }
+
+  @Test
+  void signerWhoseClockIsBehindSignsAndNamesTheClocks() throws Exception {
+    keyHolder()
+        .withPropertyValues("gossip.cluster-name=clocks")
+        .run(
+            context -> {
+              var endpoint =
+                  new GossipRevocationsEndpoint(context.getBean(RevocationMonitor.class));
+              try (GossipNode other = startTwoHoursAhead(Cluster.port(context))) {
+                Cluster.awaitMembers(context, 2);
+
+                var answer = endpoint.revoke("member", other.id().value(), "1h");
+
+                assertThat(answer.getStatus()).isEqualTo(202);
+                assertThat(answer.getBody())
+                    .asString()
+                    .contains("no effect", "clock of b", "stored");
+                assertThat(revocations(context).list().entries()).hasSize(1);
+              }
+            });
+  }
+
+  /** A node starts with a generation above the one that it shows. */
+  private static GossipNode startTwoHoursAhead(int seed) {
+    GossipNode node =
+        Mockito.spy(
+            GossipNode.builder()
+                .id("b")
+                .cluster("clocks")
+                .seeds("127.0.0.1:" + seed)
+                .bindHost(InetAddress.getLoopbackAddress())
+                .bindPort(0)
+                .build());
+    Member self = MemberClocksTest.startedAt("b", Instant.now().plus(Duration.ofHours(2)));
+    Mockito.doReturn(new Membership(0, 0, self, List.of(self), List.of())).when(node).members();
+    node.start();
+    return node;
   }
 
   private List<Revocation> ask() throws IOException {
