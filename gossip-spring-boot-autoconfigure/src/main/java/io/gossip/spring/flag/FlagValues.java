@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,31 +41,36 @@ final class FlagValues {
     return value == null || value.isInfinite() ? null : value;
   }
 
-  /** Converts what Spring Boot binds as a map, where a list has the keys 0, 1, 2 and so on. */
+  /** Converts a text, or a list or a map of such values. */
   static Value toValue(Object bound) {
-    if (!(bound instanceof Map<?, ?> map)) {
-      return leaf(bound.toString());
+    if (bound instanceof List<?> list) {
+      return new Value(list.stream().map(FlagValues::toValue).toList());
     }
-    Map<String, Value> fields = new LinkedHashMap<>();
-    map.forEach((name, value) -> fields.put(name.toString(), toValue(value)));
-    List<String> indexes = IntStream.range(0, fields.size()).mapToObj(Integer::toString).toList();
-    return fields.keySet().containsAll(indexes)
-        ? new Value(indexes.stream().map(fields::get).toList())
-        : new Value(new ImmutableStructure(fields));
+    if (bound instanceof Map<?, ?> map) {
+      Map<String, Value> fields = new LinkedHashMap<>();
+      map.forEach((name, value) -> fields.put(name.toString(), toValue(value)));
+      return new Value(new ImmutableStructure(fields));
+    }
+    return leaf(bound.toString());
   }
 
-  /** A text such as {@code 007} stays a text, because the number would lose a part of it. */
+  /** {@code 007} and {@code 1.10} stay texts, because the number would lose a part of them. */
   private static Value leaf(String text) {
     return Stream.<@Nullable Object>of(
             toBoolean(text),
             toInteger(text),
             toLong(text),
             text.contains(".") ? toDouble(text) : null)
-        .filter(
-            typed -> typed instanceof Double || (typed != null && typed.toString().equals(text)))
+        .filter(typed -> typed != null && isWrittenAs(typed, text))
         .findFirst()
         .map(Value::objectToValue)
         .orElseGet(() -> new Value(text));
+  }
+
+  private static boolean isWrittenAs(Object typed, String text) {
+    return typed.toString().equals(text)
+        || (typed instanceof Double number
+            && BigDecimal.valueOf(number).stripTrailingZeros().toPlainString().equals(text));
   }
 
   private static <T> @Nullable T number(String text, Function<BigDecimal, T> exact) {

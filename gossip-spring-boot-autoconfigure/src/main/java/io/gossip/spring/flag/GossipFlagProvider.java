@@ -1,5 +1,7 @@
 package io.gossip.spring.flag;
 
+import static io.gossip.spring.flag.FlagProperty.PREFIX;
+
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.EvaluationContext;
 import dev.openfeature.sdk.EventProvider;
@@ -17,15 +19,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 
@@ -35,8 +33,6 @@ import org.springframework.core.env.Environment;
  * Thread-safe.
  */
 public final class GossipFlagProvider extends EventProvider {
-
-  private static final String PREFIX = "feature";
 
   private final Environment environment;
   private Map<String, String> reported;
@@ -88,16 +84,10 @@ public final class GossipFlagProvider extends EventProvider {
   @Override
   public ProviderEvaluation<Value> getObjectEvaluation(
       String key, Value fallback, @Nullable EvaluationContext context) {
-    String text = text(key);
-    Map<String, Object> fields =
-        text == null && hasFields(key)
-            ? Binder.get(environment)
-                .bind(name(key), Bindable.mapOf(String.class, Object.class))
-                .orElseGet(Map::of)
-            : Map.of();
-    return fields.isEmpty()
-        ? typed(key, text, fallback, any -> null, "a list or nested properties")
-        : constant(FlagValues.toValue(fields));
+    Object structure = property(key).structure();
+    return structure == null
+        ? typed(key, text(key), fallback, any -> null, "a list or nested properties")
+        : constant(FlagValues.toValue(structure));
   }
 
   /** Tells the handlers of OpenFeature which flags have changed since the last call, if any. */
@@ -145,19 +135,11 @@ public final class GossipFlagProvider extends EventProvider {
   }
 
   private @Nullable String text(String key) {
-    return environment.getProperty(PREFIX + '.' + key);
+    return property(key).text();
   }
 
-  private static ConfigurationPropertyName name(String key) {
-    return ConfigurationPropertyName.adapt(PREFIX + '.' + key, '.');
-  }
-
-  private boolean hasFields(String key) {
-    ConfigurationPropertyName name = name(key);
-    return name.getNumberOfElements() > 1
-        && StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
-            .anyMatch(
-                source -> source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
+  private FlagProperty property(String key) {
+    return new FlagProperty(environment, key);
   }
 
   private <T> ProviderEvaluation<T> typed(
@@ -167,7 +149,7 @@ public final class GossipFlagProvider extends EventProvider {
       Function<String, @Nullable T> read,
       String type) {
     if (text == null) {
-      return hasFields(key)
+      return property(key).hasFields()
           ? error(key, fallback, ErrorCode.TYPE_MISMATCH, "must be " + type + ", but is an object")
           : error(key, fallback, ErrorCode.FLAG_NOT_FOUND, "is not set");
     }
@@ -178,7 +160,7 @@ public final class GossipFlagProvider extends EventProvider {
         : constant(value);
   }
 
-  private static ProviderEvaluation<Boolean> split(
+  private ProviderEvaluation<Boolean> split(
       String key, String text, Boolean fallback, @Nullable String targetingKey) {
     Percentage share = Percentage.parse(text);
     if (share == null) {
@@ -198,7 +180,7 @@ public final class GossipFlagProvider extends EventProvider {
           ErrorCode.TARGETING_KEY_MISSING,
           "is " + text + ": pass a context with a targeting key, such as the id of the user");
     }
-    return result(share.includes(key, targetingKey), Reason.SPLIT);
+    return result(share.includes(property(key).storedKey(), targetingKey), Reason.SPLIT);
   }
 
   private static <T> ProviderEvaluation<T> constant(T value) {
@@ -206,12 +188,19 @@ public final class GossipFlagProvider extends EventProvider {
   }
 
   private static <T> ProviderEvaluation<T> result(T value, Reason reason) {
-    String variant = value instanceof Boolean isOn ? (isOn ? "on" : "off") : null;
     return ProviderEvaluation.<T>builder()
         .value(value)
-        .variant(variant)
+        .variant(variant(value))
         .reason(reason.name())
         .build();
+  }
+
+  /** A property has no names for its values, so a single value is its own name. */
+  private static @Nullable String variant(Object value) {
+    if (value instanceof Boolean isOn) {
+      return isOn ? "on" : "off";
+    }
+    return value instanceof Value ? null : value.toString();
   }
 
   private static <T> ProviderEvaluation<T> error(

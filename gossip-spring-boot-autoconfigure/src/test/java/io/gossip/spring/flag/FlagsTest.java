@@ -48,7 +48,8 @@ class FlagsTest {
               "feature.box.zip=007",
               "feature.box.open=true",
               "feature.box.sizes[0]=1",
-              "feature.box.sizes[1]=2.50");
+              "feature.box.sizes[1]=2.5",
+              "feature.box.sizes[2]=2.50");
 
   @Test
   void readsEachType() {
@@ -62,8 +63,8 @@ class FlagsTest {
           assertThat(flags.getLongValue("large", 0L)).isEqualTo(9007199254740993L);
           assertThat(flags.getDoubleValue("rate", 0.0)).isEqualTo(0.5);
           assertThat(flags.getObjectValue("box", new Value()).asStructure().asObjectMap())
-              .isEqualTo(Map.of("zip", "007", "open", true, "sizes", List.of(1, 2.5)));
-          assertThat(flags.getObjectValue("box.sizes", new Value()).asList()).hasSize(2);
+              .isEqualTo(Map.of("zip", "007", "open", true, "sizes", List.of(1, 2.5, "2.50")));
+          assertThat(flags.getObjectValue("box.sizes", new Value()).asList()).hasSize(3);
         });
   }
 

@@ -1,0 +1,153 @@
+package io.gossip.spring.flag;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * The properties at and below a name, combined by the rules of Spring Boot's Binder: a map takes
+ * its entries from all sources, and a list comes from one. The Binder itself needs the type of a
+ * bean to tell the two apart; here the names of all sources show it.
+ */
+final class PropertyTree {
+
+  /** YAML's own empty map yields no property, so it is written as a text. */
+  private static final String EMPTY_MAP = "{}";
+
+  private record Part(ConfigurationPropertySource source, ConfigurationPropertyName name) {}
+
+  private final Environment environment;
+  private final ConfigurationPropertyName name;
+
+  /** In the order of their sources. */
+  private final List<Part> parts;
+
+  private PropertyTree(Environment environment, ConfigurationPropertyName name, List<Part> parts) {
+    this.environment = environment;
+    this.name = name;
+    this.parts = parts;
+  }
+
+  static PropertyTree of(Environment environment, ConfigurationPropertyName name) {
+    List<Part> parts = new ArrayList<>();
+    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+      if (source.getConfigurationProperty(name) != null) {
+        parts.add(new Part(source, name));
+      }
+      if (source instanceof IterableConfigurationPropertySource names) {
+        names.stream()
+            .filter(name::isAncestorOf)
+            .forEach(each -> parts.add(new Part(source, each)));
+      }
+    }
+    return new PropertyTree(environment, name, parts);
+  }
+
+  /** Returns a list or a map of texts, lists and maps; {@code null} if the value is neither. */
+  @Nullable Object structure() {
+    Object value = value();
+    if (value instanceof String text) {
+      return texts().stream().anyMatch(each -> each.isEmpty() || each.contains(","))
+          ? split(text)
+          : null;
+    }
+    return value;
+  }
+
+  private @Nullable Object value() {
+    if (parts.isEmpty()) {
+      return null;
+    }
+    Part first = parts.get(0);
+    Map<String, PropertyTree> children = children();
+    boolean isList = areIndexes(children.keySet());
+    List<String> texts = texts();
+    if (!texts.isEmpty() && !isBelow(first)) {
+      String text = environment.resolvePlaceholders(texts.get(0));
+      if (isList) {
+        return split(text);
+      }
+      return text.equals(EMPTY_MAP) ? map(children) : text;
+    }
+    if (!isList) {
+      return children.isEmpty() ? null : map(children);
+    }
+    List<Part> ofFirst = parts.stream().filter(part -> part.source.equals(first.source)).toList();
+    Map<String, PropertyTree> elements = new PropertyTree(environment, name, ofFirst).children();
+    // The Binder refuses a list with a gap. A flag cannot refuse, and keeps the other elements.
+    Map<String, Object> byIndex = map(areIndexes(elements.keySet()) ? elements : children);
+    return indexes(byIndex.size()).stream().filter(byIndex::containsKey).map(byIndex::get).toList();
+  }
+
+  /** Returns the values that the sources have for the name itself. */
+  private List<String> texts() {
+    List<String> texts = new ArrayList<>();
+    for (Part part : parts) {
+      ConfigurationProperty property =
+          isBelow(part) ? null : part.source.getConfigurationProperty(name);
+      if (property != null) {
+        texts.add(property.getValue().toString());
+      }
+    }
+    return texts;
+  }
+
+  /** Each spelling of a child is a key, and all of them see the same parts. */
+  private Map<String, PropertyTree> children() {
+    Map<ConfigurationPropertyName, List<Part>> byChild = new LinkedHashMap<>();
+    Map<String, PropertyTree> children = new LinkedHashMap<>();
+    for (Part part : parts) {
+      if (isBelow(part)) {
+        ConfigurationPropertyName child = part.name.chop(name.getNumberOfElements() + 1);
+        List<Part> below = byChild.computeIfAbsent(child, any -> new ArrayList<>());
+        below.add(part);
+        children.putIfAbsent(
+            child.getLastElement(Form.ORIGINAL), new PropertyTree(environment, child, below));
+      }
+    }
+    return children;
+  }
+
+  private boolean isBelow(Part part) {
+    return part.name.getNumberOfElements() > name.getNumberOfElements();
+  }
+
+  private static Map<String, Object> map(Map<String, PropertyTree> children) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    children.forEach(
+        (key, child) -> {
+          Object value = child.value();
+          if (value != null) { // it may have been deleted while it was read
+            values.put(key, value);
+          }
+        });
+    return values;
+  }
+
+  private static List<String> split(String text) {
+    return Arrays.stream(StringUtils.commaDelimitedListToStringArray(text))
+        .map(String::trim)
+        .toList();
+  }
+
+  private static boolean areIndexes(Set<String> keys) {
+    return !keys.isEmpty() && keys.containsAll(indexes(keys.size()));
+  }
+
+  private static List<String> indexes(int count) {
+    return IntStream.range(0, count).mapToObj(Integer::toString).toList();
+  }
+}
