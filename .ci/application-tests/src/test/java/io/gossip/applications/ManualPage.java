@@ -32,6 +32,12 @@ record ManualPage(String path, String text) {
     return blocks;
   }
 
+  /** Returns the page from this heading on. */
+  ManualPage from(String heading) {
+    assertThat(text.lines()).as("headings of the page %s", path).contains(heading);
+    return new ManualPage(path, text.substring(text.indexOf(heading)));
+  }
+
   String firstExample(String language) {
     return examples(language).get(0);
   }

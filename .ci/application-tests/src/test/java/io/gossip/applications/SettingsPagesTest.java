@@ -1,0 +1,136 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the first examples of the pages on settings, flags and revocation as they are written. */
+@Tag("slow")
+@Tag("once")
+class SettingsPagesTest {
+
+  private static final ManualPage SETTINGS = ManualPage.read("docs/SETTINGS.md");
+  private static final ManualPage FLAGS = ManualPage.read("docs/FLAGS.md");
+  private static final ManualPage REVOCATION = ManualPage.read("docs/REVOCATION.md");
+  private static final ManualPage SECURITY = SETTINGS.from("## Beside Spring Security");
+
+  private static final Pom POM =
+      Pom.of(Pom.STARTER, Pom.boot("webmvc"), Pom.boot("actuator"), "dev.openfeature:sdk:1.22.0");
+
+  private static final String SECURITY_IMPORTS =
+      """
+      import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
+      import org.springframework.security.config.Customizer;
+      import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+      import org.springframework.security.web.SecurityFilterChain;
+      import org.springframework.security.web.util.matcher.RequestMatcher;
+      """;
+
+  @TempDir private Path keys;
+
+  @BeforeAll
+  static void needTools() {
+    for (String tool : List.of("sh", "curl", "openssl")) {
+      assumeTrue(
+          Stream.of(System.getenv("PATH").split(File.pathSeparator))
+              .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool))),
+          tool + " is not installed");
+    }
+  }
+
+  /** The tests start every application on loopback, which would hide that an example does not. */
+  @Test
+  void examplesSayWhereTheNodeListens() {
+    assertThat(List.of(SETTINGS.firstExample("yaml"), FLAGS.firstExample("yaml")))
+        .allMatch(
+            yaml ->
+                yaml.lines().anyMatch(line -> line.startsWith("gossip.bind.host: " + Ports.HOST)));
+  }
+
+  @Test
+  void examplesChangeASettingReleaseAFlagAndRevokeAMember() throws IOException {
+    try (ApplicationProcess shop = application(POM, "", "", "").start("shop")) {
+      assertExamplesWork(shop, "");
+    }
+  }
+
+  @Test
+  void examplesWorkBesideSpringSecurityOnlyWithThePassword() throws IOException {
+    Application secured =
+        application(
+            POM.with(Pom.boot("security")),
+            SECURITY_IMPORTS,
+            SECURITY.firstExample("java"),
+            SECURITY.firstExample("properties"));
+    try (ApplicationProcess shop =
+        secured.start("shop", "--spring.security.user.password=secret")) {
+      assertExamplesWork(shop, "-u operator:secret");
+
+      String write = SECURITY.firstExample("sh");
+      assertThat(curl(shop, "", "PASSWORD=secret\n" + write)).contains("\"stored\":true", "<200>");
+      assertThat(curl(shop, "", "PASSWORD=wrong\n" + write)).endsWith("<401>");
+      assertThat(curl(shop, "", REVOCATION.examples("sh").get(1))).matches("(?s)([^<]*<401>){3}");
+    }
+  }
+
+  private static void assertExamplesWork(ApplicationProcess shop, String login) {
+    assertThat(shop.awaitLine("Limit: ")).isEqualTo("Limit: 5, then null");
+    assertThat(shop.awaitLine("Checkout: ")).isEqualTo("Checkout: false, then true");
+    shop.awaitLine("Changed settings: [shop.limit]");
+    shop.awaitLine("Changed flags: [new-checkout]");
+    assertThat(curl(shop, login, REVOCATION.examples("sh").get(1)))
+        .containsSubsequence(
+            "\"stored\":true", "<200>", "\"stock-1\"", "<200>", "\"stored\":true", "<200>");
+  }
+
+  /**
+   * Returns one application with the examples of all three pages, because a start takes seconds.
+   */
+  private Application application(Pom pom, String imports, String beans, String properties)
+      throws IOException {
+    Path sources = Build.newFolder("sources");
+    Files.writeString(
+        Files.createDirectory(sources.resolve("page")).resolve("Shop.java"),
+        Files.readString(Build.MODULE.resolve("src/test/resources/page-application.txt"))
+            .formatted(
+                imports, SETTINGS.firstExample("java") + FLAGS.firstExample("java") + beans));
+    Application application = Application.compile("page.Shop", sources, pom.classPath());
+    Files.writeString(
+        application.classes().resolve("application.yml"),
+        FLAGS.firstExample("yaml") + "---\n" + SETTINGS.firstExample("yaml"));
+    shell("cd '" + keys + "'\n" + REVOCATION.firstExample("sh"));
+    String signer = String.join("", REVOCATION.examples("properties").subList(0, 2));
+    Files.writeString(
+        application.classes().resolve("application.properties"),
+        signer.replace("=file:", "=file:" + keys + "/") + properties);
+    return application;
+  }
+
+  /** Runs commands against this application, and returns each answer with its status behind it. */
+  private static String curl(ApplicationProcess shop, String options, String commands) {
+    assertThat(commands).contains("localhost:8080");
+    return shell(
+        "curl() { command curl -sS --noproxy '*' -w '<%{http_code}>' "
+            + options
+            + " \"$@\"; }\n"
+            + commands.replace("localhost:8080", shop.url("")));
+  }
+
+  private static String shell(String script) {
+    try (ApplicationProcess shell =
+        ApplicationProcess.start("sh", Ports.free(), List.of("sh", "-ec", script))) {
+      assertThat(shell.awaitExit()).as(shell::output).isZero();
+      return shell.output();
+    }
+  }
+}
