@@ -18,6 +18,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -59,6 +60,19 @@ final class ConfiguredValues {
 
   boolean has(ConfigurationPropertyName name) {
     return byName.containsKey(name);
+  }
+
+  /** Returns the key of a flag as a file spells it, and any other key as it is. */
+  String flagAsConfigured(String key) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    ConfigurationProperty configured = byName.get(name);
+    String spelled = spellings.getOrDefault(name, key);
+    boolean isWrittenSo =
+        configured != null
+            && configured.getSource() != null
+            && configured.getSource().getUnderlyingSource() instanceof MapPropertySource file
+            && file.getSource().containsKey(spelled);
+    return isFlag(name) && isWrittenSo ? spelled : key;
   }
 
   /** Returns the reasons by key, if these values were all the settings. */

@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param file File that keeps the settings while all members are stopped.
  * @param authority Name of the SSL bundle whose Ed25519 keys sign settings. Only members with a
  *     private key can write.
- * @param startupTimeout Longest time that the start waits for the settings of the cluster.
+ * @param startupTimeout Time that the start waits for a member to send its settings.
  * @param refreshScope Whether beans in the refresh scope are built again after a change.
  * @param waveInterval Time between two waves in which the refresh scope follows a change. Each wave
  *     has a tenth of the instances of a service.

@@ -44,6 +44,21 @@ final class LastGoodValues {
   }
 
   /**
+   * Writes the record for members without the private key, unless the previous value was refused
+   * too.
+   */
+  void keepForOthers(Settings table, Setting previous) {
+    Setting kept = held.get(recordOf(previous.key()));
+    String value =
+        kept != null && kept.value() != null && kept.stamp() >= previous.stamp()
+            ? kept.value()
+            : previous.value();
+    if (value != null) {
+      write(table, previous.key(), value);
+    }
+  }
+
+  /**
    * Writes the record for a refused write, unless another member has done so, or this one may not.
    */
   void keep(Settings table, Setting refused, @Nullable String value) {
@@ -55,12 +70,16 @@ final class LastGoodValues {
                 || (kept.value() != null && kept.stamp() >= refused.stamp())))) {
       return;
     }
+    write(table, refused.key(), value);
+  }
+
+  private static void write(Settings table, String key, String value) {
     try {
-      table.set(recordOf(refused.key()), value);
+      table.set(recordOf(key), value);
     } catch (SettingRefusedException e) {
       log.warn(
           "The last good value of {} will not survive a restart ({}): set a valid one",
-          refused.key(),
+          key,
           e.getMessage());
     }
   }

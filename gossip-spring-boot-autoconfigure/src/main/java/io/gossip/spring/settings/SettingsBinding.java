@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,8 +61,15 @@ final class SettingsBinding {
   /** Returns the values of the allowed keys. Of two spellings, the newer one counts. */
   Map<String, String> allowed(List<Setting> entries) {
     Map<ConfigurationPropertyName, Setting> newest = new HashMap<>();
+    Set<ConfigurationPropertyName> deleted =
+        entries.stream()
+            .filter(entry -> entry.value() == null)
+            .map(entry -> SettingKeys.parse(entry.key()))
+            .collect(Collectors.toSet());
     for (Setting entry : entries) {
-      if (entry.value() != null && isAllowed(entry.key())) {
+      if (entry.value() != null
+          && isAllowed(entry.key())
+          && !(Settings.isFill(entry) && deleted.contains(SettingKeys.parse(entry.key())))) {
         newest.merge(SettingKeys.parse(entry.key()), entry, (a, b) -> a.winsAgainst(b) ? a : b);
       }
     }
@@ -70,6 +78,15 @@ final class SettingsBinding {
         .values()
         .forEach(entry -> values.put(entry.key(), Objects.requireNonNull(entry.value())));
     return values;
+  }
+
+  /** Returns the spelling for new keys. That of a flag decides which users a percentage chooses. */
+  UnaryOperator<String> spelling() {
+    return contexts.stream()
+        .findFirst()
+        .<UnaryOperator<String>>map(
+            first -> new ConfiguredValues(first.context.getEnvironment(), keys)::flagAsConfigured)
+        .orElse(UnaryOperator.identity());
   }
 
   boolean isAllowed(String key) {
@@ -105,7 +122,7 @@ final class SettingsBinding {
           () -> {
             refused.putAll(
                 new ConfiguredValues(each.context.getEnvironment(), keys)
-                    .refusals(accepted, this::lastGoodOf));
+                    .refusals(accepted, hasFollowedCluster ? this::lastGoodOf : lastGood::find));
             accepted.keySet().removeAll(refused.keySet());
             refused.putAll(each.trial.refusals(accepted));
             accepted.keySet().removeAll(refused.keySet());

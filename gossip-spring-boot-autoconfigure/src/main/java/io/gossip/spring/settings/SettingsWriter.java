@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -79,6 +80,7 @@ final class SettingsWriter {
             .filter(binding::isAllowed)
             .collect(Collectors.groupingBy(SettingKeys::parse));
     Map<String, @Nullable String> spelled = new LinkedHashMap<>();
+    UnaryOperator<String> forNewKey = binding.spelling();
     changes.forEach(
         (key, value) -> {
           String reason = binding.keys.whyRefused(key, "");
@@ -86,7 +88,7 @@ final class SettingsWriter {
             throw new SettingRefusedException(Reason.NOT_ALLOWED, reason);
           }
           List<String> spellings =
-              held.computeIfAbsent(SettingKeys.parse(key), name -> List.of(key));
+              held.computeIfAbsent(SettingKeys.parse(key), name -> List.of(forNewKey.apply(key)));
           String confusion =
               spellings.contains(key) ? null : Spellings.whyConfused(key, spellings.get(0));
           if (confusion != null) {

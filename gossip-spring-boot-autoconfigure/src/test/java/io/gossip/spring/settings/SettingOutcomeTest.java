@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.Settings;
+import io.gossip.setting.Setting;
 import io.gossip.spring.Cluster;
 import java.time.Duration;
 import java.util.HashMap;
@@ -158,5 +160,39 @@ class SettingOutcomeTest {
   void lastHolderNamesTheKeysThatEndWithIt(CapturedOutput output) {
     member("shop").run(context -> settings(context).set("shop.limit", "5"));
     assertThat(output).contains("they end with this node: [shop.limit]");
+  }
+
+  @Test
+  void flagIsStoredAsConfiguredSoThatAPercentageKeepsItsUsers() {
+    local()
+        .withInitializer(configured(Map.of("feature.new-checkout", "25%")))
+        .run(
+            context -> {
+              settings(context).set("feature.newCheckout", "50%");
+              assertThat(settings(context).values()).containsOnlyKeys("feature.new-checkout");
+            });
+  }
+
+  @Test
+  void initialValueYieldsToADeletionInAnotherSpelling() {
+    member("shop")
+        .run(
+            context -> {
+              Cluster.node(context).settings().fill(Map.of("shop.maxItems", "1"));
+              Cluster.node(context).settings().remove("shop.max-items");
+              settings(context).set("shop.other", "1");
+              assertThat(settings(context).values()).containsOnlyKeys("shop.other");
+            });
+  }
+
+  @Test
+  void writerKeepsTheLastGoodValueForOthersAcrossTwoWrongOnes() {
+    Settings table = new LocalSettings();
+    LastGoodValues values = new LastGoodValues();
+    for (String previous : List.of("500", "6OO")) {
+      values.keepForOthers(table, new Setting("shop.limit", previous, 1, "admin", ""));
+      values.read(table.entries());
+    }
+    assertThat(values.find("shop.limit")).isEqualTo("500");
   }
 }
