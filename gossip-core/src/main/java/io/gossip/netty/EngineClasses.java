@@ -27,7 +27,7 @@ final class EngineClasses {
       swim.table.TableRepair swim.transmit.BandwidthShares swim.transmit.RepliesToDeparted
       wire.EvidenceCode wire.MalformedPacketException wire.MessageReader wire.MessageRules
       wire.MessageType wire.MessageWriter wire.Notice wire.NumberList wire.Payload wire.Proof
-      wire.Protocol wire.RangeStatus wire.RefusalReason wire.TableName
+      wire.Protocol wire.RangeStatus wire.RefusalReason wire.TableName wire.EntryUse
       """;
 
   /** The names below {@code io.gossip}. */

@@ -346,6 +346,9 @@ public final class Swim {
     components.reporter.updatePhase(now);
     components.messaging.settle(now);
     components.tables.settle(now);
+    if (components.tables.hasEntries()) {
+      components.seeds.expectRestart(now);
+    }
     components.pendingEvents.flush(output);
   }
 

@@ -37,6 +37,9 @@ public final class SeedList {
    */
   private static final long LED_HERE_NANOS = 4_000_000_000L;
 
+  private static final long RESTART_PAUSE_NANOS = 500_000_000L;
+  private static final long LONGEST_RESTART_NANOS = 300_000_000_000L;
+
   private final SwimConfig config;
   private final LocalMember self;
   private final MembershipList list;
@@ -49,6 +52,8 @@ public final class SeedList {
   private final List<SeedContact> contacts;
 
   private long nextTick = Peer.NEVER;
+  private long restartCheckAt = Long.MIN_VALUE;
+  private long restartExpectedUntil = Long.MIN_VALUE;
 
   public SeedList(
       EngineContext context,
@@ -76,6 +81,32 @@ public final class SeedList {
       contact.pause = config.joinRetryInitial().toNanos();
     }
     lookUpDue(now, true);
+  }
+
+  /**
+   * Asks the seeds twice a second for some minutes after the last of them has gone. A restarted
+   * seed has nobody to ask, and its application waits only briefly for the tables. It has to be
+   * called after every input while this node holds entries.
+   */
+  public void expectRestart(long now) {
+    if (now < restartCheckAt || self.isLeaving() || self.isInConflict()) {
+      return;
+    }
+    restartCheckAt = now + RESTART_PAUSE_NANOS;
+    if (contacts.stream().anyMatch(contact -> contact.memberIn(list) != null)) {
+      restartExpectedUntil = now + LONGEST_RESTART_NANOS;
+    } else if (now < restartExpectedUntil) {
+      timers.whileStaying(restartCheckAt, then -> askAll());
+    }
+  }
+
+  private void askAll() {
+    if (isChosenToAsk()) {
+      for (SeedContact contact : contacts) {
+        contact.asksAll = true;
+        output.resolve(contact.seed);
+      }
+    }
   }
 
   /** Asks the seeds that are due, if {@code due} is the time of the timer that was set last. */

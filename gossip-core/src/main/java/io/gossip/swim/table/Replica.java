@@ -147,6 +147,10 @@ final class Replica implements TableInput {
     firstFetch.proceed(now, phase);
   }
 
+  boolean hasEntries() {
+    return table.root() != 0;
+  }
+
   boolean isNeeded(long now) {
     return publisher.isNeeded() || pages.isNeeded(now);
   }

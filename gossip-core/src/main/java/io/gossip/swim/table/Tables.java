@@ -149,4 +149,14 @@ public final class Tables {
   public boolean isNeeded(long now) {
     return replicas.values().stream().anyMatch(replica -> replica.isNeeded(now));
   }
+
+  /** Returns whether any table has an entry. */
+  public boolean hasEntries() {
+    for (Replica replica : replicas.values()) {
+      if (replica.hasEntries()) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

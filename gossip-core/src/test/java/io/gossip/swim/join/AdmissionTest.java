@@ -145,7 +145,7 @@ class AdmissionTest {
     List<Message> answer = written(harness);
     assertThat(answer).hasSize(1);
     assertThat(((JoinRefused) answer.get(0)).reason()).isEqualTo(RefusalReason.VERSION);
-    assertThat(((JoinRefused) answer.get(0)).detail()).contains("3 to 4");
+    assertThat(((JoinRefused) answer.get(0)).detail()).contains("4 to 5");
     assertThat(joiner.status()).isNull();
   }
 

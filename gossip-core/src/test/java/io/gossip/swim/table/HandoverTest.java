@@ -62,6 +62,22 @@ class HandoverTest {
     sim.runUntil("answered", first::isAnsweredByMember, ofSeconds(1));
   }
 
+  @Test
+  void theOnlySeedHasTheSettingsWithinASecondOfItsRestart() {
+    Seeds.each(
+        10,
+        seed -> {
+          Simulation sim = new Simulation(seed).seeds(1).nodes(3).run(ofSeconds(5));
+          sim.node(0).settings().write("payments", "off");
+          sim.run(ofSeconds(2)).stop(sim.node(0));
+          sim.run(ofSeconds(3 + sim.random().nextInt(120)));
+          SimTable restarted = sim.restart(sim.node(0)).settings();
+          restarted.fetch();
+          sim.runUntil("answered", restarted::isAnsweredByMember, ofSeconds(1));
+          assertThat(restarted.values()).containsOnlyKeys("payments");
+        });
+  }
+
   private static Simulation withFullTable() {
     Simulation sim = Clusters.grown(1, 1);
     for (int i = 0; i < 1_000; i++) {
