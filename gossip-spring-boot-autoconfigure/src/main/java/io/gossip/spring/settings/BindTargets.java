@@ -56,6 +56,16 @@ final class BindTargets {
               .allMatch(each -> each.getParameterCount() > 0);
     }
 
+    /** Returns whether the setters of a copy could change what the application reads. */
+    boolean hasStaticState() {
+      return Arrays.stream(type.getDeclaredFields())
+          .anyMatch(
+              field ->
+                  Modifier.isStatic(field.getModifiers())
+                      && ClassUtils.hasAtLeastOneMethodWithName(
+                          type, "set" + StringUtils.capitalize(field.getName())));
+    }
+
     boolean binds(ConfigurationPropertyName property) {
       return prefix.isAncestorOf(property);
     }

@@ -23,6 +23,7 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * One application context whose beans follow the settings. A failure of a bean or listener is
@@ -38,6 +39,7 @@ final class BoundContext {
   final ConfigurableApplicationContext context;
   final TrialBinding trial;
   final PropertiesBeans beans;
+  final SingletonSupplier<Set<ConfigurationPropertyName>> inConditions;
   volatile @Nullable RefreshedBeans refreshed;
 
   private final SettingsBinding binding;
@@ -54,6 +56,7 @@ final class BoundContext {
     this.trial = new TrialBinding(context);
     this.beans = new PropertiesBeans(context, trial);
     this.binding = binding;
+    this.inConditions = SingletonSupplier.of(() -> PropertyConditions.of(context.getBeanFactory()));
     this.hasCloud =
         ClassUtils.isPresent(
             "org.springframework.cloud.context.environment.EnvironmentChangeEvent",
@@ -69,7 +72,7 @@ final class BoundContext {
     if (hasCloud
         && context.getBeanFactory().getRegisteredScope(RefreshedBeans.SCOPE)
             instanceof RefreshScope scope) {
-      refreshed = new RefreshedBeans(this, scope, binding::refuse);
+      refreshed = new RefreshedBeans(this, scope, binding);
     }
   }
 
@@ -115,6 +118,9 @@ final class BoundContext {
   boolean settle() {
     Set<String> changed = differences(settled, bound);
     settled = bound;
+    if (!changed.isEmpty()) {
+      beans.unstartedPools().forEach(pool -> atLateCreation.put(pool, settled));
+    }
     if (!changed.isEmpty()) {
       log.info(
           "Settings have changed: {}",

@@ -58,8 +58,12 @@ final class ConfiguredValues {
     return HAS_FLAGS && FLAGS.isAncestorOf(name);
   }
 
-  boolean has(ConfigurationPropertyName name) {
-    return byName.containsKey(name);
+  /** Returns the value as it is without settings. */
+  @Nullable String valueOf(ConfigurationPropertyName name) {
+    ConfigurationProperty configured = byName.get(name);
+    return configured == null
+        ? null
+        : environment.resolvePlaceholders(configured.getValue().toString());
   }
 
   /** Returns the key of a flag as a file spells it, and any other key as it is. */
@@ -96,11 +100,8 @@ final class ConfiguredValues {
   }
 
   private @Nullable String whyWrongKind(String key, String value, @Nullable String lastGood) {
-    ConfigurationProperty configured = byName.get(SettingKeys.parse(key));
-    String model =
-        configured == null
-            ? lastGood
-            : environment.resolvePlaceholders(configured.getValue().toString());
+    String configured = valueOf(SettingKeys.parse(key));
+    String model = configured == null ? lastGood : configured;
     FlagKind kind = model == null ? FlagKind.TEXT : FlagKind.of(model);
     return kind.accepts(value)
         ? null

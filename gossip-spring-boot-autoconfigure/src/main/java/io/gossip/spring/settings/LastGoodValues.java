@@ -3,8 +3,10 @@ package io.gossip.spring.settings;
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,6 +21,7 @@ final class LastGoodValues {
   private static final Logger log = LoggerFactory.getLogger(LastGoodValues.class);
 
   private volatile Map<String, Setting> held = Map.of();
+  private final Map<String, Setting> handled = new ConcurrentHashMap<>();
 
   static boolean isRecord(String key) {
     return key.startsWith(PREFIX);
@@ -35,7 +38,25 @@ final class LastGoodValues {
         entries.stream()
             .filter(entry -> isRecord(entry.key()))
             .collect(Collectors.toMap(Setting::key, entry -> entry, (one, other) -> other));
+    handled.values().retainAll(entries);
     return !held.equals(before);
+  }
+
+  /**
+   * Returns stored writes with the last good values in place of refused ones, which could fail a
+   * start.
+   */
+  List<Setting> withoutRefused(List<Setting> writes) {
+    return writes.stream()
+        .map(
+            write -> {
+              Setting kept = held.get(recordOf(write.key()));
+              return kept == null || write.value() == null || !isAfter(kept, write)
+                  ? write
+                  : new Setting(
+                      write.key(), kept.value(), write.stamp(), write.writer(), write.proof());
+            })
+        .toList();
   }
 
   @Nullable String find(String key) {
@@ -50,7 +71,7 @@ final class LastGoodValues {
   void keepForOthers(Settings table, Setting previous) {
     Setting kept = held.get(recordOf(previous.key()));
     String value =
-        kept != null && kept.value() != null && kept.stamp() >= previous.stamp()
+        kept != null && kept.value() != null && isAfter(kept, previous)
             ? kept.value()
             : previous.value();
     if (value != null) {
@@ -63,19 +84,26 @@ final class LastGoodValues {
    */
   void keep(Settings table, Setting refused, @Nullable String value) {
     Setting kept = held.get(recordOf(refused.key()));
-    if (value == null
-        || table.whyReadOnly().isPresent()
-        || (kept != null
-            && (value.equals(kept.value())
-                || (kept.value() != null && kept.stamp() >= refused.stamp())))) {
-      return;
+    boolean isKept =
+        kept != null
+            && (value == null
+                ? kept.value() != null || isAfter(kept, refused)
+                : kept.value() != null && isAfter(kept, refused));
+    // The stamps say nothing if the clock of the writer was ahead.
+    if (!isKept
+        && table.whyReadOnly().isEmpty()
+        && !refused.equals(handled.put(refused.key(), refused))) {
+      write(table, refused.key(), value);
     }
-    write(table, refused.key(), value);
   }
 
-  private static void write(Settings table, String key, String value) {
+  private static boolean isAfter(Setting kept, Setting write) {
+    return kept.stamp() >= write.stamp();
+  }
+
+  private static void write(Settings table, String key, @Nullable String value) {
     try {
-      table.set(recordOf(key), value);
+      table.update(Collections.singletonMap(recordOf(key), value));
     } catch (SettingRefusedException e) {
       log.warn(
           "The last good value of {} will not survive a restart ({}): set a valid one",

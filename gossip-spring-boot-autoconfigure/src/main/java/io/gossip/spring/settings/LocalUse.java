@@ -21,10 +21,15 @@ final class LocalUse {
       List.of(State.REFUSED, State.NEEDS_RESTART, State.WAITING, State.APPLIED);
 
   private static final SettingUse APPLIED = SettingUse.of(State.APPLIED);
+  private static final SettingUse IN_CONDITION =
+      new SettingUse(
+          State.NEEDS_RESTART,
+          "a condition reads it, which settings never change: put the value into the configuration, and restart");
 
   /** These build their objects from the properties once. */
   private static final List<String> COPYING_LIBRARIES =
-      List.of("org.springframework.boot.", "io.github.resilience4j.");
+      List.of(
+          "org.springframework.boot.", "io.github.resilience4j.", "com.zaxxer.hikari.HikariConfig");
 
   private final SettingsService service;
   private final SettingsBinding binding;
@@ -77,8 +82,15 @@ final class LocalUse {
               }
               for (ConfigurationPropertyName property : properties) {
                 inspectBeans(context, key, property, inScope.contains(key));
+                String value = context.values().get(key);
+                if (value != null
+                    && context.inConditions.obtain().contains(property)
+                    && !value.equalsIgnoreCase(configured.valueOf(SettingKeys.parse(key)))) {
+                  add(key, IN_CONDITION);
+                }
                 if (LogLevels.LEVELS.isAncestorOf(property)
-                    || (ConfiguredValues.isFlag(property) && configured.has(property))) {
+                    || (ConfiguredValues.isFlag(property)
+                        && configured.valueOf(property) != null)) {
                   add(key, APPLIED);
                 }
               }
@@ -103,6 +115,16 @@ final class LocalUse {
             why != null && context.isOlderThan(bean.name(), key)
                 ? restart(bean.type().getSimpleName() + " " + why)
                 : APPLIED);
+        for (String copier : context.beans.copiers(bean.name(), property)) {
+          if (context.isOlderThan(copier, key)) {
+            add(
+                key,
+                restart(
+                    "bean "
+                        + copier
+                        + " has read it when it was created, and may keep the old value"));
+          }
+        }
       }
     }
     for (String bean : context.targets().injectedBeans.getOrDefault(property, Set.of())) {
@@ -143,7 +165,7 @@ final class LocalUse {
         State.NEEDS_RESTART,
         why
             + (service.keeper == null
-                ? ": use @RefreshScope, or restart with gossip.settings.file"
+                ? ": it needs a restart with gossip.settings.file"
                 : ": it waits for the next start"));
   }
 

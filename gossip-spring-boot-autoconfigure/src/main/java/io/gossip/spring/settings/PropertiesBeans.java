@@ -2,6 +2,7 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.settings.BindTargets.PropertiesBean;
 import io.gossip.spring.settings.live.LiveBean;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -30,12 +31,14 @@ final class PropertiesBeans {
 
   private final ConfigurableApplicationContext context;
   private final TrialBinding trial;
+  private final CreationCalls creationCalls;
   private final Map<String, LiveBean> beans = new ConcurrentHashMap<>();
   private final Set<Change> putOff = ConcurrentHashMap.newKeySet();
 
   PropertiesBeans(ConfigurableApplicationContext context, TrialBinding trial) {
     this.context = context;
     this.trial = trial;
+    this.creationCalls = new CreationCalls(context.getBeanFactory());
   }
 
   /** Notes a bean before Spring Boot binds it with the settings that have these keys. */
@@ -136,6 +139,26 @@ final class PropertiesBeans {
         : live.whyOnlyAtStart(property);
   }
 
+  /** Returns the pools that will read all their properties when they start. */
+  List<String> unstartedPools() {
+    return beans.entrySet().stream()
+        .filter(each -> each.getValue().isUnstartedPool())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the beans that have called the getter of a property while they were created. */
+  List<String> copiers(String bean, ConfigurationPropertyName property) {
+    LiveBean live = beans.get(bean);
+    try {
+      Method getter = live == null ? null : live.getterOf(property);
+      return getter == null ? List.of() : creationCalls.callers(bean, getter);
+    } catch (RuntimeException e) {
+      log.debug("The readers of {} are not known", property, e);
+      return List.of();
+    }
+  }
+
   private List<LateRefusal> follow(
       PropertiesBean bean, LiveBean live, List<Change> changes, Map<String, String> before) {
     changes.forEach(putOff::remove);
@@ -150,7 +173,8 @@ final class PropertiesBeans {
                   && live.whyOnlyAtStart(change.property) != null)) {
             putOff.add(change);
           } else if (!bean.annotation().ignoreInvalidFields()) {
-            refusals.addAll(LateRefusal.of(List.of(change.key), bean.name(), failure, before));
+            refusals.addAll(
+                LateRefusal.of(List.of(change.key), true, bean.name(), failure, before));
           }
         });
     try {
@@ -159,7 +183,12 @@ final class PropertiesBeans {
       }
     } catch (RuntimeException | LinkageError | AssertionError e) {
       refusals.addAll(
-          LateRefusal.of(changes.stream().map(Change::key).toList(), bean.name(), e, before));
+          LateRefusal.of(
+              changes.stream().map(Change::key).distinct().toList(),
+              false,
+              bean.name(),
+              e,
+              before));
     }
     return refusals;
   }

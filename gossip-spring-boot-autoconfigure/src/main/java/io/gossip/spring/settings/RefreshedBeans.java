@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -37,7 +36,7 @@ final class RefreshedBeans {
   private final ConfigurableListableBeanFactory factory;
   private final RefreshScope scope;
   private final WatchedScope watched;
-  private final Consumer<List<LateRefusal>> refuse;
+  private final SettingsBinding binding;
 
   /** The changed keys that each bean has not yet been built with. */
   private final Map<String, Set<String>> inTrial = new ConcurrentHashMap<>();
@@ -45,11 +44,11 @@ final class RefreshedBeans {
   private volatile Map<String, String> builtWith = Map.of();
   private volatile boolean hasRefused;
 
-  RefreshedBeans(BoundContext bound, RefreshScope scope, Consumer<List<LateRefusal>> refuse) {
+  RefreshedBeans(BoundContext bound, RefreshScope scope, SettingsBinding binding) {
     this.bound = bound;
     this.factory = bound.context.getBeanFactory();
     this.scope = scope;
-    this.refuse = refuse;
+    this.binding = binding;
     this.watched = new WatchedScope(scope, this::recover);
     factory.registerScope(SCOPE, watched);
   }
@@ -100,6 +99,17 @@ final class RefreshedBeans {
    * their names.
    */
   synchronized Set<String> rebuild() {
+    Set<String> rebuilt = rebuildOnce();
+    if (hasRefused) {
+      for (String key : binding.refusedTogether()) {
+        binding.tryAlone(key);
+        rebuildOnce();
+      }
+    }
+    return rebuilt;
+  }
+
+  private Set<String> rebuildOnce() {
     hasRefused = false;
     Map<String, String> values = bound.values();
     Map<String, Set<String>> stale = users(BoundContext.differences(builtWith, values));
@@ -159,9 +169,10 @@ final class RefreshedBeans {
     Set<String> keys = inTrial.get(bean);
     if (keys != null) {
       hasRefused = true;
-      refuse.accept(
+      binding.refuse(
           LateRefusal.of(
               keys,
+              false,
               ScopedProxyUtils.isScopedTarget(bean)
                   ? ScopedProxyUtils.getOriginalBeanName(bean)
                   : bean,

@@ -35,6 +35,7 @@ final class SettingsBinding {
   record Choice(Map<String, String> accepted, Map<String, String> refusals) {}
 
   private static final long LISTENER_MILLIS = 500;
+  private static final int MOST_TRIED_ALONE = 64;
   private static final Logger log = LoggerFactory.getLogger(SettingsBinding.class);
 
   final SettingKeys keys;
@@ -180,6 +181,23 @@ final class SettingsBinding {
     }
   }
 
+  /** Returns some of the keys that have failed only together with others. */
+  synchronized List<String> refusedTogether() {
+    return lateRefusals.values().stream()
+        .filter(late -> late.kind() == LateRefusal.Kind.TOGETHER)
+        .map(LateRefusal::key)
+        .sorted()
+        .limit(MOST_TRIED_ALONE)
+        .toList();
+  }
+
+  /** Binds the refused value of one key again. */
+  synchronized void tryAlone(String key) {
+    lateRefusals.remove(key);
+    accept(offered);
+    follow();
+  }
+
   /** Returns whether beans and listeners have got a write, or it is refused. */
   boolean hasHandled(Setting write) {
     return Objects.equals(toldStamps.get(write.key()), write.stamp());
@@ -242,18 +260,19 @@ final class SettingsBinding {
     return own == null || (!hasFollowedCluster && recorded != null) ? recorded : own;
   }
 
-  /** A value is tried again when it, or a key beside it, is written. */
   private boolean forgetLateRefusals(Set<String> written) {
+    if (lateRefusals.isEmpty()) {
+      return false;
+    }
+    Set<ConfigurationPropertyName> parents =
+        written.stream().map(key -> SettingKeys.parse(key).getParent()).collect(Collectors.toSet());
     return lateRefusals
-        .keySet()
+        .values()
         .removeIf(
-            key ->
-                written.stream()
-                    .anyMatch(
-                        other ->
-                            SettingKeys.parse(other)
-                                .getParent()
-                                .equals(SettingKeys.parse(key).getParent())));
+            late ->
+                written.contains(late.key())
+                    || (late.kind() == LateRefusal.Kind.SETTER
+                        && parents.contains(SettingKeys.parse(late.key()).getParent())));
   }
 
   private boolean addLateRefusals(List<LateRefusal> late) {
@@ -268,16 +287,28 @@ final class SettingsBinding {
   }
 
   private boolean follow() {
-    List<LateRefusal> late = new ArrayList<>();
-    do {
-      late.clear();
-      KeyReads.ignoring(() -> contexts.forEach(each -> late.addAll(each.follow(source.values()))));
-    } while (addLateRefusals(late));
+    List<String> earlier = refusedTogether();
+    bindUntilNothingFails();
+    for (String key : refusedTogether()) {
+      if (!earlier.contains(key)) {
+        lateRefusals.remove(key);
+        accept(offered);
+        bindUntilNothingFails();
+      }
+    }
     boolean hasChanged = false;
     for (BoundContext each : contexts) {
       hasChanged |= each.settle();
     }
     return hasChanged;
+  }
+
+  private void bindUntilNothingFails() {
+    List<LateRefusal> late = new ArrayList<>();
+    do {
+      late.clear();
+      KeyReads.ignoring(() -> contexts.forEach(each -> late.addAll(each.follow(source.values()))));
+    } while (addLateRefusals(late));
   }
 
   /**

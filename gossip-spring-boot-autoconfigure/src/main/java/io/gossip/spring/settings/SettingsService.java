@@ -128,7 +128,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   @Override
   public void start() {
     if (isUsed() && !running) {
-      StartWait.await(table, properties.startupTimeout());
+      StartWait.await(table, properties.startupTimeout(), this::hasOthers);
       if (keeper != null) {
         keeper.start();
       }

@@ -150,7 +150,7 @@ public final class SettingsStart
       return null;
     }
     binding.lastGood.read(file.writes());
-    Map<String, String> written = binding.allowed(file.writes());
+    Map<String, String> written = binding.allowed(binding.lastGood.withoutRefused(file.writes()));
     if (file.edits().isEmpty() || StringUtils.hasText(properties.authority())) {
       return written; // with an authority, an edit counts when it is signed
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +25,7 @@ final class StartWait {
   private StartWait() {}
 
   /** Waits until the settings are here or the time is over, and longer while they are arriving. */
-  static void await(Settings table, Duration timeout) {
+  static void await(Settings table, Duration timeout, BooleanSupplier hasOthers) {
     List<Setting> held = table.entries();
     long begun = System.nanoTime();
     CompletableFuture<Void> possible = table.fetch().toCompletableFuture();
@@ -36,13 +37,16 @@ final class StartWait {
     await(
         fetched,
         Collections.min(List.of(timeout, LONGEST_ALONE)).minusNanos(System.nanoTime() - begun));
+    if (hasOthers.getAsBoolean()) {
+      await(fetched, STALLED); // it may have joined just now
+    }
     for (int i = 0;
         i < MOST_EXTENSIONS && !fetched.isDone() && !table.entries().equals(held);
         i++) {
       held = table.entries();
       await(fetched, STALLED);
     }
-    if (!possible.isDone()) {
+    if (!possible.isDone() || (!fetched.isDone() && hasOthers.getAsBoolean())) {
       log.warn(
           "No member has sent its settings within {} ms; the application starts with its own, and gets the others later. To wait longer, raise gossip.settings.startup-timeout",
           timeout.toMillis());

@@ -199,7 +199,20 @@ public final class TrialBinding {
   }
 
   /** For a copy whose constructor has not run, so that its setters may fail with any value. */
-  private static final class TypesOnly implements BindHandler {
+  private record TypesOnly(boolean callsSetters) implements BindHandler {
+    @Override
+    public <T> Bindable<T> onStart(
+        ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+      return callsSetters || context.getDepth() == 0
+          ? target
+          : Bindable.<T>of(target.getType()).withAnnotations(target.getAnnotations());
+    }
+
+    @Override
+    public @Nullable Object onSuccess(
+        ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+      return callsSetters || context.getDepth() > 1 ? result : null;
+    }
 
     @Override
     public @Nullable Object onFailure(
@@ -299,8 +312,11 @@ public final class TrialBinding {
     private @Nullable BindException bind(MutablePropertySources sources) {
       Binder binder = binder(sources);
       try {
-        if (bean.needsArguments()) {
-          binder.bind(bean.prefix(), withoutConstructor(bean.type()), new TypesOnly());
+        if (bean.needsArguments() || bean.hasStaticState()) {
+          binder.bind(
+              bean.prefix(),
+              withoutConstructor(bean.type()),
+              new TypesOnly(!bean.hasStaticState()));
           return null;
         }
         Object copy =

@@ -7,8 +7,11 @@ import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.gossip.spring.Cluster;
 import jakarta.annotation.PostConstruct;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -53,6 +56,18 @@ class LiveBeansTest {
       parsed.addAll(List.of(text.split(" ", -1)));
       url += "/api";
       Assert.isTrue(!text.contains("!"), "no code");
+    }
+  }
+
+  public static class Constants {
+    static int most = 10;
+
+    public int getMost() {
+      return most;
+    }
+
+    public void setMost(int value) {
+      most = value;
     }
   }
 
@@ -216,6 +231,54 @@ class LiveBeansTest {
               assertThat(set(context, "pool.text", "b").needRestart().get("local"))
                   .contains("init method", "gossip.settings.file");
               assertThat(context.getBean(OpenCodes.class).isClosed).isFalse();
+            });
+  }
+
+  @Test
+  void valueThatAnInitMethodRefusesTakesNoOtherWithItAndFailsNoStart(@TempDir Path folder) {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Codes codes() {
+        return new Codes();
+      }
+    }
+    ApplicationContextRunner stored =
+        member("shop", Beans.class)
+            .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(
+        context -> {
+          settings(context).update(Map.of("shop.text", "!", "shop.url", "a"));
+          assertThat(settings(context).values()).isEqualTo(Map.of("shop.url", "a"));
+          settings(context).set("shop.url", "b");
+          assertThat(context.getBean(Codes.class).getUrl()).isEqualTo("b/api");
+          await()
+              .atMost(Cluster.PATIENCE)
+              .until(
+                  () -> Files.readString(folder.resolve("file")).contains("last-good.shop.text"));
+        });
+    stored.run(
+        context -> assertThat(settings(context).values()).isEqualTo(Map.of("shop.url", "b")));
+  }
+
+  @Test
+  void trialDoesNotChangeAStaticField() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Constants constants() {
+        return new Constants();
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThatThrownBy(() -> settings(context).set("shop.most", "many"))
+                  .hasMessageContaining("type int");
+              settings(context).set("shop.most", "20");
+              assertThat(Constants.most).isEqualTo(20);
+              settings(context).remove("shop.most");
+              assertThat(Constants.most).isEqualTo(10);
             });
   }
 

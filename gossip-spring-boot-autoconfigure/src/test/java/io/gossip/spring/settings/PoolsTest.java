@@ -92,10 +92,13 @@ class PoolsTest {
 
   private static void growsAndKeepsItsConnections(Class<?> beans, String url, String size) {
     local(beans)
-        .withInitializer(configured(Map.of(url, "jdbc:h2:mem:", size, "1")))
+        .withInitializer(configured(Map.of(url, "jdbc:other", size, "1")))
         .run(
             context -> {
               DataSource pool = context.getBean(DataSource.class);
+              assertThat(set(context, url, "jdbc:h2:mem:").applied())
+                  .as("before the pool starts")
+                  .isOne();
               try (Connection first = pool.getConnection()) {
                 assertThat(set(context, size, "2").applied()).isOne();
                 assertThat(set(context, url, "jdbc:none").needRestart()).isNotEmpty();

@@ -2,6 +2,7 @@ package io.gossip.spring.settings;
 
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -118,6 +119,26 @@ class RefreshScopeTest {
               assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(8);
               assertThat(set(context, "shop.limit", "14").complete()).isTrue();
               assertThat(limits(context)).containsOnly(14);
+            });
+  }
+
+  @Test
+  void goodValueThatComesWithARefusedOneIsApplied() {
+    record Beans() {
+      @Bean
+      @RefreshScope
+      IntSupplier share(@Value("${shop.sum:4}") int sum, @Value("${shop.parts:2}") int parts) {
+        int share = sum / parts;
+        return () -> share;
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              settings(context).update(Map.of("shop.sum", "8", "shop.parts", "0"));
+              context.getBean(SettingsService.class).refreshNow();
+              assertThat(limits(context)).containsOnly(4);
+              assertThat(settings(context).values()).containsOnlyKeys("shop.sum");
             });
   }
 

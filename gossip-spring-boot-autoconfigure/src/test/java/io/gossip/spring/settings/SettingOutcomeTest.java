@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.task.TaskExecutionProperties;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -29,6 +30,24 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 class SettingOutcomeTest {
+  static class Cart {
+    final Shop shop;
+    final int firstLimit;
+
+    Cart(Shop shop) {
+      this.shop = shop;
+      this.firstLimit = limit();
+    }
+
+    private int limit() {
+      return shop.getLimit();
+    }
+
+    List<String> tags() {
+      return shop.getTags();
+    }
+  }
+
   static class Till {
     @Value("${shop.till:1}")
     int number;
@@ -105,6 +124,57 @@ class SettingOutcomeTest {
                 settings(context).remove(key);
                 assertThat(settings(context).outcome(key).needRestart()).isEmpty();
               }
+            });
+  }
+
+  @Test
+  void singletonThatHasCopiedAValueIsNamed() {
+    record Beans() {
+      @Bean
+      String host(Shop shop) {
+        return shop.getRegions().getOrDefault("eu", new Shop.Server()).getHost();
+      }
+    }
+    local(Shop.bean(), Cart.class, Beans.class)
+        .withInitializer(configured(Map.of("shop.regions.eu.host", "a")))
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
+                  .contains("Cart");
+              assertThat(set(context, "shop.regions.eu.host", "b").needRestart().get("local"))
+                  .contains("bean host");
+              assertThat(set(context, "shop.regions.eu.port", "1").applied()).isOne();
+              assertThat(set(context, "shop.tags", "a").applied()).isOne();
+              assertThat(context.getBean(Cart.class).tags()).containsExactly("a");
+            });
+  }
+
+  @Test
+  void conditionThatCannotFollowIsNamed() {
+    record Beans() {
+      @Bean
+      @ConditionalOnProperty("feature.mail")
+      String mail() {
+        return "";
+      }
+
+      @Bean
+      @ConditionalOnProperty(
+          prefix = "shop",
+          name = {"fax", "fax-line"},
+          havingValue = "on")
+      String fax() {
+        return "";
+      }
+    }
+    local(Beans.class)
+        .withInitializer(configured(Map.of("feature.mail", true)))
+        .run(
+            context -> {
+              assertThat(set(context, "feature.mail", "false").needRestart().get("local"))
+                  .contains("condition");
+              assertThat(set(context, "shop.faxLine", "on").complete()).isFalse();
+              assertThat(set(context, "feature.mail", "true").complete()).isTrue();
             });
   }
 

@@ -1,9 +1,11 @@
 package io.gossip.spring.settings.live;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.ReflectionUtils;
 
 /** The properties that pools of well-known libraries follow while they run. */
 final class KnownPools {
@@ -18,7 +20,23 @@ final class KnownPools {
           "org.apache.commons.dbcp2.BasicDataSource",
           Pattern.compile("max(total|idle|wait.*)|minidle|lifo|test.*|.*evict.*|.*abandoned.*"));
 
+  /** The fields that are null until the first connection is asked for. */
+  private static final Set<String> SET_AT_START =
+      Set.of(
+          "com.zaxxer.hikari.HikariDataSource.pool",
+          "org.apache.commons.dbcp2.BasicDataSource.dataSource");
+
   private KnownPools() {}
+
+  static boolean isUnstarted(Object bean) {
+    return bean instanceof AutoCloseable
+        && Fields.of(bean.getClass()).stream()
+            .anyMatch(
+                field ->
+                    SET_AT_START.contains(
+                            field.getDeclaringClass().getName() + "." + field.getName())
+                        && ReflectionUtils.getField(field, bean) == null);
+  }
 
   /** Returns whether a bean follows a property; {@code null} if it is no known pool. */
   static @Nullable Boolean follows(Object bean, ConfigurationPropertyName property) {

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.live;
 
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -133,6 +134,20 @@ public final class LiveBean {
     return methods != null && methods.exist() && (hasCollaborators || !methods.canBeRepeated())
         ? "has the value, but its init method is not repeated, because it uses other beans or resources"
         : null;
+  }
+
+  /** Returns whether the bean is a connection pool that has not yet been used. */
+  public boolean isUnstartedPool() {
+    return KnownPools.isUnstarted(bean);
+  }
+
+  /** Returns the getter whose result a change of this property replaces. */
+  public @Nullable Method getterOf(ConfigurationPropertyName property) {
+    Place place = find(property);
+    while (place instanceof MapEntry entry) {
+      place = entry.parent();
+    }
+    return place instanceof BeanProperty found ? found.getter() : null;
   }
 
   /** Returns the deepest place on the way to a property that can be replaced by itself. */

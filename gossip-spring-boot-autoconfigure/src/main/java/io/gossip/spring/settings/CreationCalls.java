@@ -1,0 +1,149 @@
+package io.gossip.spring.settings;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.asm.AnnotationVisitor;
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds the beans that call a getter while they are created, and so probably keep its result. It
+ * reads the byte code of constructors, {@code @Bean} and init methods, and of what these call in
+ * their own class. Thread-safe.
+ */
+final class CreationCalls {
+  private static final String CONSTRUCTOR = "<init>";
+  private static final Logger log = LoggerFactory.getLogger(CreationCalls.class);
+
+  private record Call(String owner, String method) {}
+
+  private final ConfigurableListableBeanFactory factory;
+  private final Map<String, Set<Call>> byBean = new ConcurrentHashMap<>();
+
+  CreationCalls(ConfigurableListableBeanFactory factory) {
+    this.factory = factory;
+  }
+
+  /**
+   * Returns the callers among the singletons that depend on a bean, or whose configuration class
+   * does.
+   */
+  List<String> callers(String bean, Method getter) {
+    return Stream.of(factory.getDependentBeans(bean))
+        .flatMap(each -> Stream.concat(Stream.of(each), Stream.of(factory.getDependentBeans(each))))
+        .distinct()
+        .filter(each -> factory.containsSingleton(each) && factory.containsBeanDefinition(each))
+        .filter(
+            each ->
+                byBean.computeIfAbsent(each, this::callsOf).stream()
+                    .anyMatch(call -> isOf(call, getter)))
+        .toList();
+  }
+
+  private boolean isOf(Call call, Method getter) {
+    return call.method.equals(getter.getName())
+        && getter
+            .getDeclaringClass()
+            .isAssignableFrom(
+                ClassUtils.resolveClassName(call.owner, factory.getBeanClassLoader()));
+  }
+
+  private Set<Call> callsOf(String bean) {
+    Set<Call> calls = new HashSet<>();
+    if (factory.getMergedBeanDefinition(bean) instanceof RootBeanDefinition root
+        && root.getResolvedFactoryMethod() != null) {
+      Method method = root.getResolvedFactoryMethod();
+      calls.addAll(callsFrom(method.getDeclaringClass(), method.getName()));
+    }
+    Object instance = factory.getSingleton(bean);
+    if (instance != null) {
+      calls.addAll(
+          callsFrom(
+              ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance)), CONSTRUCTOR));
+    }
+    return calls;
+  }
+
+  private static Set<Call> callsFrom(Class<?> type, String first) {
+    Methods methods = new Methods(type.getName());
+    try (InputStream code = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
+      if (code != null) {
+        new ClassReader(code).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+      }
+    } catch (IOException e) {
+      log.debug("The code of {} cannot be read", type, e);
+    }
+    Set<Call> found = new HashSet<>();
+    Deque<String> open = new ArrayDeque<>(List.of(first));
+    while (!open.isEmpty()) {
+      for (Call call : methods.callsOf(open.remove())) {
+        if (found.add(call) && call.owner.equals(type.getName())) {
+          open.add(call.method);
+        }
+      }
+    }
+    return found;
+  }
+
+  /**
+   * The calls in each method of a class. What Spring calls for a new bean counts as called by the
+   * constructor.
+   */
+  private static final class Methods extends ClassVisitor {
+    private final String type;
+    private final Map<String, Set<Call>> calls = new HashMap<>();
+
+    Methods(String type) {
+      super(SpringAsmInfo.ASM_VERSION);
+      this.type = type;
+      callsOf(CONSTRUCTOR).add(new Call(type, "afterPropertiesSet"));
+    }
+
+    Set<Call> callsOf(String method) {
+      return calls.computeIfAbsent(method, any -> new HashSet<>());
+    }
+
+    @Override
+    public MethodVisitor visitMethod(
+        int access,
+        String name,
+        String descriptor,
+        @Nullable String signature,
+        String @Nullable [] exceptions) {
+      return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+        @Override
+        public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean isVisible) {
+          if (annotation.endsWith("/PostConstruct;") || annotation.endsWith("/Autowired;")) {
+            callsOf(CONSTRUCTOR).add(new Call(type, name));
+          }
+          return null;
+        }
+
+        @Override
+        public void visitMethodInsn(
+            int opcode, String owner, String method, String types, boolean isInterface) {
+          callsOf(name).add(new Call(owner.replace('/', '.'), method));
+        }
+      };
+    }
+  }
+}

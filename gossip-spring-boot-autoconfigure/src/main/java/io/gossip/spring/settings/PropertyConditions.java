@@ -1,0 +1,42 @@
+package io.gossip.spring.settings;
+
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/**
+ * The properties that conditions have read. Spring evaluates these before there are any settings.
+ */
+final class PropertyConditions {
+  /** Matches {@code (shop.mail=true)} and {@code (shop.[fax,fax-line])} in the report. */
+  private static final Pattern MESSAGE =
+      Pattern.compile("@ConditionalOn(?:Boolean)?Property \\(([\\w.-]*)(?:\\[([^]]*)])?");
+
+  private PropertyConditions() {}
+
+  static Set<ConfigurationPropertyName> of(ConfigurableListableBeanFactory factory) {
+    Set<ConfigurationPropertyName> names = new HashSet<>();
+    ConditionEvaluationReport.get(factory)
+        .getConditionAndOutcomesBySource()
+        .values()
+        .forEach(
+            outcomes ->
+                outcomes.forEach(
+                    each -> {
+                      Matcher found =
+                          MESSAGE.matcher(String.valueOf(each.getOutcome().getMessage()));
+                      while (found.find()) {
+                        for (String name :
+                            Objects.requireNonNullElse(found.group(2), "").split(",", -1)) {
+                          names.add(SettingKeys.parse(found.group(1) + name.strip()));
+                        }
+                      }
+                    }));
+    return names;
+  }
+}
