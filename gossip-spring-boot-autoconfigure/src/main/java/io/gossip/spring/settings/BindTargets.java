@@ -66,6 +66,27 @@ final class BindTargets {
                           type, "set" + StringUtils.capitalize(field.getName())));
     }
 
+    /** Returns the last getter on the way to a property, by the declared types. */
+    @Nullable Method getterOf(ConfigurationPropertyName property) {
+      Method getter = null;
+      for (int i = prefix.getNumberOfElements(); i < property.getNumberOfElements(); i++) {
+        String element = property.getElement(i, ConfigurationPropertyName.Form.UNIFORM);
+        Method next =
+            Arrays.stream((getter == null ? type : getter.getReturnType()).getMethods())
+                .filter(
+                    each ->
+                        each.getParameterCount() == 0
+                            && CreationCalls.propertyOf(each.getName()).equals(element))
+                .findFirst()
+                .orElse(null);
+        if (next == null) {
+          break;
+        }
+        getter = next;
+      }
+      return getter;
+    }
+
     boolean binds(ConfigurationPropertyName property) {
       return prefix.isAncestorOf(property);
     }

@@ -8,9 +8,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,6 +22,7 @@ import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -32,12 +35,20 @@ import org.springframework.util.ClassUtils;
  */
 final class CreationCalls {
   private static final String CONSTRUCTOR = "<init>";
+  private static final Set<String> NO_READERS = Set.of(CONSTRUCTOR, "toString");
+  private static final Pattern VERB = Pattern.compile("^(get|is)(?=\\p{Lu})");
   private static final Logger log = LoggerFactory.getLogger(CreationCalls.class);
 
-  private record Call(String owner, String method) {}
+  /** The call of a method, or the read of a field. */
+  private record Call(String owner, String method, boolean isField) {
+    Call(String owner, String method) {
+      this(owner, method, false);
+    }
+  }
 
   private final ConfigurableListableBeanFactory factory;
   private final Map<String, Set<Call>> byBean = new ConcurrentHashMap<>();
+  private final Map<Call, Set<Call>> inProperties = new ConcurrentHashMap<>();
 
   CreationCalls(ConfigurableListableBeanFactory factory) {
     this.factory = factory;
@@ -59,12 +70,29 @@ final class CreationCalls {
         .toList();
   }
 
+  /** Returns the name of the property of a getter or a field, in lower case. */
+  static String propertyOf(String member) {
+    return VERB.matcher(member).replaceFirst("").toLowerCase(Locale.ROOT);
+  }
+
+  /** Another method of the getter's class counts if it reads the same property. */
   private boolean isOf(Call call, Method getter) {
+    ClassLoader loader = factory.getBeanClassLoader();
+    Class<?> owner = getter.getDeclaringClass();
+    if (!ClassUtils.isPresent(call.owner, loader)
+        || !owner.isAssignableFrom(ClassUtils.resolveClassName(call.owner, loader))
+        || NO_READERS.contains(call.method)) {
+      return false;
+    }
     return call.method.equals(getter.getName())
-        && getter
-            .getDeclaringClass()
-            .isAssignableFrom(
-                ClassUtils.resolveClassName(call.owner, factory.getBeanClassLoader()));
+        || inProperties
+            .computeIfAbsent(
+                new Call(owner.getName(), call.method), any -> callsFrom(owner, call.method))
+            .stream()
+            .anyMatch(
+                inner ->
+                    inner.owner.equals(owner.getName())
+                        && propertyOf(inner.method).equals(propertyOf(getter.getName())));
   }
 
   private Set<Call> callsOf(String bean) {
@@ -96,7 +124,7 @@ final class CreationCalls {
     Deque<String> open = new ArrayDeque<>(List.of(first));
     while (!open.isEmpty()) {
       for (Call call : methods.callsOf(open.remove())) {
-        if (found.add(call) && call.owner.equals(type.getName())) {
+        if (found.add(call) && !call.isField && call.owner.equals(type.getName())) {
           open.add(call.method);
         }
       }
@@ -136,6 +164,13 @@ final class CreationCalls {
             callsOf(CONSTRUCTOR).add(new Call(type, name));
           }
           return null;
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String field, String fieldType) {
+          if (opcode == Opcodes.GETFIELD) {
+            callsOf(name).add(new Call(owner.replace('/', '.'), field, true));
+          }
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.gossip.setting.SettingRefusedException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ final class LastGoodValues {
   private static final Logger log = LoggerFactory.getLogger(LastGoodValues.class);
 
   private volatile Map<String, Setting> held = Map.of();
+  private volatile Set<String> refusedKeys = Set.of();
   private final Map<String, Setting> handled = new ConcurrentHashMap<>();
 
   static boolean isRecord(String key) {
@@ -39,6 +41,8 @@ final class LastGoodValues {
             .filter(entry -> isRecord(entry.key()))
             .collect(Collectors.toMap(Setting::key, entry -> entry, (one, other) -> other));
     handled.values().retainAll(entries);
+    refusedKeys =
+        entries.stream().filter(this::isRefused).map(Setting::key).collect(Collectors.toSet());
     return !held.equals(before);
   }
 
@@ -49,14 +53,21 @@ final class LastGoodValues {
   List<Setting> withoutRefused(List<Setting> writes) {
     return writes.stream()
         .map(
-            write -> {
-              Setting kept = held.get(recordOf(write.key()));
-              return kept == null || write.value() == null || !isAfter(kept, write)
-                  ? write
-                  : new Setting(
-                      write.key(), kept.value(), write.stamp(), write.writer(), write.proof());
-            })
+            write ->
+                isRefused(write)
+                    ? new Setting(
+                        write.key(),
+                        find(write.key()),
+                        write.stamp(),
+                        write.writer(),
+                        write.proof())
+                    : write)
         .toList();
+  }
+
+  /** Returns the keys whose last write some member has refused. */
+  Set<String> refusedKeys() {
+    return refusedKeys;
   }
 
   @Nullable String find(String key) {
@@ -95,6 +106,11 @@ final class LastGoodValues {
         && !refused.equals(handled.put(refused.key(), refused))) {
       write(table, refused.key(), value);
     }
+  }
+
+  private boolean isRefused(Setting write) {
+    Setting kept = held.get(recordOf(write.key()));
+    return kept != null && write.value() != null && isAfter(kept, write);
   }
 
   private static boolean isAfter(Setting kept, Setting write) {

@@ -115,7 +115,7 @@ final class LocalUse {
             why != null && context.isOlderThan(bean.name(), key)
                 ? restart(bean.type().getSimpleName() + " " + why)
                 : APPLIED);
-        for (String copier : context.beans.copiers(bean.name(), property)) {
+        for (String copier : context.beans.copiers(bean, property)) {
           if (context.isOlderThan(copier, key)) {
             add(
                 key,

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -148,11 +149,18 @@ final class PropertiesBeans {
   }
 
   /** Returns the beans that have called the getter of a property while they were created. */
-  List<String> copiers(String bean, ConfigurationPropertyName property) {
-    LiveBean live = beans.get(bean);
+  List<String> copiers(PropertiesBean bean, ConfigurationPropertyName property) {
+    LiveBean live = beans.get(bean.name());
+    String injected =
+        ScopedProxyUtils.isScopedTarget(bean.name())
+            ? ScopedProxyUtils.getOriginalBeanName(bean.name())
+            : bean.name();
+    if (live != null && live.isKnownPool()) {
+      return List.of(); // its users hold the pool, not its values
+    }
     try {
-      Method getter = live == null ? null : live.getterOf(property);
-      return getter == null ? List.of() : creationCalls.callers(bean, getter);
+      Method getter = live == null ? bean.getterOf(property) : live.getterOf(property);
+      return getter == null ? List.of() : creationCalls.callers(injected, getter);
     } catch (RuntimeException e) {
       log.debug("The readers of {} are not known", property, e);
       return List.of();

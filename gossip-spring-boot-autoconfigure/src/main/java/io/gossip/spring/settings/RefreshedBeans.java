@@ -167,18 +167,23 @@ final class RefreshedBeans {
    */
   private boolean recover(String bean, RuntimeException failure) {
     Set<String> keys = inTrial.get(bean);
+    String name =
+        ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean;
     if (keys != null) {
       hasRefused = true;
-      binding.refuse(
-          LateRefusal.of(
-              keys,
-              false,
-              ScopedProxyUtils.isScopedTarget(bean)
-                  ? ScopedProxyUtils.getOriginalBeanName(bean)
-                  : bean,
-              failure,
-              builtWith));
+      binding.refuse(LateRefusal.of(keys, false, name, failure, builtWith));
+      return true;
     }
-    return hasRefused;
+    // A bean that is built for the first time can fail for any reason, so only values count that
+    // other members have refused.
+    Set<String> suspects = new TreeSet<>(binding.lastGood.refusedKeys());
+    suspects.removeAll(binding.refusals().keySet());
+    Set<String> used = users(suspects).get(bean);
+    if (used == null) {
+      return hasRefused;
+    }
+    binding.refuse(LateRefusal.of(used, false, name, failure, Map.of()));
+    binding.onUnplannedChange.run();
+    return true;
   }
 }

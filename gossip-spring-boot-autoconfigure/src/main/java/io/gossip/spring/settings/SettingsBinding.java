@@ -45,6 +45,10 @@ final class SettingsBinding {
   final KeyReads readLater = new KeyReads();
   final LongAdder failures = new LongAdder();
   final List<BoundContext> contexts = new CopyOnWriteArrayList<>();
+
+  /** Is run when a bean has refused a value outside a wave. */
+  volatile Runnable onUnplannedChange = () -> {};
+
   private final Lock telling = new ReentrantLock();
   final LogLevels logLevels = new LogLevels();
   private Map<String, String> offered = Map.of();
@@ -230,7 +234,6 @@ final class SettingsBinding {
     contexts.forEach(each -> source.placeIn(each.context.getEnvironment()));
   }
 
-  /** Each round replaces a refused value by the last good one, or drops that if it fails too. */
   private Choice chooseWithLastGood(Map<String, String> values) {
     Map<String, String> candidates = new TreeMap<>(values);
     Map<String, String> reasons = new TreeMap<>();
@@ -240,17 +243,15 @@ final class SettingsBinding {
           String good = late.lastGood() != null ? late.lastGood() : lastGood.find(key);
           candidates.compute(key, (same, refused) -> good);
         });
-    while (true) {
-      Choice choice = choose(candidates);
-      if (choice.refusals.isEmpty()) {
-        return new Choice(choice.accepted, reasons);
-      }
-      choice.refusals.forEach(
-          (key, reason) -> {
-            String good = reasons.putIfAbsent(key, reason) == null ? lastGoodOf(key) : null;
-            candidates.compute(key, (same, refused) -> good);
-          });
-    }
+    Choice choice =
+        new Fallbacks(candidates, this::choose, this::lastGoodOf)
+            .choose(
+                key ->
+                    lastGood.refusedKeys().contains(key)
+                        || (refusals.containsKey(key)
+                            && Objects.equals(offered.get(key), values.get(key))));
+    choice.refusals.forEach(reasons::putIfAbsent);
+    return new Choice(choice.accepted, reasons);
   }
 
   /** What a file has brought may be older than the record of the cluster. */

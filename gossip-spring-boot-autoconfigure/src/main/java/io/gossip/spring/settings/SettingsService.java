@@ -95,6 +95,11 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
     if (subscription != null) {
       table.answerWith(write -> LocalUse.answer(this, write));
+      binding.onUnplannedChange =
+          () -> {
+            isScopeStale.set(properties.refreshScope());
+            changes.once(this::apply, Duration.ZERO);
+          };
     }
   }
 
@@ -176,6 +181,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     if (properties.refreshScope()) {
       isScopeStale.set(false);
       binding.contexts.forEach(context -> context.refreshScope(false));
+      apply(); // a bean may have refused a value
     }
   }
 

@@ -105,9 +105,12 @@ final class SettingsWriter {
 
   private void checkValues(Map<String, @Nullable String> changes) {
     Map<String, String> before = binding.allowed(table.entries());
+    binding
+        .refusals()
+        .keySet()
+        .forEach(key -> before.compute(key, (same, wrong) -> binding.source.valueOf(key)));
     Map<String, String> refusals = binding.choose(SettingsBinding.with(before, changes)).refusals();
-    Map<String, String> known =
-        binding.refusals().equals(refusals) ? refusals : binding.choose(before).refusals();
+    Map<String, String> known = refusals.isEmpty() ? refusals : binding.choose(before).refusals();
     refusals.forEach(
         (key, reason) -> {
           if (changes.containsKey(key)) {

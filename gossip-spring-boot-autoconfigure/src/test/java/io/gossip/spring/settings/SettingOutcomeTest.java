@@ -26,6 +26,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -146,6 +147,30 @@ class SettingOutcomeTest {
               assertThat(set(context, "shop.regions.eu.port", "1").applied()).isOne();
               assertThat(set(context, "shop.tags", "a").applied()).isOne();
               assertThat(context.getBean(Cart.class).tags()).containsExactly("a");
+            });
+  }
+
+  @Test
+  void copyFromTheRefreshScopeThroughAnotherMethodIsNamed() {
+    record Beans() {
+      @Bean
+      @RefreshScope
+      @ConfigurationProperties("shop")
+      Shop shop() {
+        return new Shop();
+      }
+
+      @Bean
+      Integer most(Shop shop) {
+        return shop.doubled();
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
+                  .contains("bean most");
+              assertThat(set(context, "shop.tags", "a").applied()).isOne();
             });
   }
 

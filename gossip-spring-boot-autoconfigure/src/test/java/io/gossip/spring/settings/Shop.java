@@ -47,6 +47,10 @@ public class Shop {
     return prices;
   }
 
+  int doubled() {
+    return 2 * limit;
+  }
+
   public List<String> getTags() {
     return tags;
   }

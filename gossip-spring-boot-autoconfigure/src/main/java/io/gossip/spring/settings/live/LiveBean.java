@@ -136,6 +136,11 @@ public final class LiveBean {
         : null;
   }
 
+  /** Returns whether the bean is a pool of threads or connections. */
+  public boolean isKnownPool() {
+    return KnownPools.follows(bean, prefix) != null;
+  }
+
   /** Returns whether the bean is a connection pool that has not yet been used. */
   public boolean isUnstartedPool() {
     return KnownPools.isUnstarted(bean);

@@ -1,0 +1,95 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.member;
+import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.Settings;
+import io.gossip.spring.Cluster;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.util.Assert;
+
+/** What members do while the cluster holds a value that they refuse. */
+class RefusedValuesTest {
+  @Test
+  void newcomerWhoseRefreshScopeRefusesAValueStartsWithTheLastGoodOne() {
+    record Beans() {
+      @Bean
+      @RefreshScope
+      Supplier<String> zone(@Value("${shop.zone:UTC}") String zone) {
+        return ZoneId.of(zone)::getId;
+      }
+    }
+    member("first", Beans.class)
+        .run(
+            first -> {
+              set(first, "shop.zone", "Europe/Berlin");
+              set(first, "shop.zone", "Europe/Berln");
+              newcomer(first, "shop.zone", Beans.class)
+                  .run(
+                      second -> {
+                        assertThat(second.getBean("zone", Supplier.class).get())
+                            .isEqualTo("Europe/Berlin");
+                        assertThat(settings(second).outcome("shop.zone").refused())
+                            .containsKey("second");
+                      });
+            });
+  }
+
+  @Test
+  void valuesThatAreValidOnlyTogetherStayBesideARefusedOne() {
+    @ConfigurationProperties("shop")
+    record Box(int depth, int height, int width) {
+      @SuppressWarnings("UnusedMethod") // Spring calls it
+      Box {
+        Assert.isTrue(depth == width && height >= 0, "square");
+      }
+    }
+    @EnableConfigurationProperties(Box.class)
+    record Beans() {}
+    member("first", Beans.class)
+        .run(
+            first -> {
+              Settings table = Cluster.node(first).settings();
+              table.set("shop.height", "-1");
+              awaitRecord(first, "shop.height");
+              settings(first).update(Map.of("shop.depth", "2", "shop.width", "2"));
+              table.set("shop.width", "3O");
+              newcomer(first, "shop.width", Beans.class)
+                  .run(
+                      second ->
+                          assertThat(settings(second).values())
+                              .isEqualTo(settings(first).values())
+                              .isEqualTo(Map.of("shop.depth", "2", "shop.width", "2")));
+            });
+  }
+
+  private static ApplicationContextRunner newcomer(
+      ConfigurableApplicationContext first, String refused, Class<?> beans) {
+    awaitRecord(first, refused);
+    return member("second", beans)
+        .withPropertyValues(
+            "gossip.seeds=127.0.0.1:" + Cluster.port(first), "gossip.settings.startup-timeout=30s");
+  }
+
+  private static void awaitRecord(ConfigurableApplicationContext member, String key) {
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(
+            () ->
+                Cluster.node(member).settings().entries().stream()
+                    .anyMatch(entry -> entry.key().equals(LastGoodValues.recordOf(key))));
+  }
+}
