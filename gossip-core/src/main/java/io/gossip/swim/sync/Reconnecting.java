@@ -44,6 +44,8 @@ public final class Reconnecting {
   /** The addresses tried in the last round. Answers of new processes count only from these. */
   private final Set<InetSocketAddress> tried = new LinkedHashSet<>();
 
+  private boolean isInHurry;
+
   public Reconnecting(
       EngineContext context,
       Prober prober,
@@ -80,8 +82,12 @@ public final class Reconnecting {
     arm(now);
   }
 
-  /** Tries as many addresses as one round allows, whatever the other members do. */
+  /**
+   * Tries as many addresses as one round allows, before a leave. It waits for nobody to join by
+   * itself.
+   */
   public void tryAll(long now) {
+    isInHurry = true;
     tried.clear();
     List<Peer> departed = new ArrayList<>(list.departedByAddress());
     trySome(now, departed, departed.size());
@@ -110,7 +116,8 @@ public final class Reconnecting {
     strangers.met(now, sender);
     if (tried.remove(from)) {
       timers.whileStaying(
-          now + JOINING_NANOS, then -> introductions.foundNewProcess(then, from, sender));
+          now + (isInHurry ? 1 : JOINING_NANOS),
+          then -> introductions.foundNewProcess(then, from, sender));
     }
   }
 

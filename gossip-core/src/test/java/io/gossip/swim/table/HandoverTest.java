@@ -21,6 +21,11 @@ class HandoverTest {
   }
 
   @Test
+  void aHolderThatHasNeverMetTheSeedFindsTheMembersThatHaveRestarted() {
+    RollingRestarts.play(21_326_697_298_559L);
+  }
+
+  @Test
   void aRestartedSeedGetsAFullTableFromAHolderThatLeavesAtOnce() {
     Simulation sim = withFullTable();
     sim.stop(sim.node(0));
