@@ -39,6 +39,7 @@ final class BoundContext {
   final ConfigurableApplicationContext context;
   final TrialBinding trial;
   final PropertiesBeans beans;
+  final CreationCalls creationCalls;
   final SingletonSupplier<Set<ConfigurationPropertyName>> inConditions;
   volatile @Nullable RefreshedBeans refreshed;
 
@@ -54,7 +55,8 @@ final class BoundContext {
   BoundContext(ConfigurableApplicationContext context, SettingsBinding binding) {
     this.context = context;
     this.trial = new TrialBinding(context);
-    this.beans = new PropertiesBeans(context, trial);
+    this.creationCalls = new CreationCalls(context.getBeanFactory());
+    this.beans = new PropertiesBeans(context, trial, creationCalls);
     this.binding = binding;
     this.inConditions = SingletonSupplier.of(() -> PropertyConditions.of(context.getBeanFactory()));
     this.hasCloud =
@@ -148,7 +150,7 @@ final class BoundContext {
   void refreshScope(boolean isStarting) {
     RefreshedBeans scope = refreshed;
     if (scope != null && isStarted) {
-      Set<String> rebuilt = scope.rebuild();
+      Set<String> rebuilt = scope.rebuild(isStarting);
       if (!isStarting) {
         attempt(
             "A listener of the refresh scope",

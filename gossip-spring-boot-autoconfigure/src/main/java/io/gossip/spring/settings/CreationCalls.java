@@ -12,12 +12,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
@@ -59,14 +61,30 @@ final class CreationCalls {
    * does.
    */
   List<String> callers(String bean, Method getter) {
+    return callers(bean, call -> isOf(call, getter));
+  }
+
+  /** Returns those that read a field of a scoped bean, or call one of its getters. */
+  List<String> readersOfScoped(String target) {
+    Class<?> type = factory.getType(target, false);
+    if (type == null || !ScopedProxyUtils.isScopedTarget(target)) {
+      return List.of();
+    }
+    String owner = ClassUtils.getUserClass(type).getName();
+    Predicate<Call> isRead =
+        call -> call.owner.equals(owner) && (call.isField || VERB.matcher(call.method).find());
+    return Stream.of(target, ScopedProxyUtils.getOriginalBeanName(target))
+        .flatMap(name -> callers(name, isRead).stream())
+        .filter(name -> !name.equals(ScopedProxyUtils.getOriginalBeanName(target)))
+        .toList();
+  }
+
+  private List<String> callers(String bean, Predicate<Call> isRead) {
     return Stream.of(factory.getDependentBeans(bean))
         .flatMap(each -> Stream.concat(Stream.of(each), Stream.of(factory.getDependentBeans(each))))
         .distinct()
         .filter(each -> factory.containsSingleton(each) && factory.containsBeanDefinition(each))
-        .filter(
-            each ->
-                byBean.computeIfAbsent(each, this::callsOf).stream()
-                    .anyMatch(call -> isOf(call, getter)))
+        .filter(each -> byBean.computeIfAbsent(each, this::callsOf).stream().anyMatch(isRead))
         .toList();
   }
 

@@ -1,12 +1,12 @@
 package io.gossip.spring.settings;
 
 import io.gossip.spring.settings.SettingsBinding.Choice;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * ones.
  */
 final class Fallbacks {
-  private static final int MOST_TRIED_AGAIN = 32;
+  private static final int MOST_TRIED_AGAIN = 16;
 
   private final Map<String, String> wanted;
   private final Function<Map<String, String>, Choice> trial;
@@ -55,7 +55,14 @@ final class Fallbacks {
           });
     }
     if (reasons.size() > 1) {
-      reasons.keySet().stream().limit(MOST_TRIED_AGAIN).toList().forEach(this::tryAgain);
+      List<String> keys = reasons.keySet().stream().limit(MOST_TRIED_AGAIN).toList();
+      keys.forEach(key -> tryAgain(List.of(key)));
+      // Some are valid only together: the keys of one object, or all but a wrong one.
+      keys.stream()
+          .collect(Collectors.groupingBy(key -> SettingKeys.parse(key).getParent()))
+          .values()
+          .forEach(this::tryAgain);
+      keys.forEach(wrong -> tryAgain(keys.stream().filter(key -> !key.equals(wrong)).toList()));
     }
     return new Choice(chosen, reasons);
   }
@@ -66,12 +73,12 @@ final class Fallbacks {
     chosen.compute(key, (same, refused) -> good);
   }
 
-  private void tryAgain(String key) {
-    Map<String, String> tried =
-        SettingsBinding.with(chosen, Collections.singletonMap(key, wanted.get(key)));
+  private void tryAgain(List<String> keys) {
+    Map<String, String> tried = new TreeMap<>(chosen);
+    keys.forEach(key -> tried.compute(key, (same, good) -> wanted.get(key)));
     if (trial.apply(tried).refusals().isEmpty()) {
       chosen = tried;
-      reasons.remove(key);
+      keys.forEach(reasons::remove);
     }
   }
 }

@@ -115,16 +115,7 @@ final class LocalUse {
             why != null && context.isOlderThan(bean.name(), key)
                 ? restart(bean.type().getSimpleName() + " " + why)
                 : APPLIED);
-        for (String copier : context.beans.copiers(bean, property)) {
-          if (context.isOlderThan(copier, key)) {
-            add(
-                key,
-                restart(
-                    "bean "
-                        + copier
-                        + " has read it when it was created, and may keep the old value"));
-          }
-        }
+        addCopiers(context, key, context.beans.copiers(bean, property));
       }
     }
     for (String bean : context.targets().injectedBeans.getOrDefault(property, Set.of())) {
@@ -133,6 +124,18 @@ final class LocalUse {
           context.isOlderThan(bean, key)
               ? restart("bean " + bean + " reads it only at the start")
               : APPLIED);
+      addCopiers(context, key, context.creationCalls.readersOfScoped(bean));
+    }
+  }
+
+  private void addCopiers(BoundContext context, String key, List<String> beans) {
+    for (String bean : beans) {
+      if (context.isOlderThan(bean, key)) {
+        add(
+            key,
+            restart(
+                "bean " + bean + " has read it when it was created, and may keep the old value"));
+      }
     }
   }
 

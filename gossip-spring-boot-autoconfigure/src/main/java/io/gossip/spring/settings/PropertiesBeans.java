@@ -36,16 +36,18 @@ final class PropertiesBeans {
   private final Map<String, LiveBean> beans = new ConcurrentHashMap<>();
   private final Set<Change> putOff = ConcurrentHashMap.newKeySet();
 
-  PropertiesBeans(ConfigurableApplicationContext context, TrialBinding trial) {
+  PropertiesBeans(
+      ConfigurableApplicationContext context, TrialBinding trial, CreationCalls creationCalls) {
     this.context = context;
     this.trial = trial;
-    this.creationCalls = new CreationCalls(context.getBeanFactory());
+    this.creationCalls = creationCalls;
   }
 
   /** Notes a bean before Spring Boot binds it with the settings that have these keys. */
   void created(String name, Object bean, Set<String> keys) {
     ConfigurableListableBeanFactory factory = context.getBeanFactory();
-    if (!factory.containsBeanDefinition(name)) {
+    // A refresh of Spring Cloud passes the bean, and copies of it, here again.
+    if (!factory.containsBeanDefinition(name) || factory.containsSingleton(name)) {
       return;
     }
     BeanDefinition definition = factory.getMergedBeanDefinition(name);
@@ -169,6 +171,7 @@ final class PropertiesBeans {
 
   private List<LateRefusal> follow(
       PropertiesBean bean, LiveBean live, List<Change> changes, Map<String, String> before) {
+    live.useTargetOf(context.getBeanFactory().getSingleton(bean.name()));
     changes.forEach(putOff::remove);
     changes.removeIf(change -> !has(bean, change.property));
     // A setter may take a value only after another one, as with the two sizes of a pool.

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -36,6 +37,7 @@ final class RefreshedBeans {
   private final ConfigurableListableBeanFactory factory;
   private final RefreshScope scope;
   private final WatchedScope watched;
+  private final Set<String> declared = ConcurrentHashMap.newKeySet();
   private final SettingsBinding binding;
 
   /** The changed keys that each bean has not yet been built with. */
@@ -55,9 +57,14 @@ final class RefreshedBeans {
 
   void start(Map<String, String> values) {
     builtWith = values;
-    for (String name : factory.getBeanDefinitionNames()) {
+    Stream.of(factory.getBeanDefinitionNames())
+        .filter(
+            name ->
+                SCOPE.equals(factory.getBeanDefinition(name).getScope())
+                    && !factory.getBeanDefinition(name).isAbstract())
+        .forEach(declared::add);
+    for (String name : declared) {
       if (ScopedProxyUtils.isScopedTarget(name)
-          && SCOPE.equals(factory.getBeanDefinition(name).getScope())
           && factory.getBean(ScopedProxyUtils.getOriginalBeanName(name)) instanceof Advised proxy
           && !proxy.isFrozen()) {
         watched.watchCalls(name, proxy);
@@ -73,7 +80,8 @@ final class RefreshedBeans {
   /** Returns the keys that each bean uses, of these. */
   Map<String, Set<String>> users(Set<String> keys) {
     Map<String, Set<String>> users = new TreeMap<>();
-    if (watched.reads.isEmpty()) {
+    declared.addAll(watched.reads.keySet());
+    if (declared.isEmpty()) {
       return users;
     }
     Map<String, Set<String>> direct = new HashMap<>();
@@ -84,7 +92,7 @@ final class RefreshedBeans {
                 directUsers(key, properties)
                     .forEach(
                         bean -> direct.computeIfAbsent(bean, any -> new TreeSet<>()).add(key)));
-    for (String bean : watched.reads.keySet()) {
+    for (String bean : declared) {
       for (String source : new BeanDependencies(factory).of(bean, direct.keySet())) {
         if (direct.containsKey(source)) {
           users.computeIfAbsent(bean, any -> new TreeSet<>()).addAll(direct.get(source));
@@ -98,28 +106,33 @@ final class RefreshedBeans {
    * Builds the beans again whose keys have changed, at once, so that their tasks go on. Returns
    * their names.
    */
-  synchronized Set<String> rebuild() {
-    Set<String> rebuilt = rebuildOnce();
+  synchronized Set<String> rebuild(boolean isStarting) {
+    Set<String> rebuilt = rebuildOnce(isStarting);
     if (hasRefused) {
       for (String key : binding.refusedTogether()) {
         binding.tryAlone(key);
-        rebuildOnce();
+        rebuildOnce(isStarting);
       }
     }
     return rebuilt;
   }
 
-  private Set<String> rebuildOnce() {
+  private Set<String> rebuildOnce(boolean isStarting) {
     hasRefused = false;
     Map<String, String> values = bound.values();
     Map<String, Set<String>> stale = users(BoundContext.differences(builtWith, values));
+    if (isStarting) {
+      stale.keySet().retainAll(watched.reads.keySet());
+    }
     inTrial.putAll(stale);
     replace(stale.keySet());
     inTrial.clear();
     if (hasRefused) { // other beans may have taken the value
       Map<String, String> tried = values;
       values = bound.values();
-      replace(users(BoundContext.differences(tried, values)).keySet());
+      Set<String> others = users(BoundContext.differences(tried, values)).keySet();
+      others.retainAll(watched.reads.keySet());
+      replace(others);
     }
     builtWith = values;
     return stale.keySet();
@@ -143,6 +156,9 @@ final class RefreshedBeans {
 
   private Set<String> directUsers(String key, List<ConfigurationPropertyName> properties) {
     Set<String> users = new HashSet<>();
+    properties.forEach(
+        property -> users.addAll(bound.targets().injectedBeans.getOrDefault(property, Set.of())));
+    users.retainAll(declared);
     Map<String, Integer> shortestRead = new HashMap<>();
     for (PropertiesBean bean : bound.targets().beans) {
       if (properties.stream().anyMatch(property -> bound.beans.has(bean, property))

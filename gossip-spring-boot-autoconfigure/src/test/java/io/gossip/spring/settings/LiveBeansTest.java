@@ -21,6 +21,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.SingletonTargetSource;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
@@ -108,6 +112,50 @@ class LiveBeansTest {
           settings(context).remove("shop.limit");
           assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(7);
         });
+  }
+
+  @Test
+  void changesAndDeletionsWorkAfterARefreshOfSpringCloud() {
+    record Beans() {
+      @Bean("io.gossip.spring.settings.Shop")
+      @ConfigurationProperties("shop")
+      Shop shop() {
+        return new Shop();
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              Shop shop = context.getBean(Shop.class);
+              settings(context).update(Map.of("shop.limit", "9", "shop.prices.tea", "2"));
+              context.publishEvent(new EnvironmentChangeEvent(Set.of("other")));
+              settings(context).values().keySet().forEach(settings(context)::remove);
+              settings(context).set("shop.tags", "a");
+              assertThat(shop.getLimit()).isZero();
+              assertThat(shop.getPrices()).isEmpty();
+              assertThat(shop.getTags()).containsExactly("a");
+            });
+  }
+
+  @Test
+  void proxiedBeanFollowsAfterItsTargetWasReplaced() {
+    BeanPostProcessor proxies =
+        new BeanPostProcessor() {
+          @Override
+          public Object postProcessAfterInitialization(Object bean, String name) {
+            return name.equals("shop") ? new ProxyFactory(bean).getProxy() : bean;
+          }
+        };
+    local(Shop.bean())
+        .withBean(BeanPostProcessor.class, () -> proxies)
+        .run(
+            context -> {
+              Shop shop = context.getBean(Shop.class);
+              ((Advised) shop)
+                  .setTargetSource(new SingletonTargetSource(new Shop())); // as a refresh does
+              settings(context).set("shop.limit", "9");
+              assertThat(shop.getLimit()).isEqualTo(9);
+            });
   }
 
   @Test

@@ -20,11 +20,25 @@ import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 class RefreshScopeTest {
+  @Configuration
+  @RefreshScope
+  static class Texts {
+    @Value("${shop.text:old}")
+    String text = "";
+
+    @Bean
+    StringBuilder made() {
+      return new StringBuilder(text);
+    }
+  }
+
   static class Readers {
     final List<String> built = new CopyOnWriteArrayList<>();
 
@@ -140,6 +154,34 @@ class RefreshScopeTest {
               assertThat(limits(context)).containsOnly(4);
               assertThat(settings(context).values()).containsOnlyKeys("shop.sum");
             });
+  }
+
+  @Test
+  void lazyBeanIsTriedBeforeItsFirstCall() {
+    record Beans() {
+      @Bean
+      @Lazy
+      @RefreshScope
+      IntSupplier share(@Value("${shop.parts:2}") int parts) {
+        int share = 4 / parts;
+        return () -> share;
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.parts", "0").refused()).isNotEmpty();
+              assertThat(limits(context)).containsOnly(2);
+            });
+  }
+
+  @Test
+  void singletonOfARefreshedConfigurationNeedsARestart() {
+    local(Texts.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.text", "new").needRestart().get("local"))
+                    .contains("bean made"));
   }
 
   @Test

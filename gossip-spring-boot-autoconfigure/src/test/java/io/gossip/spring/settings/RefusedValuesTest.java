@@ -10,6 +10,7 @@ import io.gossip.Settings;
 import io.gossip.spring.Cluster;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
@@ -74,6 +75,18 @@ class RefusedValuesTest {
                               .isEqualTo(settings(first).values())
                               .isEqualTo(Map.of("shop.depth", "2", "shop.width", "2")));
             });
+  }
+
+  @Test
+  void pairThatWasOnceRefusedIsAcceptedBesideAWrongValue() {
+    Map<String, String> wanted = Map.of("shop.a.id", "1", "shop.a.host", "h", "shop.name", "");
+    Function<Map<String, String>, SettingsBinding.Choice> trial =
+        values ->
+            values.containsKey("shop.name") || values.size() == 1
+                ? new SettingsBinding.Choice(Map.of(), Map.copyOf(values))
+                : new SettingsBinding.Choice(values, Map.of());
+    assertThat(new Fallbacks(wanted, trial, key -> null).choose(key -> true).accepted())
+        .containsOnlyKeys("shop.a.id", "shop.a.host");
   }
 
   private static ApplicationContextRunner newcomer(

@@ -38,7 +38,7 @@ final class InitMethods {
           Thread.class,
           Timer.class);
 
-  private final Object bean;
+  private Object bean;
   private final Set<Method> methods = new LinkedHashSet<>();
   private final boolean hasDestroyMethod;
   private Map<Field, @Nullable Object> before = new HashMap<>();
@@ -71,6 +71,10 @@ final class InitMethods {
     if (canBeRepeated()) {
       after = Fields.snapshot(bean);
     }
+  }
+
+  void moveTo(Object replacement) {
+    bean = replacement;
   }
 
   boolean exist() {

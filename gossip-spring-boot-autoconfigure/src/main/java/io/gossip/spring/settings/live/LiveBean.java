@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.context.properties.bind.BindConstructorProvider;
@@ -77,6 +79,24 @@ public final class LiveBean {
     bean = instance;
     hasCollaborators = usesOtherBeans;
     init = new InitMethods(instance, definition);
+  }
+
+  /**
+   * Finds the object that is in use, because a refresh of Spring Cloud replaces the target of a
+   * proxy.
+   */
+  public void useTargetOf(@Nullable Object singleton) {
+    Object target = singleton;
+    while (target instanceof Advised) {
+      target = AopProxyUtils.getSingletonTarget(target);
+    }
+    if (target != null && target != bean && target.getClass() == bean.getClass()) {
+      bean = target;
+      InitMethods methods = init;
+      if (methods != null) {
+        methods.moveTo(target);
+      }
+    }
   }
 
   /** Notes that the init methods have run. */
