@@ -13,12 +13,14 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
@@ -83,6 +85,19 @@ public class Mover {
   @EventListener
   void registered(InstanceRegisteredEvent<?> event) {
     System.out.println("Registered with " + event.getConfig().getClass().getSimpleName());
+  }
+
+  /** Runs after the listener of Eureka's client, which is a bean. */
+  @EventListener
+  void watchRefreshes(ApplicationStartedEvent started) {
+    started
+        .getApplicationContext()
+        .addApplicationListener(
+            event -> {
+              if (event instanceof RefreshScopeRefreshedEvent) {
+                System.out.println("The refresh has ended");
+              }
+            });
   }
 
   @RestController

@@ -200,6 +200,31 @@ class EurekaTest {
   }
 
   @Test
+  void aSettingLeavesEurekasClientAndItsRegistrationAlone() {
+    try (ApplicationProcess flags =
+        movers.start(
+            mover,
+            "flags",
+            "--gossip.settings.keys=shop.*",
+            "--management.endpoints.web.exposure.include=gossipsettings",
+            "--management.endpoint.gossipsettings.access=unrestricted")) {
+      awaitCalls(desk, "flags", flags.awaitStarted());
+
+      flags.send(
+          HttpRequest.newBuilder(URI.create(flags.url("/actuator/gossipsettings")))
+              .header("Content-Type", "application/json")
+              .POST(
+                  HttpRequest.BodyPublishers.ofString(
+                      "{\"key\": \"shop.sale\", \"value\": \"on\"}")));
+
+      flags.awaitLine("The refresh has ended");
+      assertThat(flags.get("/property/shop.sale")).isEqualTo("on");
+      assertThat(flags.output())
+          .doesNotContain("Unregistering application", "Shutting down DiscoveryClient");
+    }
+  }
+
+  @Test
   void aNameAndASwitchThatCodeHasSetCountToo() {
     try (ApplicationProcess renamed =
             movers.start(

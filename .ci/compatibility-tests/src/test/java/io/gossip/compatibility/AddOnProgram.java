@@ -60,6 +60,7 @@ final class AddOnProgram {
               .publish(new AddOnApplication.Greeting(words[1]));
       case "set" -> settings.set(words[1], words[2]);
       case "remove" -> settings.remove(words[1]);
+      case "outcome" -> System.out.println("too old " + settings.outcome(words[1]).tooOld());
       case "number" -> numbers.set("queue", Double.parseDouble(words[1]));
       case "revoke" ->
           revocations.revoke(Revocation.member(words[1], Instant.now().plus(Duration.ofHours(1))));

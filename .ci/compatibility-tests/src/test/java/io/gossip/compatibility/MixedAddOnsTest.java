@@ -45,6 +45,8 @@ class MixedAddOnsTest {
 
     assertShares(released, present);
     assertShares(present, released);
+    present.tell("outcome shop.writer");
+    present.awaitLine("too old [a-1]");
 
     released.tell("number 3");
     present.tell("number 4");

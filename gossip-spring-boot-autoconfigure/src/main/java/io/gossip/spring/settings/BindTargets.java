@@ -160,6 +160,14 @@ final class BindTargets {
         : factory.findAnnotationOnBean(name, ConfigurationProperties.class, false);
   }
 
+  /** Returns whether a trial runs all the code that gets this property. */
+  boolean isOnlyInImmutableBeans(ConfigurationPropertyName property) {
+    List<PropertiesBean> bound = beans.stream().filter(bean -> bean.declares(property)).toList();
+    return !bound.isEmpty()
+        && bound.stream().allMatch(PropertiesBean::isImmutable)
+        && !injections.containsKey(property);
+  }
+
   private void inspect(String name) {
     BeanDefinition definition = factory.getMergedBeanDefinition(name);
     Class<?> found = definition.isAbstract() ? null : factory.getType(name, false);

@@ -122,8 +122,6 @@ final class BoundContext {
     settled = bound;
     if (!changed.isEmpty()) {
       beans.unstartedPools().forEach(pool -> atLateCreation.put(pool, settled));
-    }
-    if (!changed.isEmpty()) {
       log.info(
           "Settings have changed: {}",
           changed.size() > MAX_LOGGED_KEYS ? changed.size() + " keys" : changed);

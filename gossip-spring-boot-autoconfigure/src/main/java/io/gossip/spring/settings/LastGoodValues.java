@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,12 +50,14 @@ final class LastGoodValues {
   /**
    * Returns stored writes with the last good values in place of refused ones, which could fail a
    * start.
+   *
+   * @param isDecidedByTrial keys whose values need no such care
    */
-  List<Setting> withoutRefused(List<Setting> writes) {
+  List<Setting> withoutRefused(List<Setting> writes, Predicate<String> isDecidedByTrial) {
     return writes.stream()
         .map(
             write ->
-                isRefused(write)
+                isRefused(write) && !isDecidedByTrial.test(write.key())
                     ? new Setting(
                         write.key(),
                         find(write.key()),

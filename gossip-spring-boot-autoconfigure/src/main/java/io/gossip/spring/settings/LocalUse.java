@@ -160,7 +160,9 @@ final class LocalUse {
   private SettingUse waiting() {
     return service.properties.refreshScope()
         ? new SettingUse(State.WAITING, "beans of the refresh scope wait for their wave")
-        : restart("gossip.settings.refresh-scope is false");
+        : new SettingUse(
+            State.NEEDS_RESTART,
+            "gossip.settings.refresh-scope is false: it waits for a refresh of the application");
   }
 
   private SettingUse restart(String why) {

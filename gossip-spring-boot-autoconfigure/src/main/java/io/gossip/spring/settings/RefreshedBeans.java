@@ -19,6 +19,8 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -70,6 +72,18 @@ final class RefreshedBeans {
         watched.watchCalls(name, proxy);
       }
     }
+  }
+
+  /** Notes when the application refreshes the whole scope, which it does instead of waves. */
+  void watchRefreshes() {
+    bound.context.addApplicationListener(
+        GenericApplicationListener.forEventType(
+            RefreshScopeRefreshedEvent.class,
+            event -> {
+              if (RefreshScopeRefreshedEvent.DEFAULT_NAME.equals(event.getName())) {
+                builtWith = bound.values();
+              }
+            }));
   }
 
   /** Returns whether the beans have been built with this value. */

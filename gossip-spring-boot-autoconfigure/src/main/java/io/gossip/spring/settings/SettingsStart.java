@@ -115,6 +115,10 @@ public final class SettingsStart
     addSettings();
     hasBeans = true;
     binding.start(context);
+    RefreshedBeans scope = context.refreshed;
+    if (scope != null && !properties.refreshScope()) {
+      scope.watchRefreshes();
+    }
   }
 
   @Override
@@ -150,7 +154,11 @@ public final class SettingsStart
       return null;
     }
     binding.lastGood.read(file.writes());
-    Map<String, String> written = binding.allowed(binding.lastGood.withoutRefused(file.writes()));
+    Map<String, String> written =
+        binding.allowed(
+            binding.lastGood.withoutRefused(
+                file.writes(),
+                key -> context.targets().isOnlyInImmutableBeans(SettingKeys.parse(key))));
     if (file.edits().isEmpty() || StringUtils.hasText(properties.authority())) {
       return written; // with an authority, an edit counts when it is signed
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
@@ -182,6 +183,30 @@ class RefreshScopeTest {
             context ->
                 assertThat(set(context, "shop.text", "new").needRestart().get("local"))
                     .contains("bean made"));
+  }
+
+  @Test
+  void withoutWavesAValueIsAppliedByARefreshOfTheApplication() {
+    record OwnRefresh() {
+      @Bean
+      @RefreshScope
+      Supplier<String> zone(@Value("${shop.zone:UTC}") String zone) {
+        return () -> zone;
+      }
+    }
+    local(OwnRefresh.class)
+        .withPropertyValues("gossip.settings.refresh-scope=false")
+        .run(
+            context -> {
+              assertThat(set(context, "shop.zone", "CET").needRestart()).containsKey("local");
+
+              context
+                  .getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class)
+                  .refreshAll();
+
+              assertThat(context.getBean("zone", Supplier.class).get()).isEqualTo("CET");
+              assertThat(settings(context).outcome("shop.zone").applied()).isOne();
+            });
   }
 
   @Test

@@ -8,11 +8,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.Settings;
 import io.gossip.spring.Cluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -87,6 +90,38 @@ class RefusedValuesTest {
                 : new SettingsBinding.Choice(values, Map.of());
     assertThat(new Fallbacks(wanted, trial, key -> null).choose(key -> true).accepted())
         .containsOnlyKeys("shop.a.id", "shop.a.host");
+  }
+
+  @Test
+  void recordOfANewVersionStartsWithTheValueThatTheOldOneRefused(@TempDir Path folder) {
+    @ConfigurationProperties("shop")
+    record Old(int limit) {}
+    @ConfigurationProperties("shop")
+    record Present(double limit) {}
+    @EnableConfigurationProperties(Old.class)
+    record OldBeans() {}
+    @EnableConfigurationProperties(Present.class)
+    record PresentBeans() {}
+    Path file = folder.resolve("file");
+    ApplicationContextRunner stored =
+        member("shop").withPropertyValues("gossip.settings.file=" + file);
+    stored
+        .withUserConfiguration(OldBeans.class)
+        .run(
+            old -> {
+              settings(old).set("shop.limit", "2");
+              Cluster.node(old).settings().set("shop.limit", "2.5");
+              await()
+                  .atMost(Cluster.PATIENCE)
+                  .until(() -> Files.exists(file) && Files.readString(file).contains("last-good"));
+            });
+
+    stored
+        .withUserConfiguration(OldBeans.class)
+        .run(old -> assertThat(old.getBean(Old.class).limit()).isEqualTo(2));
+    stored
+        .withUserConfiguration(PresentBeans.class)
+        .run(present -> assertThat(present.getBean(Present.class).limit()).isEqualTo(2.5));
   }
 
   private static ApplicationContextRunner newcomer(
