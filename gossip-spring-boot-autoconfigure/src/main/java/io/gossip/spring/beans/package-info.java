@@ -1,4 +1,4 @@
-/** What post-processors need to leave the beans of the application as they are. */
+/** Helpers that read the beans and properties of the application, and leave them as they are. */
 @NullMarked
 package io.gossip.spring.beans;
 

@@ -10,6 +10,7 @@ import dev.openfeature.sdk.ProviderEvaluation;
 import dev.openfeature.sdk.ProviderEventDetails;
 import dev.openfeature.sdk.Reason;
 import dev.openfeature.sdk.Value;
+import io.gossip.spring.beans.PropertyNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -129,9 +128,7 @@ public final class GossipFlagProvider extends EventProvider {
   }
 
   private static String key(ConfigurationPropertyName name) {
-    return IntStream.range(1, name.getNumberOfElements())
-        .mapToObj(index -> name.getElement(index, ConfigurationPropertyName.Form.ORIGINAL))
-        .collect(Collectors.joining("."));
+    return PropertyNames.asWritten(name, 1);
   }
 
   private @Nullable String text(String key) {

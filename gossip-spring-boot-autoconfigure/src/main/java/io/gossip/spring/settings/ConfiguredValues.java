@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.beans.PropertyNames;
 import io.gossip.spring.flag.FlagKind;
 import java.util.HashMap;
 import java.util.List;
@@ -42,12 +43,7 @@ final class ConfiguredValues {
           ConfigurationProperty property =
               keys.concerns(name) ? source.getConfigurationProperty(name) : null;
           if (property != null && byName.putIfAbsent(name, property) == null) {
-            spellings.put(
-                name,
-                IntStream.range(0, name.getNumberOfElements())
-                    .mapToObj(
-                        index -> name.getElement(index, ConfigurationPropertyName.Form.ORIGINAL))
-                    .collect(Collectors.joining(".")));
+            spellings.put(name, PropertyNames.asWritten(name, 0));
           }
         }
       }

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.settings.SettingsBinding.Choice;
+import io.gossip.spring.settings.AcceptedValues.Choice;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

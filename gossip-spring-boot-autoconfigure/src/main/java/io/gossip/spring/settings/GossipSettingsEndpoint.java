@@ -145,7 +145,7 @@ public final class GossipSettingsEndpoint {
       if (previous != null
           && !outcome.refused().isEmpty()
           && StringUtils.hasText(service.properties.authority())) {
-        service.binding.lastGood.keepForOthers(service.table, previous);
+        service.binding.accepted.lastGood.keepForOthers(service.table, previous);
       }
       ClusterSettings.Receipt receipt = kept.toCompletableFuture().join();
       return new WebEndpointResponse<>(
@@ -168,7 +168,7 @@ public final class GossipSettingsEndpoint {
   private List<SettingsDescriptor.Entry> entries() {
     SettingsBinding binding = service.binding;
     List<Setting> held = service.table.entries();
-    Map<String, String> allowed = binding.allowed(held);
+    Map<String, String> allowed = binding.keys.allowed(held);
     Map<String, String> values = binding.source.values();
     LocalUse uses = new LocalUse(service, allowed.keySet());
     List<SettingsDescriptor.Entry> entries = new ArrayList<>();

@@ -40,7 +40,7 @@ final class LocalSettings implements Settings {
 
   @Override
   public synchronized CompletionStage<Void> update(Map<String, @Nullable String> changes) {
-    if (SettingsBinding.with(values(), changes).size() > MAX_KEYS) {
+    if (AcceptedValues.with(values(), changes).size() > MAX_KEYS) {
       throw new SettingRefusedException(
           SettingRefusedException.Reason.FULL,
           "there is room for " + MAX_KEYS + " settings: delete some");

@@ -1,12 +1,11 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.beans.PropertyNames;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -39,10 +38,7 @@ final class LogLevels {
 
   /** Sets the level of a logger or a group, or puts back the one from before the setting. */
   void follow(ConfigurationPropertyName property, Binder binder, @Nullable LoggerGroups groups) {
-    String name =
-        IntStream.range(LEVELS.getNumberOfElements(), property.getNumberOfElements())
-            .mapToObj(index -> property.getElement(index, ConfigurationPropertyName.Form.ORIGINAL))
-            .collect(Collectors.joining("."));
+    String name = PropertyNames.asWritten(property, LEVELS.getNumberOfElements());
     LogLevel level = binder.bind(property, Bindable.of(LogLevel.class)).orElse(null);
     LoggerGroup group = groups == null ? null : groups.get(name);
     LoggingSystem system = LoggingSystem.get(LoggingSystem.class.getClassLoader());

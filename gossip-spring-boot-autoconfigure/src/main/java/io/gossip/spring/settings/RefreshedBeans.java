@@ -206,8 +206,8 @@ final class RefreshedBeans {
     }
     // A bean that is built for the first time can fail for any reason, so only values count that
     // other members have refused.
-    Set<String> suspects = new TreeSet<>(binding.lastGood.refusedKeys());
-    suspects.removeAll(binding.refusals().keySet());
+    Set<String> suspects = new TreeSet<>(binding.accepted.lastGood.refusedKeys());
+    suspects.removeAll(binding.accepted.refusals().keySet());
     Set<String> used = users(suspects).get(bean);
     if (used == null) {
       return hasRefused;

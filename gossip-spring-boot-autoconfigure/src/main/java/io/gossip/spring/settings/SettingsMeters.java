@@ -24,7 +24,7 @@ public final class SettingsMeters implements MeterBinder {
     }
     keys(registry, "held", () -> service.table.values().size());
     keys(registry, "accepted", () -> service.binding.source.values().size());
-    keys(registry, "refused", () -> service.binding.refusals().size());
+    keys(registry, "refused", () -> service.binding.accepted.refusals().size());
     writes(registry, "accepted", service.writer.accepted);
     writes(registry, "refused", service.writer.refused);
     writes(registry, "lost", service.lostWrites);

@@ -228,7 +228,10 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
             () -> refreshScope(false), properties.waveInterval().multipliedBy(wave.getAsInt()));
       }
       if (node != null
-          && !binding.refusals().isEmpty()) { // at random times, so that usually one member writes
+          && !binding
+              .accepted
+              .refusals()
+              .isEmpty()) { // at random times, so that usually one member writes
         records.once(
             this::keepLastGood,
             Duration.ofMillis(
@@ -252,8 +255,8 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     for (Setting write : table.entries()) {
       if (write.value() != null
           && binding.hasHandled(write)
-          && binding.refusals().containsKey(write.key())) {
-        binding.lastGood.keep(table, write, binding.source.valueOf(write.key()));
+          && binding.accepted.refusals().containsKey(write.key())) {
+        binding.accepted.lastGood.keep(table, write, binding.source.valueOf(write.key()));
       }
     }
   }

@@ -153,18 +153,19 @@ public final class SettingsStart
     if (file == null) {
       return null;
     }
-    binding.lastGood.read(file.writes());
+    binding.accepted.lastGood.read(file.writes());
     Map<String, String> written =
-        binding.allowed(
-            binding.lastGood.withoutRefused(
+        binding.keys.allowed(
+            binding.accepted.lastGood.withoutRefused(
                 file.writes(),
                 key -> context.targets().isOnlyInImmutableBeans(SettingKeys.parse(key))));
     if (file.edits().isEmpty() || StringUtils.hasText(properties.authority())) {
       return written; // with an authority, an edit counts when it is signed
     }
     Map<String, @Nullable String> edits = new LinkedHashMap<>(file.edits());
-    Set<String> refused = binding.choose(SettingsBinding.with(written, edits)).refusals().keySet();
+    Set<String> refused =
+        binding.accepted.choose(AcceptedValues.with(written, edits)).refusals().keySet();
     edits.keySet().removeAll(refused);
-    return SettingsBinding.with(written, edits);
+    return AcceptedValues.with(written, edits);
   }
 }

@@ -56,7 +56,7 @@ final class SettingsWriter {
       Map<String, @Nullable String> spelled = inHeldSpelling(changes);
       checkValues(spelled);
       for (String key : List.copyOf(spelled.keySet())) {
-        if (spelled.get(key) == null && binding.lastGood.find(key) != null) {
+        if (spelled.get(key) == null && binding.accepted.lastGood.find(key) != null) {
           spelled.put(LastGoodValues.recordOf(key), null);
         }
       }
@@ -77,7 +77,7 @@ final class SettingsWriter {
   private Map<String, @Nullable String> inHeldSpelling(Map<String, @Nullable String> changes) {
     Map<ConfigurationPropertyName, List<String>> held =
         table.values().keySet().stream()
-            .filter(binding::isAllowed)
+            .filter(binding.keys::isAllowed)
             .collect(Collectors.groupingBy(SettingKeys::parse));
     Map<String, @Nullable String> spelled = new LinkedHashMap<>();
     UnaryOperator<String> forNewKey = binding.spelling();
@@ -104,13 +104,16 @@ final class SettingsWriter {
   }
 
   private void checkValues(Map<String, @Nullable String> changes) {
-    Map<String, String> before = binding.allowed(table.entries());
+    Map<String, String> before = binding.keys.allowed(table.entries());
     binding
+        .accepted
         .refusals()
         .keySet()
         .forEach(key -> before.compute(key, (same, wrong) -> binding.source.valueOf(key)));
-    Map<String, String> refusals = binding.choose(SettingsBinding.with(before, changes)).refusals();
-    Map<String, String> known = refusals.isEmpty() ? refusals : binding.choose(before).refusals();
+    Map<String, String> refusals =
+        binding.accepted.choose(AcceptedValues.with(before, changes)).refusals();
+    Map<String, String> known =
+        refusals.isEmpty() ? refusals : binding.accepted.choose(before).refusals();
     refusals.forEach(
         (key, reason) -> {
           if (changes.containsKey(key)) {

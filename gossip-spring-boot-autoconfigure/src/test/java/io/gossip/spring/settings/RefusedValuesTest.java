@@ -83,11 +83,11 @@ class RefusedValuesTest {
   @Test
   void pairThatWasOnceRefusedIsAcceptedBesideAWrongValue() {
     Map<String, String> wanted = Map.of("shop.a.id", "1", "shop.a.host", "h", "shop.name", "");
-    Function<Map<String, String>, SettingsBinding.Choice> trial =
+    Function<Map<String, String>, AcceptedValues.Choice> trial =
         values ->
             values.containsKey("shop.name") || values.size() == 1
-                ? new SettingsBinding.Choice(Map.of(), Map.copyOf(values))
-                : new SettingsBinding.Choice(values, Map.of());
+                ? new AcceptedValues.Choice(Map.of(), Map.copyOf(values))
+                : new AcceptedValues.Choice(values, Map.of());
     assertThat(new Fallbacks(wanted, trial, key -> null).choose(key -> true).accepted())
         .containsOnlyKeys("shop.a.id", "shop.a.host");
   }

@@ -1,12 +1,12 @@
 package io.gossip.spring.settings.live;
 
+import io.gossip.spring.beans.PropertyNames;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -41,10 +41,7 @@ record MapEntry(ConfigurationPropertyName name, Bindable<?> type, Place parent, 
               ? Bindable.mapOf(String.class, Object.class)
               : Bindable.of(Object.class);
     }
-    String text =
-        IntStream.range(first, end)
-            .mapToObj(index -> property.getElement(index, ConfigurationPropertyName.Form.ORIGINAL))
-            .collect(Collectors.joining("."));
+    String text = PropertyNames.asWritten(property.chop(end), first);
     Object key = Objects.requireNonNull(conversion.convert(text, mapType.getGeneric(0).toClass()));
     ConfigurationPropertyName name = property.chop(end);
     return new MapEntry(
