@@ -1,7 +1,6 @@
 package io.gossip.spring.settings;
 
 import io.gossip.spring.settings.BindTargets.PropertiesBean;
-import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +20,6 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.event.GenericApplicationListener;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * The beans of the refresh scope. Each is built again when a key that it uses has changed.
@@ -30,14 +28,9 @@ import org.springframework.util.ReflectionUtils;
 final class RefreshedBeans {
   static final String SCOPE = "refresh";
 
-  /** The public way works only for beans with a proxy, and tells Eureka to register again. */
-  private static final Method DESTROY =
-      Objects.requireNonNull(
-          ReflectionUtils.findMethod(RefreshScope.class, "destroy", String.class));
-
   private final BoundContext bound;
   private final ConfigurableListableBeanFactory factory;
-  private final RefreshScope scope;
+  private final ScopedInstances instances;
   private final WatchedScope watched;
   private final Set<String> declared = ConcurrentHashMap.newKeySet();
   private final SettingsBinding binding;
@@ -51,9 +44,9 @@ final class RefreshedBeans {
   RefreshedBeans(BoundContext bound, RefreshScope scope, SettingsBinding binding) {
     this.bound = bound;
     this.factory = bound.context.getBeanFactory();
-    this.scope = scope;
+    this.instances = new ScopedInstances(scope, factory);
     this.binding = binding;
-    this.watched = new WatchedScope(scope, this::recover);
+    this.watched = new WatchedScope(scope, instances, this::recover);
     factory.registerScope(SCOPE, watched);
   }
 
@@ -159,12 +152,8 @@ final class RefreshedBeans {
         beans.stream()
             .sorted(Comparator.comparing(name -> dependencies.of(name, beans).size()))
             .toList();
-    ReflectionUtils.makeAccessible(DESTROY);
-    order.forEach(
-        name ->
-            bound.attempt(
-                "Destroying bean " + name,
-                () -> ReflectionUtils.invokeMethod(DESTROY, scope, name)));
+
+    order.forEach(name -> bound.attempt("Destroying bean " + name, () -> instances.retire(name)));
     order.forEach(name -> bound.attempt("Building bean " + name, () -> factory.getBean(name)));
   }
 

@@ -17,6 +17,7 @@ final class WatchedScope implements Scope {
   final Map<String, KeyReads> reads = new ConcurrentHashMap<>();
 
   private final Scope scope;
+  private final ScopedInstances instances;
   private final BiPredicate<String, RuntimeException> recovery;
 
   /**
@@ -24,21 +25,26 @@ final class WatchedScope implements Scope {
    *
    * @param recovery is told when a bean cannot be built, and returns whether to try once more
    */
-  WatchedScope(Scope scope, BiPredicate<String, RuntimeException> recovery) {
+  WatchedScope(
+      Scope scope, ScopedInstances instances, BiPredicate<String, RuntimeException> recovery) {
     this.scope = scope;
+    this.instances = instances;
     this.recovery = recovery;
   }
 
-  /** Also notes what a bean reads in its methods, because it may keep that. */
+  /** Counts the calls of a bean, and notes what it reads in them, because it may keep that. */
   void watchCalls(String name, Advised proxy) {
     proxy.addAdvice(
         0,
         (MethodInterceptor)
             call -> {
               KeyReads outer = readsOf(name).enter();
+              RunningCalls calls = instances.callsOf(name);
+              calls.begin();
               try {
                 return call.proceed();
               } finally {
+                calls.end();
                 KeyReads.leave(outer);
               }
             });
@@ -50,7 +56,7 @@ final class WatchedScope implements Scope {
         () -> {
           KeyReads outer = readsOf(name).enter();
           try {
-            return factory.getObject();
+            return instances.created(name, factory.getObject());
           } finally {
             KeyReads.leave(outer);
           }
@@ -72,7 +78,7 @@ final class WatchedScope implements Scope {
 
   @Override
   public void registerDestructionCallback(String name, Runnable callback) {
-    scope.registerDestructionCallback(name, callback);
+    instances.register(name, callback);
   }
 
   @Override
