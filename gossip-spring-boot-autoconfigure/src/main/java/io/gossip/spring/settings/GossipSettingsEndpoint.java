@@ -20,7 +20,6 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.util.StringUtils;
 
 /** The settings of the cluster: {@code /actuator/gossipsettings}. Read-only by default. */
 @Endpoint(id = "gossipsettings", defaultAccess = Access.READ_ONLY)
@@ -138,15 +137,11 @@ public final class GossipSettingsEndpoint {
   private WebEndpointResponse<?> write(String key, @Nullable String value) {
     try {
       OutcomeQuery query = new OutcomeQuery(service, key, null);
-      Setting previous = query.lastWrite();
+
       CompletionStage<ClusterSettings.Receipt> kept =
           service.settings().update(Collections.singletonMap(key, value));
       SettingOutcome outcome = query.ask(value, OutcomeQuery.ROUND);
-      if (previous != null
-          && !outcome.refused().isEmpty()
-          && StringUtils.hasText(service.properties.authority())) {
-        service.binding.accepted.lastGood.keepForOthers(service.table, previous);
-      }
+
       ClusterSettings.Receipt receipt = kept.toCompletableFuture().join();
       return new WebEndpointResponse<>(
           new Written(receipt.heldByOthers(), receipt.stored(), outcome),

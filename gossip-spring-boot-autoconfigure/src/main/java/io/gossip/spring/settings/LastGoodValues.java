@@ -79,18 +79,12 @@ final class LastGoodValues {
   }
 
   /**
-   * Writes the record for members without the private key, unless the previous value was refused
-   * too.
+   * Writes the record for members without the private key. A previous value that was refused too
+   * does not replace it.
    */
-  void keepForOthers(Settings table, Setting previous) {
-    Setting kept = held.get(recordOf(previous.key()));
-    String value =
-        kept != null && kept.value() != null && isAfter(kept, previous)
-            ? kept.value()
-            : previous.value();
-    if (value != null) {
-      write(table, previous.key(), value);
-    }
+  void keepForOthers(Settings table, String key, @Nullable Setting previous) {
+    String value = previous == null ? null : previous.value();
+    write(table, key, previous != null && isRefused(previous) ? find(key) : value);
   }
 
   /**

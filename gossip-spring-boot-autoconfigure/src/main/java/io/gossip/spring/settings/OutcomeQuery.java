@@ -86,12 +86,17 @@ final class OutcomeQuery {
       known.clear();
     }
     GossipNode node = settings.node;
-    return SettingOutcome.of(
-        write.key(),
-        write.value(),
-        node == null
-            ? Map.of(new NodeId("local"), LocalUse.answer(settings, write))
-            : askMembers(node, write, timeout));
+    SettingOutcome outcome =
+        SettingOutcome.of(
+            write.key(),
+            write.value(),
+            node == null
+                ? Map.of(new NodeId("local"), LocalUse.answer(settings, write))
+                : askMembers(node, write, timeout));
+    if (!outcome.refused().isEmpty()) {
+      settings.refusalWatch.refused(write);
+    }
+    return outcome;
   }
 
   private Map<NodeId, SettingUse> askMembers(GossipNode node, Setting write, Duration timeout) {

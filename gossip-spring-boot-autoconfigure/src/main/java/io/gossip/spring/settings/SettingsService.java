@@ -49,6 +49,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   final Settings table;
   final SettingsBinding binding;
   final SettingsWriter writer;
+  final RefusalWatch refusalWatch = new RefusalWatch(this);
   final @Nullable FileKeeper keeper;
   final Deque<SettingConflict> conflicts = new ConcurrentLinkedDeque<>();
   final LongAdder lostWrites = new LongAdder();
@@ -74,7 +75,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     this.properties = start.properties;
     this.binding = start.binding;
     this.table = node == null ? new LocalSettings() : node.settings();
-    this.writer = new SettingsWriter(table, binding);
+    this.writer = new SettingsWriter(table, binding, refusalWatch);
     String whyClosed = table.whyClosed().orElse(null);
     if (whyClosed != null && start.file != null) {
       throw new InvalidGossipPropertyException(
@@ -134,6 +135,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   public void start() {
     if (isUsed() && !running) {
       StartWait.await(table, properties.startupTimeout(), this::hasOthers);
+      refusalWatch.thread.start();
       if (keeper != null) {
         keeper.start();
       }
@@ -153,6 +155,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     changes.stop();
     refresh.stop();
     records.stop();
+    refusalWatch.thread.stop();
     if (keeper != null) {
       keeper.stop();
     }

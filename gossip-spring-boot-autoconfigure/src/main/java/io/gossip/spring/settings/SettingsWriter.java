@@ -28,10 +28,12 @@ final class SettingsWriter {
 
   private final Settings table;
   private final SettingsBinding binding;
+  private final RefusalWatch watch;
 
-  SettingsWriter(Settings table, SettingsBinding binding) {
+  SettingsWriter(Settings table, SettingsBinding binding, RefusalWatch watch) {
     this.table = table;
     this.binding = binding;
+    this.watch = watch;
   }
 
   Written write(Map<String, @Nullable String> changes) {
@@ -60,11 +62,14 @@ final class SettingsWriter {
           spelled.put(LastGoodValues.recordOf(key), null);
         }
       }
+      Map<String, Setting> previous =
+          table.entries().stream().collect(Collectors.toMap(Setting::key, entry -> entry));
       CompletionStage<Void> held = commit.apply(spelled);
       accepted.increment();
-      return new Written(
-          table.entries().stream().filter(entry -> spelled.containsKey(entry.key())).toList(),
-          held);
+      List<Setting> written =
+          table.entries().stream().filter(entry -> spelled.containsKey(entry.key())).toList();
+      written.forEach(entry -> watch.add(entry, previous.get(entry.key())));
+      return new Written(written, held);
     } catch (SettingRefusedException e) {
       refused.increment();
       throw e;

@@ -285,7 +285,8 @@ class SettingOutcomeTest {
     Settings table = new LocalSettings();
     LastGoodValues values = new LastGoodValues();
     for (String previous : List.of("500", "6OO")) {
-      values.keepForOthers(table, new Setting("shop.limit", previous, 1, "admin", ""));
+      values.keepForOthers(
+          table, "shop.limit", new Setting("shop.limit", previous, 1, "admin", ""));
       values.read(table.entries());
     }
     assertThat(values.find("shop.limit")).isEqualTo("500");

@@ -1,0 +1,131 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.member;
+import static io.gossip.spring.settings.Applications.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.spring.Cluster;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/** Settings where only one member has the private key of the authority. */
+class SignedSettingsTest {
+
+  private static final String BUNDLE = "spring.ssl.bundle.pem.boss.";
+
+  record Zones() {
+    @Bean
+    @RefreshScope
+    Supplier<String> zone(@Value("${shop.zone:UTC}") String zone) {
+      return ZoneId.of(zone)::getId;
+    }
+  }
+
+  @TempDir Path folder;
+
+  @BeforeEach
+  void writeKey() throws Exception {
+    X509Bundle key =
+        new CertificateBuilder()
+            .subject("CN=settings")
+            .algorithm(CertificateBuilder.Algorithm.ed25519)
+            .setIsCertificateAuthority(true)
+            .buildSelfSigned();
+    Files.writeString(folder.resolve("crt"), key.getCertificatePEM());
+    Files.writeString(folder.resolve("key"), key.getPrivateKeyPEM());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void valueThatIsRefusedInALaterWaveDoesNotFailTheNextStart(boolean wasSet) {
+    Path file = folder.resolve("settings");
+    admin()
+        .run(
+            admin -> {
+              ApplicationContextRunner shops =
+                  trusting("shop", Zones.class)
+                      .withPropertyValues(joining(admin))
+                      .withPropertyValues("gossip.settings.file=" + file);
+              if (wasSet) {
+                settings(admin).set("shop.zone", "CET");
+              }
+              shops.run(
+                  shop -> {
+                    settings(admin).set("shop.zone", "Europe/Berln");
+                    await()
+                        .atMost(Cluster.PATIENCE)
+                        .until(
+                            () ->
+                                Files.exists(file) && Files.readString(file).contains("last-good"));
+                  });
+
+              shops.run(
+                  shop ->
+                      assertThat(shop.getBean("zone", Supplier.class).get())
+                          .isEqualTo(wasSet ? "CET" : "UTC"));
+            });
+  }
+
+  @Test
+  void settingsThatAreSignedFirstSurviveTheIntroductionOfAnAuthority() {
+    member("old")
+        .run(
+            old -> {
+              settings(old).set("shop.limit", "5");
+
+              admin()
+                  .withPropertyValues(joining(old))
+                  .run(
+                      admin ->
+                          assertThat(settings(admin).set("shop.limit", "5"))
+                              .succeedsWithin(Cluster.PATIENCE)
+                              .returns(true, ClusterSettings.Receipt::heldByOthers));
+
+              trusting("new")
+                  .withPropertyValues(joining(old))
+                  .run(
+                      restarted ->
+                          assertThat(settings(restarted).values())
+                              .isEqualTo(Map.of("shop.limit", "5")));
+            });
+  }
+
+  private ApplicationContextRunner admin() {
+    return trusting("admin")
+        .withPropertyValues(
+            BUNDLE + "keystore.certificate=" + folder.resolve("crt").toUri(),
+            BUNDLE + "keystore.private-key=" + folder.resolve("key").toUri());
+  }
+
+  private ApplicationContextRunner trusting(String id, Class<?>... beans) {
+    return member(id, beans)
+        .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
+        .withPropertyValues(
+            "gossip.settings.authority=boss",
+            BUNDLE + "truststore.certificate=" + folder.resolve("crt").toUri());
+  }
+
+  private static String[] joining(ConfigurableApplicationContext seed) {
+    return new String[] {
+      "gossip.seeds=127.0.0.1:" + Cluster.port(seed), "gossip.settings.startup-timeout=30s"
+    };
+  }
+}
