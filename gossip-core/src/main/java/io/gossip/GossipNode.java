@@ -58,6 +58,7 @@ public final class GossipNode implements AutoCloseable {
   private final EventDispatcher dispatcher;
   private final OwnState state;
   private final Protection protection;
+  private final AddOns addOns;
   private final NodeParts parts;
 
   /** Held during a start or a stop. The I/O thread never waits for it. */
@@ -80,7 +81,8 @@ public final class GossipNode implements AutoCloseable {
             builder.eventQueueCapacity,
             shellStats,
             BuilderValues.unstarted(settings));
-    this.parts = NodeParts.of(settings, dispatcher, protection, shellStats, builder.authorities);
+    this.addOns = new AddOns(builder, settings, dispatcher, protection, shellStats);
+    this.parts = new NodeParts(dispatcher, protection, shellStats, addOns.all);
   }
 
   /** Returns a builder with default settings. */
@@ -238,28 +240,33 @@ public final class GossipNode implements AutoCloseable {
    * a listener first gets what was kept, as if it had subscribed now and been slow.
    */
   public Subscription keepEvents() {
-    dispatcher.keepEvents(true);
-    return () -> dispatcher.keepEvents(false);
+    keep(true);
+    return () -> keep(false);
+  }
+
+  private void keep(boolean keeps) {
+    addOns.all.forEach(addOn -> addOn.keep(keeps));
+    dispatcher.keepEvents(keeps);
   }
 
   /** Returns where this node publishes messages to all members, and receives theirs. */
   public Messages messages() {
-    return new NodeMessages(dispatcher.messages());
+    return new NodeMessages(addOns.messages);
   }
 
   /** Returns the settings that all members hold together. */
   public Settings settings() {
-    return new NodeSettings(parts.settings());
+    return new NodeSettings(addOns.settings);
   }
 
   /** Returns the numbers of this node and of the other members. */
   public Numbers numbers() {
-    return new NodeNumbers(parts.numbers(), this);
+    return new NodeNumbers(addOns.numbers, this);
   }
 
   /** Returns the members and certificates that must not serve. */
   public Revocations revocations() {
-    return new NodeRevocations(parts.revocations(), state);
+    return new NodeRevocations(addOns.revocations, state);
   }
 
   /** Returns how many events wait for the slowest listener; at most the capacity of its queue. */

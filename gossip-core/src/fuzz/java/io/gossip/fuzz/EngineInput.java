@@ -6,6 +6,7 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Effect;
+import io.gossip.sim.QuietExtensions;
 import io.gossip.sim.RecordingOutput;
 import io.gossip.sim.SimSigner;
 import io.gossip.swim.Seed;
@@ -74,6 +75,7 @@ final class EngineInput {
     swim =
         new Swim(
             self, SwimConfig.lan(), seeds, new SplittableRandom(7), output, Sharing.NONE, signer);
+    QuietExtensions.addTo(swim);
     plausible = new PlausibleMessages(self, addresses, signer != null);
     swim.start(0);
     checkInvariants();

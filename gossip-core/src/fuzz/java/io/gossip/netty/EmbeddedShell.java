@@ -3,8 +3,10 @@ package io.gossip.netty;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
+import io.gossip.sim.QuietExtensions;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
+import io.gossip.swim.engine.Swim;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -65,12 +67,17 @@ public final class EmbeddedShell {
                 new SeedResolver("fuzz-resolver", stats, LocalPorts.NONE),
                 StreamLimits.DEFAULT),
             new Sockets(server, datagrams),
-            NodeParts.of(
-                settings,
+            new NodeParts(
                 dispatcher,
                 new Protection(List.of(), encryption, tls, null, null),
                 stats,
-                Map.of()),
+                List.of(
+                    new AddOn() {
+                      @Override
+                      public void extend(Swim engine) {
+                        QuietExtensions.addTo(engine);
+                      }
+                    })),
             null);
     driver.begin();
     initialView = dispatcher.view();

@@ -6,6 +6,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.sim.QuietExtensions;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimConfig;
@@ -61,6 +62,7 @@ final class Engine implements Output {
             0,
             record(0));
     swim = new Swim(self, SwimConfig.lan(), List.of(), new SplittableRandom(1), this);
+    QuietExtensions.addTo(swim);
     swim.start(0);
     for (int i = 1; i < size; i++) {
       Update.Alive member = alive(i, 0);

@@ -18,7 +18,6 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -98,7 +97,7 @@ public class RefusalBenchmark {
             Shell.start(
                 settings,
                 StreamLimits.DEFAULT,
-                NodeParts.of(settings, dispatcher, protection, stats, Map.of()));
+                new NodeParts(dispatcher, protection, stats, List.of()));
       } catch (ShellStartException e) {
         throw new IllegalStateException(e);
       }

@@ -45,12 +45,11 @@ public final class ClassPreloading {
     Membership view = new Membership(0, 0, self, List.of(self), List.of());
     ShellStats stats = new ShellStats();
     NodeParts parts =
-        NodeParts.of(
-            settings,
+        new NodeParts(
             new EventDispatcher(NAME, 1, stats, view),
             new Protection(List.of(), null, null, null, null),
             stats,
-            Map.of());
+            List.of());
     SeedResolver resolver = new SeedResolver(NAME, stats, new LocalPorts(0, 1));
     try {
       Transport transport = Transport.of(type);

@@ -45,7 +45,6 @@ public final class EventDispatcher {
   private volatile @Nullable ThreadPoolExecutor executor;
   private volatile Membership view;
   private int runs;
-  private final MessageExchange messages;
 
   /** The events for listeners that subscribe later; {@code null} for none. Guarded by this. */
   private @Nullable Mailbox kept;
@@ -63,12 +62,6 @@ public final class EventDispatcher {
     this.capacity = capacity;
     this.stats = stats;
     this.view = view;
-    this.messages = new MessageExchange(this, capacity, stats);
-  }
-
-  /** Returns the messages, which are delivered on the same threads. */
-  public MessageExchange messages() {
-    return messages;
   }
 
   /** Returns the latest view. */
@@ -111,9 +104,9 @@ public final class EventDispatcher {
     return mailbox;
   }
 
-  /** Begins or ends to keep events and messages for listeners that subscribe later. */
+  /** Begins or ends to keep events for listeners that subscribe later. */
   public void keepEvents(boolean keeps) {
-    messages.keep(keeps);
+
     synchronized (this) {
       kept =
           keeps

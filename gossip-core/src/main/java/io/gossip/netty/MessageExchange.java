@@ -1,6 +1,7 @@
 package io.gossip.netty;
 
 import io.gossip.membership.Membership;
+import io.gossip.membership.NodeId;
 import io.gossip.membership.OneLine;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MessageRefusedException;
@@ -9,10 +10,14 @@ import io.gossip.message.MessageStats;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.Publication;
 import io.gossip.message.ReceivedMessage;
+import io.gossip.revocation.RevocationList;
 import io.gossip.swim.MessageQuota;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.TokenBucket;
+import io.gossip.swim.engine.Swim;
+import io.gossip.swim.journal.MessageOutput;
+import io.gossip.swim.journal.Messaging;
 import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Protocol;
@@ -24,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -35,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * Passes messages between the threads of the application and the I/O thread, keeps publishers to
  * the limits, and counts. Thread-safe; it stays the same across stops and starts of the node.
  */
-public final class MessageExchange {
+public final class MessageExchange implements AddOn, MessageOutput {
 
   private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
   private static final MissedMessages OVERFLOW =
@@ -43,6 +49,7 @@ public final class MessageExchange {
   private static final Logger log = LoggerFactory.getLogger(MessageExchange.class);
 
   private final EventDispatcher dispatcher;
+  private final Protection protection;
   private final int capacity;
   private final ShellStats stats;
   private final long createdAt = System.nanoTime();
@@ -58,6 +65,7 @@ public final class MessageExchange {
   private final Map<CallQueue, MessageListener> listeners = new LinkedHashMap<>();
   private final TokenBucket logLines = new TokenBucket(10, 1.0 / 6);
   private @Nullable List<Consumer<MessageListener>> kept;
+  private @Nullable Messaging protocol;
   private @Nullable Run run;
   private boolean hasRun;
   private long published;
@@ -69,10 +77,12 @@ public final class MessageExchange {
   private long lagOfMinute;
   private long lagOfLastMinute;
 
-  private record Run(NodeDriver driver, MessageQuota quota) {}
+  private record Run(NodeDriver driver, Messaging protocol, MessageQuota quota) {}
 
-  MessageExchange(EventDispatcher dispatcher, int capacity, ShellStats stats) {
+  public MessageExchange(
+      EventDispatcher dispatcher, Protection protection, int capacity, ShellStats stats) {
     this.dispatcher = dispatcher;
+    this.protection = protection;
     this.capacity = capacity;
     this.stats = stats;
     this.receipts = dispatcher.addQueue(MessageExchange.class);
@@ -89,19 +99,18 @@ public final class MessageExchange {
               + "'");
     }
     Membership view = dispatcher.view();
-    NodeDriver driver =
-        admit(name, name.getBytes(StandardCharsets.UTF_8).length + payload.length, view);
+    Run current = admit(name, name.getBytes(StandardCharsets.UTF_8).length + payload.length, view);
     long ticket = published++;
     byte[] copy = payload.clone();
     CompletableFuture<Void> held = new CompletableFuture<>();
     unconfirmed.put(ticket, held);
-    driver.post((swim, now) -> swim.publish(now, ticket, name, copy));
+    current.driver.postToExtension(now -> current.protocol.publish(now, ticket, name, copy));
     int tooOld = tooOld(view);
     return new Publication(
         Math.max(0, view.members().size() - 1 - tooOld), tooOld, held.minimalCompletionStage());
   }
 
-  private NodeDriver admit(String name, int bytes, Membership view) {
+  private Run admit(String name, int bytes, Membership view) {
     if (bytes > Limits.MESSAGE_BYTES) {
       throw refuse(
           Reason.TOO_LARGE,
@@ -139,7 +148,7 @@ public final class MessageExchange {
               run.quota.bytesPerSecond(),
               MessageQuota.LEAST_BYTES));
     }
-    return run.driver;
+    return run;
   }
 
   private MessageRefusedException refuse(Reason reason, long waitNanos, String text) {
@@ -158,8 +167,8 @@ public final class MessageExchange {
     return () -> unsubscribe(queue);
   }
 
-  /** Begins or ends to keep messages for listeners that subscribe later. */
-  synchronized void keep(boolean keeps) {
+  @Override
+  public synchronized void keep(boolean keeps) {
     kept = keeps ? new ArrayList<>() : null;
   }
 
@@ -182,9 +191,15 @@ public final class MessageExchange {
         tooOld(dispatcher.view()));
   }
 
+  @Override
+  public synchronized void extend(Swim engine) {
+    protocol = engine.extend(host -> new Messaging(host, this));
+  }
+
   /** Begins a run of the node. What was published since the last one does not arrive. */
-  synchronized void begin(NodeDriver driver, SwimConfig config) {
-    run = new Run(driver, new MessageQuota(config));
+  @Override
+  public synchronized void begin(NodeDriver driver, SwimConfig config) {
+    run = new Run(driver, Objects.requireNonNull(protocol), new MessageQuota(config));
     if (hasRun) {
       missed(new MissedMessages(MissedMessages.Reason.AWAY, null, 0));
     }
@@ -195,16 +210,36 @@ public final class MessageExchange {
    * Refuses further messages. Those accepted so far reach the I/O thread before a leave or a stop
    * that follows.
    */
-  synchronized void refuseFurther() {
+  @Override
+  public synchronized void refuseFurther() {
     run = null;
   }
 
-  /** Ends a run of the node. */
-  synchronized void end() {
+  @Override
+  public synchronized void end() {
     List.copyOf(unconfirmed.keySet()).forEach(ticket -> held(ticket, false));
   }
 
-  synchronized void received(ReceivedMessage message) {
+  @Override
+  public void received(ReceivedMessage message) {
+    if (!message.isOwn() && isRevoked(message.publisher())) {
+      missed(new MissedMessages(MissedMessages.Reason.REVOKED, message.publisher(), 1));
+    } else {
+      deliver(message);
+    }
+  }
+
+  private boolean isRevoked(NodeId id) {
+    RevocationList revoked = protection.revoked();
+    return dispatcher
+        .view()
+        .find(id)
+        .map(revoked::find)
+        .orElseGet(() -> revoked.find(id))
+        .isPresent();
+  }
+
+  private synchronized void deliver(ReceivedMessage message) {
     if (run != null) {
       run.quota.received(now(), message);
     }
@@ -215,12 +250,14 @@ public final class MessageExchange {
     offer(listener -> listener.onMessage(message));
   }
 
-  synchronized void missed(MissedMessages report) {
+  @Override
+  public synchronized void missed(MissedMessages report) {
     count(report);
     offer(listener -> listener.onMissed(report));
   }
 
-  synchronized void held(long ticket, boolean isHeld) {
+  @Override
+  public synchronized void held(long ticket, boolean isHeld) {
     CompletableFuture<Void> held = unconfirmed.remove(ticket);
     if (held != null) {
       receipts.add(() -> complete(held, isHeld));

@@ -3,16 +3,10 @@ package io.gossip.netty;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
-import io.gossip.message.MissedMessages;
-import io.gossip.message.ReceivedMessage;
-import io.gossip.revocation.RevocationList;
 import io.gossip.swim.Merge;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
-import io.gossip.swim.TableOutput;
-import io.gossip.wire.NumberList;
-import io.gossip.wire.TableName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -34,8 +28,7 @@ final class NettyOutput implements Output {
   private final Streams streams;
   private final SeedResolver resolver;
   private final Protection protection;
-  private final MessageExchange messages;
-  private final NodeParts parts;
+
   private final BiConsumer<Seed, List<InetSocketAddress>> resolved;
   private final Consumer<InetSocketAddress> joiners;
   private final List<MembershipEvent> events = new ArrayList<>();
@@ -51,16 +44,14 @@ final class NettyOutput implements Output {
       Datagrams datagrams,
       Streams streams,
       SeedResolver resolver,
-      NodeParts parts,
+      Protection protection,
       BiConsumer<Seed, List<InetSocketAddress>> resolved,
       Consumer<InetSocketAddress> joiners) {
 
     this.datagrams = datagrams;
     this.streams = streams;
     this.resolver = resolver;
-    this.parts = parts;
-    this.protection = parts.protection();
-    this.messages = parts.dispatcher().messages();
+    this.protection = protection;
     this.resolved = resolved;
     this.joiners = joiners;
   }
@@ -161,50 +152,5 @@ final class NettyOutput implements Output {
   @Override
   public void publish(MembershipEvent event) {
     events.add(event);
-  }
-
-  @Override
-  public void received(ReceivedMessage message) {
-    if (!message.isOwn() && isRevoked(message.publisher())) {
-      messages.missed(new MissedMessages(MissedMessages.Reason.REVOKED, message.publisher(), 1));
-    } else {
-      messages.received(message);
-    }
-  }
-
-  @Override
-  public void missed(MissedMessages missed) {
-    messages.missed(missed);
-  }
-
-  @Override
-  public void held(long ticket, boolean isHeld) {
-    messages.held(ticket, isHeld);
-  }
-
-  @Override
-  public @Nullable TableOutput table(TableName name) {
-    return parts.table(name);
-  }
-
-  @Override
-  public List<Double> ownNumbers() {
-    return parts.numbers().own();
-  }
-
-  @Override
-  public void numbersReceived(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
-    parts.numbers().received(member, line, ageNanos, lifeNanos);
-  }
-
-  private boolean isRevoked(NodeId id) {
-    RevocationList revoked = protection.revoked();
-    return parts
-        .dispatcher()
-        .view()
-        .find(id)
-        .map(revoked::find)
-        .orElseGet(() -> revoked.find(id))
-        .isPresent();
   }
 }

@@ -119,7 +119,7 @@ final class NodeDriver {
     this.streams = new Streams(io, shortage, stats, this, protection, cluster, secure);
     this.output =
         new NettyOutput(
-            datagrams, streams, io.resolver(), parts, this::resolved, this::joinRequested);
+            datagrams, streams, io.resolver(), protection, this::resolved, this::joinRequested);
     this.swim =
         new Swim(
             settings.self(address.address()),
@@ -129,6 +129,7 @@ final class NodeDriver {
             output,
             Sharing.NONE,
             signing == null ? null : new NodeSigner(signing));
+    parts.addOns().forEach(addOn -> addOn.extend(swim));
     this.problems = new ProblemMonitor(swim, dispatcher, cluster, shortage, failure);
     this.former = failure == null ? null : new FormerView(dispatcher.view());
     this.lastView = swim.membership();
@@ -271,6 +272,11 @@ final class NodeDriver {
   /** Passes an input to the state machine, on the event loop; does nothing after a stop. */
   void post(ObjLongConsumer<Swim> input) {
     execute(() -> input(now -> input.accept(swim, now)));
+  }
+
+  /** Like {@link #post}, for the input of an extension, which gets the time. */
+  void postToExtension(LongConsumer input) {
+    post((engine, now) -> engine.input(now, input));
   }
 
   /** Runs a task on the event loop. Returns {@code false} if the node has been stopped. */

@@ -5,6 +5,9 @@ import io.gossip.membership.NodeId;
 import io.gossip.membership.OneLine;
 import io.gossip.number.MemberNumber;
 import io.gossip.swim.NumberNames;
+import io.gossip.swim.engine.Swim;
+import io.gossip.swim.numbers.NumberOutput;
+import io.gossip.swim.numbers.NumberRounds;
 import io.gossip.wire.Limits;
 import io.gossip.wire.NumberList;
 import java.time.Duration;
@@ -18,7 +21,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The numbers of this node, and the latest ones of other members. Thread-safe. */
-public final class NumberStore {
+public final class NumberStore implements AddOn, NumberOutput {
   /** Its time is that of {@link System#nanoTime}. */
   private record Received(long generation, NumberList.Line line, long sentAt, long lifeNanos) {}
 
@@ -27,7 +30,7 @@ public final class NumberStore {
   private final List<String> ownNames = new CopyOnWriteArrayList<>();
   private final Map<String, Double> own = new ConcurrentHashMap<>();
 
-  NumberStore(EventDispatcher dispatcher) {
+  public NumberStore(EventDispatcher dispatcher) {
     this.dispatcher = dispatcher;
   }
 
@@ -64,18 +67,25 @@ public final class NumberStore {
         : Optional.empty();
   }
 
-  List<Double> own() {
+  @Override
+  public void extend(Swim engine) {
+    engine.extend(host -> new NumberRounds(host, this));
+  }
+
+  @Override
+  public List<Double> own() {
     return ownNames.stream().map(name -> own.getOrDefault(name, Double.NaN)).toList();
   }
 
-  void received(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
+  @Override
+  public void received(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
     others.put(
         member.id(),
         new Received(member.generation(), line, System.nanoTime() - ageNanos, lifeNanos));
   }
 
-  /** Drops what is too old. */
-  void sweep() {
+  @Override
+  public void sweep() {
     long now = System.nanoTime();
     others.values().removeIf(each -> now - each.sentAt >= each.lifeNanos);
   }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Works out which revocations are in force at a node, from the signed list and from its own source.
  * Thread-safe.
  */
-public final class RevocationStore {
+public final class RevocationStore implements AddOn {
   /** A list, which holds until the next change or the end of an entry. */
   private record Current(RevocationList list, long changes, Instant since, Instant until) {}
 
@@ -39,7 +39,7 @@ public final class RevocationStore {
 
   private static final Logger log = LoggerFactory.getLogger(RevocationStore.class);
 
-  final TableCopy copy;
+  private final TableCopy copy;
   private final RevocationWriter writer;
   private final EventDispatcher dispatcher;
   private final Clock clock;
@@ -58,10 +58,11 @@ public final class RevocationStore {
   private @Nullable ListConfirmation confirmation;
   private @Nullable Instant confirmedAt;
 
-  RevocationStore(
+  public RevocationStore(
+      TableCopies tables,
       String cluster,
       EventDispatcher dispatcher,
-      Refusals refusals,
+      Protection protection,
       @Nullable Authority authority,
       Clock clock) {
     this.dispatcher = dispatcher;
@@ -72,11 +73,13 @@ public final class RevocationStore {
             TableName.REVOCATIONS,
             cluster,
             dispatcher,
-            refusals,
+            protection.refusals(),
             authority,
             member -> true,
             this::changed);
     this.writer = new RevocationWriter(copy, clock);
+    tables.add(TableName.REVOCATIONS, copy, copy::hasAuthority);
+    protection.enforce(this::list);
   }
 
   /** Returns what writes the signed list. */
@@ -139,9 +142,17 @@ public final class RevocationStore {
   }
 
   /** Tells the listeners if an entry has ended. */
-  void checkEnds() {
+  @Override
+  public void sweep() {
     if (!isValid(current)) {
       update();
+    }
+  }
+
+  @Override
+  public void afterFailure() {
+    if (copy.hasAuthority()) {
+      changed();
     }
   }
 
@@ -180,7 +191,7 @@ public final class RevocationStore {
   }
 
   /** Makes the next reader compute the list again, and tells the listeners. */
-  void changed() {
+  private void changed() {
     changes.incrementAndGet();
     tellListeners();
   }

@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The settings of a node: who may write them, their limits, and their listeners. Thread-safe. */
-public final class SettingStore {
+public final class SettingStore implements AddOn {
   private static final int MOST_KEYS = 1_000;
   private static final int MOST_BYTES = 256 * 1024;
   private static final int WRITES_PER_SECOND = 10;
@@ -46,7 +46,7 @@ public final class SettingStore {
 
   private record Subscriber(SettingsListener listener, Runnable onChange, CallQueue calls) {}
 
-  final TableCopy copy;
+  private final TableCopy copy;
   private final EventDispatcher dispatcher;
   private final Protection protection;
   private final ShellStats stats;
@@ -57,7 +57,8 @@ public final class SettingStore {
   private final TokenBucket logLines = new TokenBucket(20, 1);
   private final WriterClocks clocks = new WriterClocks(Clock.systemUTC());
 
-  SettingStore(
+  public SettingStore(
+      TableCopies tables,
       RunSettings run,
       EventDispatcher dispatcher,
       Protection protection,
@@ -76,6 +77,7 @@ public final class SettingStore {
             authority,
             member -> protection.revoked().find(member).isEmpty(),
             this::changed);
+    tables.add(TableName.SETTINGS, copy, () -> whyClosed().isEmpty());
     copy.questions.answerWith(
         any ->
             SettingUse.of(
@@ -209,6 +211,13 @@ public final class SettingStore {
   /**
    * After a partition there may be more than the limit. Writes that add nothing are still allowed.
    */
+  @Override
+  public void afterFailure() {
+    if (whyClosed().isEmpty()) {
+      announceChange();
+    }
+  }
+
   private static void checkRoom(Map<String, String> before, Map<String, String> after) {
     if (after.size() > Math.max(MOST_KEYS, before.size())
         || bytes(after) > Math.max(MOST_BYTES, bytes(before))) {
@@ -232,7 +241,7 @@ public final class SettingStore {
   }
 
   /** Queues a call of each listener, unless one waits already. */
-  void announceChange() {
+  private void announceChange() {
     subscribers.forEach(each -> each.calls.addOnce(each.onChange));
   }
 

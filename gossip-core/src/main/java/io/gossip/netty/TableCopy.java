@@ -12,6 +12,7 @@ import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.Table;
 import io.gossip.swim.TableInput;
 import io.gossip.swim.TableOutput;
+import io.gossip.swim.table.Tables;
 import io.gossip.wire.Header;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
@@ -48,6 +49,8 @@ final class TableCopy implements TableOutput {
     void changed(@Nullable TableEntry before, TableEntry after);
   }
 
+  private record Run(NodeDriver driver, Tables tables) {}
+
   final TableQuestions questions;
 
   /** Completes when a member has answered a fetch for the first time. */
@@ -65,7 +68,7 @@ final class TableCopy implements TableOutput {
   private final Table table;
   private final Map<Long, CompletableFuture<Void>> unconfirmed = new HashMap<>();
   private @Nullable CompletableFuture<Void> fetching;
-  private @Nullable NodeDriver driver;
+  private @Nullable Run run;
   private long tickets;
   private boolean isFetchOpen;
   private boolean isStored;
@@ -90,8 +93,8 @@ final class TableCopy implements TableOutput {
   }
 
   /** Begins a run of the node, on the I/O thread. */
-  synchronized void begin(NodeDriver running) {
-    driver = running;
+  synchronized void begin(NodeDriver driver, Tables tables) {
+    run = new Run(driver, tables);
     List<TableEntry> entries = table.entries();
     post((input, now) -> input.restore(entries));
     if (isFetchOpen) {
@@ -103,7 +106,7 @@ final class TableCopy implements TableOutput {
    * Refuses further writes. Those accepted so far reach the I/O thread before a leave that follows.
    */
   synchronized void refuseFurther() {
-    driver = null;
+    run = null;
   }
 
   /** Ends a run of the node. */
@@ -162,7 +165,7 @@ final class TableCopy implements TableOutput {
   }
 
   synchronized boolean isRunning() {
-    return driver != null && driver.phase() != Phase.CONFLICT;
+    return run != null && run.driver.phase() != Phase.CONFLICT;
   }
 
   boolean hasAuthority() {
@@ -372,10 +375,11 @@ final class TableCopy implements TableOutput {
   }
 
   private synchronized boolean post(ObjLongConsumer<TableInput> input) {
-    if (driver != null) {
-      driver.post((swim, now) -> swim.table(now, table.name(), input));
+    if (run != null) {
+      Tables tables = run.tables;
+      run.driver.postToExtension(now -> input.accept(tables.input(table.name()), now));
     }
-    return driver != null;
+    return run != null;
   }
 
   private void complete(CompletableFuture<Void> future, boolean isSuccess) {

@@ -3,14 +3,9 @@ package io.gossip.swim;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
-import io.gossip.message.MissedMessages;
-import io.gossip.message.ReceivedMessage;
-import io.gossip.wire.NumberList;
-import io.gossip.wire.TableName;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,34 +104,4 @@ public interface Output {
    * been published.
    */
   void publish(MembershipEvent event);
-
-  /** Passes a message to the listeners. */
-  default void received(ReceivedMessage message) {}
-
-  /** Tells the listeners that they have missed messages. */
-  default void missed(MissedMessages missed) {}
-
-  /** Reports, once for each {@code Swim.publish}, whether enough other members hold the message. */
-  default void held(long ticket, boolean isHeld) {}
-
-  /**
-   * Returns the output for a table; {@code null} if this node does not hold it. Asked once, at the
-   * start.
-   */
-  default @Nullable TableOutput table(TableName name) {
-    return null;
-  }
-
-  /** Returns the present numbers of this node, in the order of their {@link NumberNames}. */
-  default List<Double> ownNumbers() {
-    return List.of();
-  }
-
-  /**
-   * Passes on the newest numbers of another member.
-   *
-   * @param lifeNanos the age from which they no longer count
-   */
-  default void numbersReceived(
-      Member member, NumberList.Line line, long ageNanos, long lifeNanos) {}
 }

@@ -6,7 +6,7 @@ import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
 import java.util.Map;
 
-/** The part of {@link Output} for one table. */
+/** What the protocol of one table asks and tells the application. */
 public interface TableOutput {
   /** Returns whether this member may pass entries on. */
   boolean trusts(Member sender);

@@ -34,7 +34,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
@@ -370,9 +369,7 @@ class ShellTest {
         new EventDispatcher(
             "shell-test-", 10, stats, new Membership(0, 0, self, List.of(self), List.of()));
     dispatcher.open();
-    shell =
-        Shell.start(
-            settings, limits, NodeParts.of(settings, dispatcher, protection, stats, Map.of()));
+    shell = Shell.start(settings, limits, new NodeParts(dispatcher, protection, stats, List.of()));
   }
 
   private Socket connect() throws IOException {

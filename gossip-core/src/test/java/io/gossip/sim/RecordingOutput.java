@@ -2,20 +2,16 @@ package io.gossip.sim;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
-import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.swim.Merge;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
-import io.gossip.swim.TableOutput;
 import io.gossip.wire.Header;
 import io.gossip.wire.MalformedPacketException;
 import io.gossip.wire.Message;
 import io.gossip.wire.Packet;
 import io.gossip.wire.PacketReader;
-import io.gossip.wire.TableEntry;
-import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -159,39 +155,5 @@ public final class RecordingOutput implements Output {
     } catch (MalformedPacketException e) {
       throw new Violation("the state machine sent a packet that cannot be read", e);
     }
-  }
-
-  /** Holds all tables, and takes any entry. */
-  @Override
-  public TableOutput table(TableName name) {
-    return new TableOutput() {
-      @Override
-      public boolean trusts(Member sender) {
-        return true;
-      }
-
-      @Override
-      public boolean isGenuine(TableEntry entry) {
-        return true;
-      }
-
-      @Override
-      public void received(TableEntry entry) {}
-
-      @Override
-      public void held(long ticket, boolean isHeld) {}
-
-      @Override
-      public void fetched(boolean isFromMember) {}
-
-      @Override
-      public void asked(NodeId asker, long nonce, TableEntry entry) {}
-
-      @Override
-      public void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers) {}
-
-      @Override
-      public void leavesAsLastHolder() {}
-    };
   }
 }

@@ -6,6 +6,8 @@ import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.MessageQuota;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.engine.Swim;
+import io.gossip.swim.journal.MessageOutput;
+import io.gossip.swim.journal.Messaging;
 import io.gossip.wire.Message;
 import io.gossip.wire.Protocol;
 import java.nio.ByteBuffer;
@@ -17,13 +19,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The application of a simulated process, as far as it publishes and receives messages. */
-public final class SimMessages {
+public final class SimMessages implements MessageOutput {
 
   private static final String NAME = "m";
 
   private final SimWorld world;
   private final SimNode node;
-  private final Swim swim;
+  private final Messaging protocol;
   private final MessageQuota quota;
   private final Map<Integer, Duration> arrivals = new LinkedHashMap<>();
   private final List<MissedMessages> missed = new ArrayList<>();
@@ -40,7 +42,7 @@ public final class SimMessages {
   SimMessages(SimWorld world, SimNode node, Swim swim) {
     this.world = world;
     this.node = node;
-    this.swim = swim;
+    this.protocol = swim.extend(host -> new Messaging(host, this));
     this.quota = new MessageQuota(node.spec().config());
     this.startedAt = world.now();
   }
@@ -63,8 +65,14 @@ public final class SimMessages {
             series = new MessageLedger.Series(node);
           }
           int number = world.ledger.add(series, world.now());
-          machine.publish(
-              now, number, NAME, ByteBuffer.allocate(bytes - NAME.length()).putInt(number).array());
+          machine.input(
+              now,
+              then ->
+                  protocol.publish(
+                      then,
+                      number,
+                      NAME,
+                      ByteBuffer.allocate(bytes - NAME.length()).putInt(number).array()));
         });
   }
 
@@ -83,6 +91,11 @@ public final class SimMessages {
     return held;
   }
 
+  @Override
+  public void held(long ticket, boolean isHeld) {
+    held.put(ticket, isHeld);
+  }
+
   /** Returns how many of its messages were refused. */
   public int refused() {
     return refused;
@@ -93,14 +106,15 @@ public final class SimMessages {
   }
 
   long root() {
-    return swim.journals().root();
+    return protocol.journals.root();
   }
 
   List<Message.JournalVersion> versions() {
-    return swim.journals().versions(0, -1);
+    return protocol.journals.versions(0, -1);
   }
 
-  void received(ReceivedMessage message) {
+  @Override
+  public void received(ReceivedMessage message) {
     int number =
         message.payload().length < Integer.BYTES ? -1 : ByteBuffer.wrap(message.payload()).getInt();
     world.ledger.checkArrival(this, number, world.now());
@@ -108,7 +122,8 @@ public final class SimMessages {
     quota.received(node.loop().localNow(), message);
   }
 
-  void reported(MissedMessages report) {
+  @Override
+  public void missed(MissedMessages report) {
     world.ledger.checkCause(this, report);
     missed.add(report);
     missedAt.add(world.now());

@@ -16,6 +16,8 @@ import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.engine.Swim;
+import io.gossip.swim.numbers.NumberRounds;
+import io.gossip.swim.table.Tables;
 import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class SimNode {
 
   private static final long CHECK_NANOS = 1_000_000_000L;
+
+  final Tables tables;
 
   private final SimWorld world;
   private final int number;
@@ -81,6 +85,10 @@ public final class SimNode {
     settings = new SimTable(world, this, TableName.SETTINGS);
     revocations = new SimTable(world, this, TableName.REVOCATIONS);
     numbers = new SimNumbers(world, this);
+    tables =
+        swim.extend(
+            host -> new Tables(host, name -> name == TableName.SETTINGS ? settings : revocations));
+    swim.extend(host -> new NumberRounds(host, numbers));
     loop = new Loop(world, this, swim, sockets, bounds, cipher);
     world
         .historyOfMembers()

@@ -3,6 +3,7 @@ package io.gossip.sim;
 import io.gossip.membership.Identity;
 import io.gossip.membership.Member;
 import io.gossip.swim.NumberNames;
+import io.gossip.swim.numbers.NumberOutput;
 import io.gossip.wire.Limits;
 import io.gossip.wire.NumberList;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.stream.LongStream;
  * of the true time in base 256, so a receiver knows how old they really are. N1: the numbers of a
  * member that still count are never replaced by older ones, and are as old as they say at least.
  */
-public final class SimNumbers {
+public final class SimNumbers implements NumberOutput {
   private static final int BASE = 256;
 
   /** In milliseconds of the true time. */
@@ -56,14 +57,16 @@ public final class SimNumbers {
     return Duration.ofMillis(oldest);
   }
 
-  List<Double> own() {
+  @Override
+  public List<Double> own() {
     return LongStream.iterate(millis(), rest -> rest / BASE)
         .limit(Limits.NUMBERS)
         .mapToObj(rest -> (double) (rest % BASE))
         .toList();
   }
 
-  void received(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
+  @Override
+  public void received(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
     long sentAt = 0;
     for (int i = Limits.NUMBERS - 1; i >= 0; i--) {
       sentAt = sentAt * BASE + (long) line.value(i);

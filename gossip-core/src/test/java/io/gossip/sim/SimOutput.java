@@ -3,15 +3,10 @@ package io.gossip.sim;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
-import io.gossip.message.MissedMessages;
-import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.Merge;
 import io.gossip.swim.Misconduct;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
-import io.gossip.swim.TableOutput;
-import io.gossip.wire.NumberList;
-import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -211,36 +206,6 @@ final class SimOutput implements Output {
     world.trace('E', node, kind << Integer.SIZE ^ name, member.generation());
     world.trace('e', node, standing, member.stateVersion());
     node.published(event);
-  }
-
-  @Override
-  public void received(ReceivedMessage message) {
-    node.messages().received(message);
-  }
-
-  @Override
-  public void missed(MissedMessages missed) {
-    node.messages().reported(missed);
-  }
-
-  @Override
-  public void held(long ticket, boolean isHeld) {
-    node.messages().held().put(ticket, isHeld);
-  }
-
-  @Override
-  public TableOutput table(TableName name) {
-    return name == TableName.SETTINGS ? node.settings() : node.revocations();
-  }
-
-  @Override
-  public List<Double> ownNumbers() {
-    return node.numbers().own();
-  }
-
-  @Override
-  public void numbersReceived(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {
-    node.numbers().received(member, line, ageNanos, lifeNanos);
   }
 
   private static ByteBuffer copy(ByteBuffer buffer) {

@@ -207,7 +207,10 @@ public final class SimTable implements TableOutput {
   }
 
   private void call(ObjLongConsumer<TableInput> input) {
-    node.call("table", (machine, now) -> machine.table(now, table.name(), input));
+    node.call(
+        "table",
+        (machine, now) ->
+            machine.input(now, then -> input.accept(node.tables.input(table.name()), then)));
   }
 
   private static TableEntry signed(TableEntry entry) {

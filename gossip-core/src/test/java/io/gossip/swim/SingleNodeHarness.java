@@ -8,6 +8,7 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Effect;
+import io.gossip.sim.QuietExtensions;
 import io.gossip.sim.RecordingOutput;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.engine.Swim;
@@ -86,6 +87,7 @@ public final class SingleNodeHarness {
             0,
             Map.of());
     swim = new Swim(self, config, seeds, new SplittableRandom(7), output, Sharing.NONE, signer);
+    QuietExtensions.addTo(swim);
     swim.start(0);
     react();
   }

@@ -2,26 +2,21 @@ package io.gossip.swim.engine;
 
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
-import io.gossip.swim.journal.Messaging;
+import io.gossip.swim.extension.Extension;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
-import io.gossip.swim.numbers.NumberRounds;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.spread.UrgentNews;
-import io.gossip.swim.table.Tables;
-import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Message;
-import io.gossip.wire.NumberList;
-import io.gossip.wire.TableEntry;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles what protocol version 2 has added to datagrams: ranges, journals, tables and numbers.
+ * Handles what protocol version 2 has added to datagrams: ranges, and the messages of extensions.
  * Their sender may have left or been declared dead; its messages still count.
  */
 final class BroadcastReceiver {
@@ -30,38 +25,25 @@ final class BroadcastReceiver {
   private final SwimStats stats;
   private final Broadcasts broadcasts;
   private final UrgentNews urgentNews;
-  private final Messaging messaging;
-  private final Tables tables;
-  private final NumberRounds numbers;
+  private final Extensions extensions;
 
   BroadcastReceiver(
-      EngineContext context,
-      Broadcasts broadcasts,
-      UrgentNews urgentNews,
-      Messaging messaging,
-      Tables tables,
-      NumberRounds numbers) {
+      EngineContext context, Broadcasts broadcasts, UrgentNews urgentNews, Extensions extensions) {
     this.list = context.list();
     this.stats = context.stats();
     this.broadcasts = broadcasts;
     this.urgentNews = urgentNews;
-    this.messaging = messaging;
-    this.tables = tables;
-    this.numbers = numbers;
+    this.extensions = extensions;
   }
 
-  static boolean handles(Message message) {
+  boolean handles(Message message) {
     return message instanceof Message.Range
         || message instanceof Message.RangeAck
-        || message instanceof Message.JournalRoot
-        || message instanceof JournalEntry
-        || message instanceof Message.JournalDigest
-        || message instanceof NumberList
-        || Tables.handles(message);
+        || extensions.ownerOf(message) != null;
   }
 
-  /** Returns whether a packet has only to do with broadcasts, journals, tables or numbers. */
-  static boolean isOnlyNews(List<Message> packet) {
+  /** Returns whether a packet has only to do with broadcasts or extensions. */
+  boolean isOnlyNews(List<Message> packet) {
     return !packet.isEmpty()
         && handles(packet.get(packet.size() - 1))
         && packet.stream().noneMatch(Message.Ping.class::isInstance);
@@ -110,29 +92,16 @@ final class BroadcastReceiver {
 
   private void fromMember(long now, Peer sender, List<Message> messages) {
     Message.Range range = null;
-    List<Long> sums = null;
-    boolean isForTables = false;
+
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (message instanceof Message.Range given) {
         range = given;
       } else if (message instanceof Message.RangeAck ack) {
         broadcasts.answered(now, sender, ack);
-      } else if (message instanceof Message.JournalRoot root) {
-        sums = root.sums();
-      } else if (message instanceof JournalEntry entry) {
-        messaging.entryReceived(now, sender, entry);
-      } else if (message instanceof Message.JournalDigest digest) {
-        messaging.digestReceived(now, sender, digest);
-      } else if (message instanceof NumberList values) {
-        numbers.received(now, sender, values);
-      } else {
-        isForTables |= Tables.handles(message);
       }
     }
-    if (isForTables) {
-      tables.packet(now, sender, messages);
-    }
+    extensions.packet(now, sender, messages);
     if (range != null) {
       News news = accepted(now, messages);
       if (news != null && range.waitMillis() == 0 && urgentNews.isFlooded(now, news)) {
@@ -141,20 +110,10 @@ final class BroadcastReceiver {
         broadcasts.received(now, sender, range, news);
       }
     }
-    if (sums != null) {
-      messaging.rootReceived(now, sender, sums);
-    }
   }
 
   private @Nullable News accepted(long now, List<Message> messages) {
-    Message first = messages.get(0);
-    if (first instanceof JournalEntry) {
-      return messaging.accepted(messages);
-    } else if (first instanceof TableEntry) {
-      return tables.accepted(messages);
-    } else if (first instanceof NumberList values) {
-      return numbers.accepted(now, values);
-    }
-    return urgentNews.accepted(now, messages);
+    Extension owner = extensions.ownerOf(messages.get(0));
+    return owner == null ? urgentNews.accepted(now, messages) : owner.forward(now, messages);
   }
 }

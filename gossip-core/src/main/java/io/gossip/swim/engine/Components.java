@@ -13,13 +13,14 @@ import io.gossip.swim.SwimStats;
 import io.gossip.swim.diagnosis.DeathClaims;
 import io.gossip.swim.diagnosis.Diagnosis;
 import io.gossip.swim.diagnosis.PathProblems;
+import io.gossip.swim.extension.Extension;
+import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.join.Admission;
 import io.gossip.swim.join.FormerMembers;
 import io.gossip.swim.join.Introductions;
 import io.gossip.swim.join.JoinRules;
 import io.gossip.swim.join.Joining;
 import io.gossip.swim.join.SeedList;
-import io.gossip.swim.journal.Messaging;
 import io.gossip.swim.members.Convergence;
 import io.gossip.swim.members.Dissemination;
 import io.gossip.swim.members.EngineContext;
@@ -41,7 +42,6 @@ import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Tombstones;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.members.VersionedState;
-import io.gossip.swim.numbers.NumberRounds;
 import io.gossip.swim.probe.FailureReports;
 import io.gossip.swim.probe.IncomingWatchLinks;
 import io.gossip.swim.probe.ProbePaths;
@@ -72,7 +72,6 @@ import io.gossip.swim.suspicion.Suspicions;
 import io.gossip.swim.sync.AntiEntropy;
 import io.gossip.swim.sync.LeaveQueries;
 import io.gossip.swim.sync.Reconnecting;
-import io.gossip.swim.table.Tables;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.PacketSizeProbes;
 import io.gossip.swim.transmit.PacketSizes;
@@ -137,10 +136,10 @@ public final class Components {
   final Announcement stateBroadcast;
   final Broadcasts broadcasts;
   final UrgentNews urgentNews;
-  final Messaging messaging;
-  final Tables tables;
+  final Extensions extensions = new Extensions();
+  final ExtensionHost host;
   final Handover handover;
-  final NumberRounds numbers;
+
   final Reconnecting reconnecting;
   final Receiver receiver;
   final StreamReceiver streamReceiver;
@@ -195,7 +194,7 @@ public final class Components {
     convergence = new Convergence(list, rumors);
 
     packetSizes = new PacketSizes(config);
-    outbox = new Outbox(context, packetSizes, health);
+    outbox = new Outbox(context, packetSizes, health, extensions::addToPing);
     sampling = new Sampling(measuring, outbox);
     self = new LocalMember(context, writer, health, signatures, convergence, sampling);
     selector = new PeerSelector(context);
@@ -317,9 +316,14 @@ public final class Components {
             outbox);
     broadcasts = new Broadcasts(context, selector, roundTrips, outbox);
     urgentNews = new UrgentNews(context, broadcasts);
-    messaging = new Messaging(context, self, tombstones, signatures, selector, broadcasts, outbox);
-    tables = new Tables(context, self, source, broadcasts, streams, outbox);
-    numbers = new NumberRounds(context, messaging.absences, broadcasts, outbox);
+    host =
+        new ExtensionHost(
+            context,
+            self,
+            tombstones,
+            signatures,
+            source,
+            new ExtensionHost.Channels(broadcasts, streams, outbox));
     leaving = new Leaving(context, self, incomingLinks, new Announcement(config, broadcasts));
     stateBroadcast = new Announcement(config, broadcasts);
     reconnecting =
@@ -330,7 +334,8 @@ public final class Components {
             joins.strangers,
             new LeaveQueries(context, selector, outbox),
             outbox);
-    handover = new Handover(context, self, tables, this.seeds, joining, reconnecting, leaving);
+    handover =
+        new Handover(context, self, extensions.lasting, this.seeds, joining, reconnecting, leaving);
     deathClaims = new DeathClaims(list);
     MemberNews news =
         new MemberNews(
@@ -355,7 +360,7 @@ public final class Components {
             relays,
             reconnecting,
             antiEntropy,
-            new BroadcastReceiver(context, broadcasts, urgentNews, messaging, tables, numbers),
+            new BroadcastReceiver(context, broadcasts, urgentNews, extensions),
             source,
             convergence);
     streamReceiver =
@@ -369,7 +374,7 @@ public final class Components {
             admission,
             links,
             incomingLinks,
-            tables,
+            extensions,
             outbox,
             source);
     diagnosis =
@@ -416,9 +421,7 @@ public final class Components {
     links.begin(now);
     admission.begin(now);
     diagnosis.begin(now);
-    messaging.start(now);
-    tables.start();
-    numbers.stateChanged(now);
+    extensions.tell(Extension::start, now);
     seeds.begin(now);
   }
 
@@ -428,8 +431,7 @@ public final class Components {
     lastMinute.read(now);
     packetSizeProbes.repeatTrials(now);
     departedCleanup.forgetOld(now);
-    messaging.sweep(now);
-    numbers.sweep(now);
+    extensions.tell(Extension::sweep, now);
     self.purge(now, config.tombstoneRetention().toNanos());
   }
 

@@ -1,18 +1,19 @@
 package io.gossip.swim.engine;
 
 import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.extension.LastingData;
 import io.gossip.swim.join.Joining;
 import io.gossip.swim.join.SeedList;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.spread.Leaving;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.sync.Reconnecting;
-import io.gossip.swim.table.Tables;
+import java.util.List;
 
 /**
- * The step before a leave, in which this node makes sure that a member that stays has its tables.
- * That usually takes one round trip. If no member confirms, it asks the seeds and the addresses of
- * departed members, where a restarted process may not yet have found this one.
+ * The step before a leave, in which this node makes sure that a member that stays has its {@link
+ * LastingData}. That usually takes one round trip. If no member confirms, it asks the seeds and the
+ * addresses of departed members, where a restarted process may not yet have found this one.
  */
 final class Handover {
   private static final long ROUND_NANOS = 100_000_000L;
@@ -20,7 +21,7 @@ final class Handover {
 
   private final EngineContext context;
   private final LocalMember self;
-  private final Tables tables;
+  private final List<LastingData> data;
   private final SeedList seeds;
   private final Joining joining;
   private final Reconnecting reconnecting;
@@ -31,14 +32,14 @@ final class Handover {
   Handover(
       EngineContext context,
       LocalMember self,
-      Tables tables,
+      List<LastingData> data,
       SeedList seeds,
       Joining joining,
       Reconnecting reconnecting,
       Leaving leaving) {
     this.context = context;
     this.self = self;
-    this.tables = tables;
+    this.data = data;
     this.seeds = seeds;
     this.joining = joining;
     this.reconnecting = reconnecting;
@@ -55,9 +56,9 @@ final class Handover {
 
   /** Begins the leave when it is due. It has to be called after every input. */
   void proceed(long now) {
-    if (isUnderWay && (!tables.lacksSuccessor() || now - since >= patienceNanos())) {
+    if (isUnderWay && (!lacksSuccessor() || now - since >= patienceNanos())) {
       isUnderWay = false;
-      tables.endSuccessorSearch();
+      data.forEach(LastingData::endSuccessorSearch);
       leaving.begin(now, Math.max(now, since + context.config().leaveTimeout().toNanos()));
     }
   }
@@ -66,14 +67,18 @@ final class Handover {
     if (!isUnderWay || self.isInConflict()) {
       return;
     }
-    tables.askForSuccessor(now);
-    if (tables.lacksSuccessor()) {
+    data.forEach(each -> each.askForSuccessor(now));
+    if (lacksSuccessor()) {
       if (round % ROUNDS_PER_SEARCH == 1) {
         seeds.begin(now);
         reconnecting.tryAll(now);
       }
       context.timers().always(now + ROUND_NANOS, then -> ask(then, round + 1));
     }
+  }
+
+  private boolean lacksSuccessor() {
+    return data.stream().anyMatch(LastingData::lacksSuccessor);
   }
 
   /** The last third of the leave time-out is for the leave itself. */

@@ -139,7 +139,7 @@ final class Receiver {
     Header header = packet.header();
     Peer sender = knownAt(header.sender(), from);
     source.datagram(now, from, header.sender(), sender);
-    boolean isOnlyNews = BroadcastReceiver.isOnlyNews(packet.messages());
+    boolean isOnlyNews = broadcasts.isOnlyNews(packet.messages());
     if (sender != null) {
       news.heard(now, sender, header, isOnlyNews);
     }
@@ -155,7 +155,7 @@ final class Receiver {
         ping = asked;
       } else if (message instanceof Update update && !addressing.allows(meant, update)) {
         stats.drop(Drop.UNKNOWN);
-      } else if (!BroadcastReceiver.handles(message)) {
+      } else if (!broadcasts.handles(message)) {
         answers |= message instanceof Ack;
         long before = list.viewHash();
         handle(now, from, sender, header, message);

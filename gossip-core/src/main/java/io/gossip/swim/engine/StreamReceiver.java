@@ -5,6 +5,7 @@ import io.gossip.swim.Output;
 import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.extension.Extension;
 import io.gossip.swim.join.Admission;
 import io.gossip.swim.join.IntroductionAnswers;
 import io.gossip.swim.join.Introductions;
@@ -16,7 +17,6 @@ import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.probe.IncomingWatchLinks;
 import io.gossip.swim.probe.WatchLinks;
-import io.gossip.swim.table.Tables;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.StreamPings;
 import io.gossip.wire.Header;
@@ -43,8 +43,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles what happens on streams. Pings, introductions, joins, downloads of tables and watch links
- * each have a stream of their own.
+ * Handles what happens on streams. Pings, introductions, joins, exchanges of extensions and watch
+ * links each have a stream of their own.
  */
 final class StreamReceiver {
 
@@ -60,7 +60,7 @@ final class StreamReceiver {
   private final Strangers strangers;
   private final WatchLinks links;
   private final IncomingWatchLinks incomingLinks;
-  private final Tables tables;
+  private final Extensions extensions;
   private final Outbox outbox;
   private final PacketOrigin source;
   private final SwimStats stats;
@@ -76,7 +76,7 @@ final class StreamReceiver {
       Admission admission,
       WatchLinks links,
       IncomingWatchLinks incomingLinks,
-      Tables tables,
+      Extensions extensions,
       Outbox outbox,
       PacketOrigin source) {
     this.list = context.list();
@@ -91,7 +91,7 @@ final class StreamReceiver {
     this.admission = admission;
     this.links = links;
     this.incomingLinks = incomingLinks;
-    this.tables = tables;
+    this.extensions = extensions;
     this.outbox = outbox;
     this.source = source;
     this.stats = context.stats();
@@ -114,8 +114,9 @@ final class StreamReceiver {
       }
       return;
     }
-    if (!messages.isEmpty() && Tables.handles(messages.get(0))) {
-      if (!tables.frame(now, stream, packet.header().sender(), messages)) {
+    Extension owner = messages.isEmpty() ? null : extensions.ownerOf(messages.get(0));
+    if (owner != null) {
+      if (!owner.frame(now, stream, packet.header().sender(), messages)) {
         stats.drop(Drop.UNEXPECTED);
         closed(now, stream, StreamEnd.FAILED);
         output.close(stream);

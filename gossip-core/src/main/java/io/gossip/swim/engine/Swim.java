@@ -5,7 +5,6 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import io.gossip.membership.TrailEntry;
-import io.gossip.swim.MessageQuota;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
 import io.gossip.swim.Sharing;
@@ -17,18 +16,18 @@ import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.swim.TableInput;
-import io.gossip.swim.journal.Journals;
+import io.gossip.swim.extension.Extension;
+import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.StateLimits;
 import io.gossip.swim.members.Timers;
 import io.gossip.wire.Limits;
-import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +80,16 @@ public final class Swim {
     this.config = config;
     this.output = output;
     this.components = new Components(self, config, seeds, random, output, sharing, signer, stats);
+  }
+
+  /** Adds an extension before the start, and returns it. */
+  public <E extends Extension> E extend(Function<ExtensionHost, E> factory) {
+    if (started) {
+      throw new IllegalStateException("extensions must be added before the start");
+    }
+    E extension = factory.apply(components.host);
+    components.extensions.add(extension);
+    return extension;
   }
 
   // Inputs
@@ -208,7 +217,7 @@ public final class Swim {
     enter(now);
     // The monotonic clock of a suspended machine stands still.
     long ahead = Math.min(millis - components.self.wallMillis(now), Limits.MAX_AGE_MILLIS);
-    components.messaging.absences.paused(now, Math.max(0, ahead) * 1_000_000);
+    components.extensions.paused(now, Math.max(0, ahead) * 1_000_000);
     if (components.self.clockSet(now, millis)) {
       components.seeds.begin(now);
     }
@@ -224,7 +233,7 @@ public final class Swim {
   public void update(long now, Map<String, @Nullable String> changes) {
     enter(now);
     components.self.write(now, changes);
-    components.numbers.stateChanged(now);
+    components.extensions.tell(Extension::stateChanged, now);
     settle(now);
   }
 
@@ -239,20 +248,10 @@ public final class Swim {
     settle(now);
   }
 
-  /**
-   * Publishes a valid message that a {@link MessageQuota} has allowed. {@link Output#held} answers
-   * with the ticket.
-   */
-  public void publish(long now, long ticket, String name, byte[] payload) {
+  /** Runs an input of an extension, such as a write of the application, and passes it the time. */
+  public void input(long now, LongConsumer input) {
     enter(now);
-    components.messaging.publish(now, ticket, name, payload);
-    settle(now);
-  }
-
-  /** Passes an input to a table that this node {@linkplain Output#table holds}. */
-  public void table(long now, TableName name, ObjLongConsumer<TableInput> input) {
-    enter(now);
-    input.accept(components.tables.input(name), now);
+    input.accept(now);
     settle(now);
   }
 
@@ -294,7 +293,7 @@ public final class Swim {
   }
 
   /**
-   * Hands the tables over, leaves the cluster and tells the other members. {@link
+   * Hands lasting data over, leaves the cluster and tells the other members. {@link
    * SwimReport.Phase#LEFT} is reached when all reachable ones have confirmed, or after the leave
    * time-out. Packets are still answered as long as the caller hands them in.
    */
@@ -311,7 +310,7 @@ public final class Swim {
     long pause = components.isolation.pause(components.timers.next(), now);
     if (pause > 0) {
       components.diagnosis.paused(now, pause);
-      components.messaging.absences.paused(now, pause);
+      components.extensions.paused(now, pause);
       stats.add(Counter.PAUSES);
       components.isolation.paused(now);
       components.health.add(1);
@@ -338,15 +337,12 @@ public final class Swim {
       components.urgentNews.arm(now);
       components.rounds.arm(now);
     }
-    if (components.self.isLeaving()
-        && !components.messaging.hasUnconfirmed()
-        && !components.tables.isNeeded(now)) {
+    if (components.self.isLeaving() && !components.extensions.delayLeave(now)) {
       components.leaving.endIfKnown();
     }
     components.reporter.updatePhase(now);
-    components.messaging.settle(now);
-    components.tables.settle(now);
-    if (components.tables.hasEntries()) {
+    components.extensions.tell(Extension::settle, now);
+    if (components.extensions.haveLastingEntries()) {
       components.seeds.expectRestart(now);
     }
     components.pendingEvents.flush(output);
@@ -437,11 +433,6 @@ public final class Swim {
   /** Returns whether large datagrams do not reach some member, though small ones do. */
   public boolean hasNarrowPaths() {
     return components.packetSizes.narrowCount() > 0;
-  }
-
-  /** Returns the journals of all publishers. */
-  public Journals journals() {
-    return components.messaging.journals;
   }
 
   /** Returns the counters; always the same object. */

@@ -1,7 +1,6 @@
 package io.gossip.swim.journal;
 
 import io.gossip.message.MissedMessages;
-import io.gossip.swim.Output;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.TokenBucket;
 import io.gossip.swim.members.EngineContext;
@@ -15,13 +14,10 @@ import io.gossip.swim.members.Timers;
  * long time it also tells the listeners, because versions cannot show everything that they have
  * missed.
  */
-public final class Absences {
+final class Absences {
 
   /** After a shorter absence, the next ping is soon enough. */
   private static final long SHORT_NANOS = 1_000_000_000L;
-
-  /** The time in which the packets are read that have waited during a pause. */
-  private static final long DRAIN_NANOS = 200_000_000L;
 
   /**
    * A member may be suspected and then dead for so long each, and is still back before the journals
@@ -31,32 +27,36 @@ public final class Absences {
 
   private final MembershipList list;
   private final Timers timers;
-  private final Output output;
+  private final MessageOutput output;
   private final PeerSelector selector;
   private final JournalRepair repair;
   private final Journals journals;
   private final TokenBucket greetings = new TokenBucket(3, 1);
-  private long drainedAt = Long.MIN_VALUE;
+  private final PacketBacklog backlog = new PacketBacklog();
   private boolean hasJoined;
   private boolean wasLongPause;
   private long isolatedSince = Peer.NEVER;
   private long reportedAt = Long.MIN_VALUE / 2;
 
-  Absences(EngineContext context, Journals journals, PeerSelector selector, JournalRepair repair) {
+  Absences(
+      EngineContext context,
+      MessageOutput output,
+      Journals journals,
+      PeerSelector selector,
+      JournalRepair repair) {
     this.list = context.list();
     this.timers = context.timers();
-    this.output = context.output();
+    this.output = output;
     this.selector = selector;
     this.repair = repair;
     this.journals = journals;
   }
 
   /** Handles a time in which this process or its machine stood still. */
-  public void paused(long now, long nanos) {
-    if (nanos > SHORT_NANOS) {
-      drainedAt = now + DRAIN_NANOS;
+  void paused(long now, long nanos) {
+    if (backlog.paused(now, nanos)) {
       wasLongPause = nanos > Journal.LIFE_NANOS;
-      timers.whileStaying(drainedAt, then -> greetAny(then, 2));
+      timers.whileStaying(now + PacketBacklog.DRAIN_NANOS, then -> greetAny(then, 2));
     }
     if (nanos > Journal.LIFE_NANOS) {
       journals.dropContent(now);
@@ -65,8 +65,8 @@ public final class Absences {
   }
 
   /** Returns whether packets may have waited during a pause, so that their ages are too low. */
-  public boolean isDraining(long now) {
-    return now < drainedAt;
+  boolean isDraining(long now) {
+    return backlog.isDraining(now);
   }
 
   /** Returns whether the last pause was reported to the listeners. */

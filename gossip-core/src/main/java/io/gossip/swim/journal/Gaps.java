@@ -124,7 +124,7 @@ final class Gaps {
       outbox.sendTogether(
           now,
           whomToAsk(journal, gap),
-          Share.MESSAGES,
+          Share.DATA,
           List.of(repair.question(now, journal, gap.questions == 0)));
       gap.due = now + STEP_NANOS * (++gap.questions > QUESTIONS ? QUESTIONS : 1);
     }

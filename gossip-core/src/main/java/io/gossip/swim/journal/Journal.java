@@ -4,7 +4,6 @@ import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.MissedMessages.Reason;
 import io.gossip.message.ReceivedMessage;
-import io.gossip.swim.Output;
 import io.gossip.swim.members.Peer;
 import io.gossip.wire.JournalEntry;
 import io.gossip.wire.PacketWriter;
@@ -50,7 +49,7 @@ final class Journal {
 
   final boolean isOwn;
 
-  private final Output output;
+  private final MessageOutput output;
 
   /** By version. The entry of {@link #version} always stays, at least as a marker. */
   private final TreeMap<Long, Kept> entries = new TreeMap<>();
@@ -70,7 +69,12 @@ final class Journal {
 
   int countedBytes;
 
-  Journal(long publisher, @Nullable NodeId id, @Nullable Peer owner, boolean isOwn, Output output) {
+  Journal(
+      long publisher,
+      @Nullable NodeId id,
+      @Nullable Peer owner,
+      boolean isOwn,
+      MessageOutput output) {
     this.publisher = publisher;
     this.id = id;
     this.owner = owner;

@@ -2,7 +2,6 @@ package io.gossip.swim.journal;
 
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
-import io.gossip.swim.Output;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.members.EngineContext;
@@ -14,6 +13,8 @@ import io.gossip.swim.transmit.Signatures;
 import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Message.JournalVersion;
 import io.gossip.wire.Payload;
+import io.gossip.wire.Signature;
+import io.gossip.wire.SignedBytes;
 import io.gossip.wire.ViewHash;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,7 +43,7 @@ public final class Journals {
 
   private final MembershipList list;
   private final SwimStats stats;
-  private final Output output;
+  private final MessageOutput output;
   private final Tombstones tombstones;
   private final Signatures signatures;
   private final int mostJournals;
@@ -52,10 +53,11 @@ public final class Journals {
   private long root;
   private long bytes;
 
-  public Journals(EngineContext context, Tombstones tombstones, Signatures signatures) {
+  public Journals(
+      EngineContext context, MessageOutput output, Tombstones tombstones, Signatures signatures) {
     this.list = context.list();
     this.stats = context.stats();
-    this.output = context.output();
+    this.output = output;
     this.tombstones = tombstones;
     this.signatures = signatures;
     this.mostJournals = context.config().maxMembers() + context.config().maxTombstones();
@@ -113,9 +115,7 @@ public final class Journals {
             self.handle, handle -> new Journal(handle, self.member.id(), self, true, output));
     Journal.Kept kept =
         new Journal.Kept(
-            signatures.sign(
-                new JournalEntry(self.handle, own.version() + 1, 0, name, payload, null)),
-            now);
+            signed(new JournalEntry(self.handle, own.version() + 1, 0, name, payload, null)), now);
     own.add(now, kept, false);
     changed(now, own);
     return kept;
@@ -232,7 +232,7 @@ public final class Journals {
     }
     if (entry.isMarker() && entry.signature() == null) {
       // No forgery: its sender does not know the publisher. It must not silence a running process.
-      if (signatures.admits(owner, entry)
+      if (isFrom(owner, entry)
           || owner.status() == MemberStatus.LEFT
           || list.find(owner.handle) != owner) {
         return true;
@@ -245,10 +245,20 @@ public final class Journals {
     if (!signatures.budget().allowsCheck()) {
       return false;
     }
-    boolean isGenuine = signatures.admits(owner, entry);
+    boolean isGenuine = isFrom(owner, entry);
     if (!isGenuine) {
       signatures.misconduct().forged("a message", owner.member.id());
     }
     return isGenuine;
+  }
+
+  private JournalEntry signed(JournalEntry entry) {
+    Signature signature = signatures.signatureOf(cluster -> SignedBytes.entry(cluster, entry));
+    return signature == null ? entry : entry.withSignature(signature);
+  }
+
+  private boolean isFrom(Peer publisher, JournalEntry entry) {
+    return signatures.admits(
+        publisher, entry.signature(), cluster -> SignedBytes.entry(cluster, entry));
   }
 }

@@ -1,13 +1,13 @@
 package io.gossip.swim.journal;
 
 import io.gossip.swim.SwimStats;
+import io.gossip.swim.extension.Extension;
+import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
 import io.gossip.swim.members.Timers;
-import io.gossip.swim.members.Tombstones;
-import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.Outbox;
@@ -19,20 +19,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of this package put together, and their inputs. */
-public final class Messaging {
+public final class Messaging implements Extension {
 
   private static final int MOST_PUT_OFF = 512;
   private static final long PUT_OFF_NANOS = 500_000_000L;
 
   public final Journals journals;
-  public final Absences absences;
+  private final Absences absences;
   private final MembershipList list;
   private final LocalMember self;
   private final Signatures signatures;
-  private final Outbox outbox;
+
   private final Publisher publisher;
   private final JournalRepair repair;
   private final Gaps gaps;
@@ -44,35 +45,72 @@ public final class Messaging {
    */
   private final Map<JournalEntry, Timers.Action> putOff = new LinkedHashMap<>();
 
-  public Messaging(
-      EngineContext context,
-      LocalMember self,
-      Tombstones tombstones,
-      Signatures signatures,
-      PeerSelector selector,
-      Broadcasts broadcasts,
-      Outbox outbox) {
+  private long settledRoot;
+
+  public Messaging(ExtensionHost host, MessageOutput output) {
+    this.context = host.context();
+    Outbox outbox = host.channels().outbox();
+    PeerSelector selector = new PeerSelector(context);
     this.list = context.list();
-    this.self = self;
-    this.context = context;
-    this.signatures = signatures;
-    this.outbox = outbox;
-    this.journals = new Journals(context, tombstones, signatures);
-    this.publisher = new Publisher(context, self, journals, broadcasts);
+    this.self = host.self();
+    this.signatures = host.signatures();
+    this.journals = new Journals(context, output, host.tombstones(), signatures);
+    this.publisher = new Publisher(context, output, self, journals, host.channels().broadcasts());
     this.repair = new JournalRepair(context, journals, publisher, new RepairQueue(context, outbox));
     this.gaps = new Gaps(context, journals, repair, selector, outbox);
-    this.absences = new Absences(context, journals, selector, repair);
+    this.absences = new Absences(context, output, journals, selector, repair);
   }
 
+  @Override
   public void start(long now) {
     journals.start(now);
   }
 
+  /**
+   * Publishes a valid message that the quota has allowed. {@link MessageOutput#held} answers with
+   * the ticket.
+   */
   public void publish(long now, long ticket, String name, byte[] payload) {
     publisher.publish(now, ticket, name, new Payload(payload));
   }
 
-  public void entryReceived(long now, Peer sender, JournalEntry entry) {
+  @Override
+  public boolean handles(Message message) {
+    return message instanceof Message.JournalRoot
+        || message instanceof JournalEntry
+        || message instanceof Message.JournalDigest;
+  }
+
+  @Override
+  public void packet(long now, Peer sender, List<Message> messages) {
+    List<Long> sums = null;
+    for (Message message : messages) {
+      if (message instanceof Message.JournalRoot root) {
+        sums = root.sums();
+      } else if (message instanceof JournalEntry entry) {
+        entryReceived(now, sender, entry);
+      } else if (message instanceof Message.JournalDigest digest) {
+        digestReceived(now, sender, digest);
+      }
+    }
+    if (sums != null) {
+      rootReceived(now, sender, sums);
+    }
+  }
+
+  @Override
+  public void addToPing(Consumer<Message> ping) {
+    if (settledRoot != 0) {
+      ping.accept(new Message.JournalRoot(List.of(settledRoot)));
+    }
+  }
+
+  @Override
+  public void paused(long now, long nanos) {
+    absences.paused(now, nanos);
+  }
+
+  private void entryReceived(long now, Peer sender, JournalEntry entry) {
     if (!absences.isDraining(now)) {
       apply(now, sender, entry);
     } else if (putOff.size() == MOST_PUT_OFF) {
@@ -106,7 +144,7 @@ public final class Messaging {
     }
   }
 
-  public void rootReceived(long now, Peer sender, List<Long> sums) {
+  private void rootReceived(long now, Peer sender, List<Long> sums) {
     if (absences.isDraining(now)) {
       return;
     }
@@ -119,7 +157,7 @@ public final class Messaging {
     }
   }
 
-  public void digestReceived(long now, Peer sender, Message.JournalDigest digest) {
+  private void digestReceived(long now, Peer sender, Message.JournalDigest digest) {
     for (Message.JournalVersion line : digest.versions()) {
       if (line.publisher() == list.self().handle) {
         publisher.confirmUpTo(sender, line.version());
@@ -128,11 +166,8 @@ public final class Messaging {
     repair.digestReceived(now, sender, digest);
   }
 
-  /**
-   * Returns what this node passes on for the entries of a broadcast; {@code null} if it does not
-   * hold one of them.
-   */
-  public @Nullable News accepted(List<Message> packet) {
+  @Override
+  public @Nullable News forward(long now, List<Message> packet) {
     List<Journal.Kept> own = new ArrayList<>();
     for (Message message : packet) {
       if (message instanceof JournalEntry entry) {
@@ -144,24 +179,24 @@ public final class Messaging {
         own.add(kept);
       }
     }
-    return Publisher.newsOf(own);
+    return own.isEmpty() ? null : Publisher.newsOf(own);
   }
 
-  /** It has to be called after every input. */
+  @Override
   public void settle(long now) {
     absences.check(now, self.phase());
     publisher.resume(now);
-    outbox.setJournalRoot(journals.root());
+    settledRoot = journals.root();
   }
 
-  /** Drops what is too old. */
+  @Override
   public void sweep(long now) {
     journals.sweep(now);
     publisher.sweep(now);
   }
 
-  /** Returns whether messages could be lost if this node stopped now. */
-  public boolean hasUnconfirmed() {
+  @Override
+  public boolean delaysLeave(long now) {
     return publisher.isNeeded();
   }
 }

@@ -1,7 +1,6 @@
 package io.gossip.swim.journal;
 
 import io.gossip.swim.MessageQuota;
-import io.gossip.swim.Output;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Peer;
@@ -34,7 +33,7 @@ final class Publisher {
   private record Unconfirmed(long ticket, Journal.Kept message, Set<Peer> holders) {}
 
   private final Timers timers;
-  private final Output output;
+  private final MessageOutput output;
   private final LocalMember self;
   private final Journals journals;
   private final Broadcasts broadcasts;
@@ -44,17 +43,22 @@ final class Publisher {
   private boolean isTimerSet;
   private boolean isLeaving;
 
-  Publisher(EngineContext context, LocalMember self, Journals journals, Broadcasts broadcasts) {
+  Publisher(
+      EngineContext context,
+      MessageOutput output,
+      LocalMember self,
+      Journals journals,
+      Broadcasts broadcasts) {
 
     this.timers = context.timers();
-    this.output = context.output();
+    this.output = output;
     this.self = self;
     this.journals = journals;
     this.broadcasts = broadcasts;
   }
 
   static News newsOf(List<Journal.Kept> messages) {
-    return new News(Share.MESSAGES, now -> messages.stream().map(kept -> kept.at(now)).toList());
+    return new News(Share.DATA, now -> messages.stream().map(kept -> kept.at(now)).toList());
   }
 
   void publish(long now, long ticket, String name, Payload payload) {

@@ -119,12 +119,12 @@ public final class RepairQueue implements PendingPings.Sender {
     List<? extends Message> rest = messages;
     for (int i = 0; i < MOST_PACKETS && !rest.isEmpty() && (i < 2 || hasRoom(now)); i++) {
       int count = Outbox.countFitting(rest, outbox.room(to) - PacketWriter.OVERHEAD);
-      outbox.sendTogether(now, to, Share.MESSAGES, rest.subList(0, count));
+      outbox.sendTogether(now, to, Share.DATA, rest.subList(0, count));
       rest = rest.subList(count, rest.size());
     }
   }
 
   private boolean hasRoom(long now) {
-    return outbox.shares().room(now, Share.MESSAGES) > 0;
+    return outbox.shares().room(now, Share.DATA) > 0;
   }
 }

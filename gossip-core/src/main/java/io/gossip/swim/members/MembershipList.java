@@ -92,7 +92,7 @@ public final class MembershipList {
     return active.size();
   }
 
-  /** The number of other active members whose version has neither broadcasts nor journals. */
+  /** The number of other active members whose version has neither broadcasts nor extensions. */
   public int withoutBroadcasts() {
     return withoutBroadcasts;
   }

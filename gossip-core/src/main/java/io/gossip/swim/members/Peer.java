@@ -312,7 +312,7 @@ public final class Peer {
     return member.status().isActive();
   }
 
-  /** Returns whether the member passes ranges on and keeps journals. */
+  /** Returns whether the member passes ranges on and knows extensions. */
   public boolean hasBroadcasts() {
     return Protocol.hasBroadcasts(member.protocol());
   }

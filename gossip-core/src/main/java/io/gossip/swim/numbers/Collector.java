@@ -31,7 +31,7 @@ final class Collector {
   }
 
   static News newsOf(long now, NumberList numbers) {
-    return new News(Share.MESSAGES, then -> List.of(numbers.olderBy(then - now)));
+    return new News(Share.DATA, then -> List.of(numbers.olderBy(then - now)));
   }
 
   /** Adds a report, and returns whether it is the first: then {@link #broadcast} has to follow. */

@@ -1,18 +1,19 @@
 package io.gossip.swim.numbers;
 
-import io.gossip.swim.Output;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.journal.Absences;
+import io.gossip.swim.extension.Extension;
+import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.journal.PacketBacklog;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Timers;
-import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Message;
 import io.gossip.wire.NumberList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * broadcasts the list. The list also tells them when the round began, so they stay in step without
  * a common clock.
  */
-public final class NumberRounds {
+public final class NumberRounds implements Extension {
   private static final int ROUNDS_OF_LIFE = 5;
 
   /** The round of a member's newest numbers, and the time until which they count. */
@@ -32,9 +33,9 @@ public final class NumberRounds {
 
   private final MembershipList list;
   private final Timers timers;
-  private final Output output;
+  private final NumberOutput output;
   private final SwimStats stats;
-  private final Absences absences;
+  private final PacketBacklog backlog = new PacketBacklog();
   private final Outbox outbox;
   private final Reporters reporters;
   private final Collector collector;
@@ -44,29 +45,51 @@ public final class NumberRounds {
   private boolean isInStep;
   private long nextRoundAt = Long.MAX_VALUE;
 
-  public NumberRounds(
-      EngineContext context, Absences absences, Broadcasts broadcasts, Outbox outbox) {
+  public NumberRounds(ExtensionHost host, NumberOutput output) {
+    EngineContext context = host.context();
     this.list = context.list();
     this.timers = context.timers();
-    this.output = context.output();
+    this.output = output;
     this.stats = context.stats();
-    this.absences = absences;
-    this.outbox = outbox;
+    this.outbox = host.channels().outbox();
     this.reporters = new Reporters(context);
-    this.collector = new Collector(context, broadcasts);
+    this.collector = new Collector(context, host.channels().broadcasts());
   }
 
-  /**
-   * Begins to report if this node has numbers. It has to be called after each change of its state.
-   */
+  @Override
+  public void start(long now) {
+    stateChanged(now);
+  }
+
+  /** Begins to report if this node has numbers. */
+  @Override
   public void stateChanged(long now) {
     if (!isReporting() && Reporters.includes(list.self())) {
       planRound(now + Collector.GATHER_NANOS);
     }
   }
 
-  public void received(long now, Peer sender, NumberList numbers) {
-    if (absences.isDraining(now)) {
+  @Override
+  public boolean handles(Message message) {
+    return message instanceof NumberList;
+  }
+
+  @Override
+  public void packet(long now, Peer sender, List<Message> messages) {
+    for (Message message : messages) {
+      if (message instanceof NumberList numbers) {
+        received(now, sender, numbers);
+      }
+    }
+  }
+
+  @Override
+  public void paused(long now, long nanos) {
+    backlog.paused(now, nanos);
+  }
+
+  private void received(long now, Peer sender, NumberList numbers) {
+    if (backlog.isDraining(now)) {
       return; // they have waited during a pause, and are older than they say
     }
     if (!numbers.isReport()) {
@@ -78,12 +101,13 @@ public final class NumberRounds {
     }
   }
 
-  /** Returns what this node passes on for the list of a broadcast; {@code null} for nothing. */
-  public @Nullable News accepted(long now, NumberList numbers) {
-    return numbers.isReport() || absences.isDraining(now) ? null : Collector.newsOf(now, numbers);
+  @Override
+  public @Nullable News forward(long now, List<Message> messages) {
+    NumberList numbers = (NumberList) messages.get(0);
+    return numbers.isReport() || backlog.isDraining(now) ? null : Collector.newsOf(now, numbers);
   }
 
-  /** Drops what is too old. */
+  @Override
   public void sweep(long now) {
     newest.values().removeIf(each -> each.until <= now);
   }
@@ -112,12 +136,12 @@ public final class NumberRounds {
     reporters.update(now);
     NumberList own =
         new NumberList(
-            true, round, 0, List.of(NumberList.Line.of(list.self().handle, output.ownNumbers())));
+            true, round, 0, List.of(NumberList.Line.of(list.self().handle, output.own())));
     Peer to = reporters.collector(round);
     if (to == list.self()) {
       collect(now, own);
     } else {
-      outbox.sendTogether(now, to, Share.MESSAGES, List.of(own));
+      outbox.sendTogether(now, to, Share.DATA, List.of(own));
     }
   }
 
@@ -142,7 +166,7 @@ public final class NumberRounds {
           && age < life
           && (known == null || numbers.round() - known.round > 0)) {
         newest.put(member.handle, new Newest(numbers.round(), now - age + life));
-        output.numbersReceived(member.member, line, age, life);
+        output.received(member.member, line, age, life);
       }
     }
     if (isReporting()

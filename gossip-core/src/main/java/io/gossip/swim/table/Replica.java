@@ -1,4 +1,5 @@
 package io.gossip.swim.table;
+import io.gossip.wire.Message.TableRoot;
 
 import io.gossip.membership.NodeId;
 import io.gossip.swim.SwimReport.Phase;
@@ -6,30 +7,26 @@ import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.Table;
 import io.gossip.swim.TableInput;
 import io.gossip.swim.TableOutput;
+import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.members.Streams;
-import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One table at this node, with the parts that keep it equal to those of the other members. */
 final class Replica implements TableInput {
 
-  /** The ways to other members. */
-  record Channels(Broadcasts broadcasts, Streams streams, Outbox outbox) {}
-
   private final MembershipList list;
   private final TableOutput output;
-  private final Outbox outbox;
   private final Table table;
   private final TablePages pages;
   private final TablePublisher publisher;
@@ -39,6 +36,7 @@ final class Replica implements TableInput {
   private final TableDownload download;
   private final Surveys surveys;
   final SuccessorSearch successor;
+  private Message.@Nullable TableRoot announcedRoot;
 
   Replica(
       EngineContext context,
@@ -46,18 +44,18 @@ final class Replica implements TableInput {
       TableOutput output,
       LocalMember self,
       PacketOrigin source,
-      Channels channels) {
+      ExtensionHost.Channels channels) {
     this.list = context.list();
     this.output = output;
-    this.outbox = channels.outbox;
+    Outbox outbox = channels.outbox();
     this.table = new Table(name, () -> context.stats().drop(Drop.LIMIT));
     this.pages = new TablePages(context, table, outbox);
-    this.publisher = new TablePublisher(context, self, table, output, channels.broadcasts);
+    this.publisher = new TablePublisher(context, self, table, output, channels.broadcasts());
     this.repair = new TableRepair(context, table, outbox);
     this.checks = new EntryChecks(context, output, source);
     this.firstFetch =
-        new FirstFetch(new PeerSelector(context), channels.broadcasts, repair, output);
-    this.download = new TableDownload(context, name, channels.streams, outbox);
+        new FirstFetch(new PeerSelector(context), channels.broadcasts(), repair, output);
+    this.download = new TableDownload(context, name, channels.streams(), outbox);
     this.surveys = new Surveys(context, table, output, outbox);
     this.successor = new SuccessorSearch(context, table, output, outbox);
   }
@@ -195,9 +193,15 @@ final class Replica implements TableInput {
     }
   }
 
+  void addToPing(Consumer<Message> ping) {
+    if (announcedRoot != null) {
+      ping.accept(announcedRoot);
+    }
+  }
+
   private boolean merge(TableEntry entry) {
     boolean isNew = table.merge(entry);
-    outbox.setTableRoot(new Message.TableRoot(table.name(), table.root()));
+    announcedRoot = new Message.TableRoot(table.name(), table.root());
     return isNew;
   }
 }

@@ -46,7 +46,7 @@ final class SuccessorSearch {
       for (Peer member :
           selector.pickRare(
               ASKED_AT_ONCE, peer -> peer.hasBroadcasts() && output.trusts(peer.member))) {
-        outbox.sendTogether(now, member, Share.TABLES, question);
+        outbox.sendTogether(now, member, Share.URGENT_DATA, question);
       }
     }
     hasBegun = true;

@@ -116,14 +116,16 @@ final class Surveys {
       survey.toAsk.addAll(survey.undecided);
     }
     for (int i = 0;
-        i < MOST_AT_ONCE && !survey.toAsk.isEmpty() && outbox.shares().room(now, Share.TABLES) > 0;
+        i < MOST_AT_ONCE
+            && !survey.toAsk.isEmpty()
+            && outbox.shares().room(now, Share.URGENT_DATA) > 0;
         i++) {
       NodeId id = survey.toAsk.remove();
       Peer member = context.list().find(id);
       if (member == null || !member.isActive()) {
         survey.undecided.remove(id);
       } else if (survey.undecided.contains(id)) {
-        outbox.sendTogether(now, member, Share.TABLES, List.of(survey.question));
+        outbox.sendTogether(now, member, Share.URGENT_DATA, List.of(survey.question));
       }
     }
     if (survey.undecided.isEmpty()) {

@@ -133,7 +133,7 @@ final class TablePublisher {
               .map(key -> Objects.requireNonNull(table.find(key)))
               .toList();
       List<TableEntry> batch = next.subList(0, broadcasts.countFitting(next));
-      News news = new News(Share.TABLES, then -> batch);
+      News news = new News(Share.URGENT_DATA, then -> batch);
       if (!broadcasts.hasRoomFor(now, news)) {
         return;
       }

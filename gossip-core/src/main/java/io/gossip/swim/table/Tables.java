@@ -3,11 +3,11 @@ package io.gossip.swim.table;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.TableInput;
 import io.gossip.swim.TableOutput;
+import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.extension.LastingData;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Streams;
-import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.BandwidthShares.Share;
@@ -21,33 +21,38 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The tables that this node holds. Other ones look empty to members that ask. */
-public final class Tables {
+public final class Tables implements LastingData {
 
   private final EngineContext context;
   private final LocalMember self;
   private final PacketOrigin source;
-  private final Replica.Channels channels;
+  private final ExtensionHost.Channels channels;
+  private final Function<TableName, @Nullable TableOutput> outputs;
   private final Outbox outbox;
   private final Map<TableName, Replica> replicas = new EnumMap<>(TableName.class);
 
-  public Tables(
-      EngineContext context,
-      LocalMember self,
-      PacketOrigin source,
-      Broadcasts broadcasts,
-      Streams streams,
-      Outbox outbox) {
-    this.context = context;
-    this.self = self;
-    this.source = source;
-    this.channels = new Replica.Channels(broadcasts, streams, outbox);
-    this.outbox = outbox;
+  /**
+   * Creates the tables.
+   *
+   * @param outputs is asked at the start, and returns {@code null} for a table that this node does
+   *     not hold
+   */
+  public Tables(ExtensionHost host, Function<TableName, @Nullable TableOutput> outputs) {
+    this.context = host.context();
+    this.self = host.self();
+    this.source = host.origin();
+    this.channels = host.channels();
+    this.outbox = channels.outbox();
+    this.outputs = outputs;
   }
 
-  public static boolean handles(Message message) {
+  @Override
+  public boolean handles(Message message) {
     return message instanceof Message.TableRoot
         || message instanceof TableEntry
         || message instanceof Message.TableRequest
@@ -56,9 +61,10 @@ public final class Tables {
         || message instanceof Message.TableAnswer;
   }
 
-  public void start() {
+  @Override
+  public void start(long now) {
     for (TableName name : TableName.values()) {
-      TableOutput output = context.output().table(name);
+      TableOutput output = outputs.apply(name);
       if (output != null) {
         replicas.put(name, new Replica(context, name, output, self, source, channels));
       }
@@ -69,7 +75,7 @@ public final class Tables {
     return Objects.requireNonNull(replicas.get(name), "this node does not hold that table");
   }
 
-  /** Handles a packet that has messages for tables. */
+  @Override
   public void packet(long now, Peer sender, List<Message> messages) {
     replicas.values().forEach(replica -> replica.packet(now, sender, messages));
     for (Message message : messages) {
@@ -93,7 +99,7 @@ public final class Tables {
     }
   }
 
-  /** Handles a frame with messages for tables, and returns whether its stream may stay open. */
+  @Override
   public boolean frame(long now, long stream, long senderHandle, List<Message> messages) {
     Peer sender = context.list().find(senderHandle);
     for (Replica replica : replicas.values()) {
@@ -104,26 +110,23 @@ public final class Tables {
     return false;
   }
 
-  /** Asks some members whether they have the tables of this node, which is about to leave. */
+  @Override
   public void askForSuccessor(long now) {
     replicas.values().forEach(replica -> replica.successor.ask(now));
   }
 
-  /** Returns whether this node may be the last one that holds an entry. */
+  @Override
   public boolean lacksSuccessor() {
     return replicas.values().stream().anyMatch(replica -> replica.successor.isOpen());
   }
 
-  /** Reports the tables for which no successor was found. */
+  @Override
   public void endSuccessorSearch() {
     replicas.values().forEach(replica -> replica.successor.end());
   }
 
-  /**
-   * Returns what this node passes on for the entries of a broadcast; {@code null} if it has not
-   * accepted one of them.
-   */
-  public @Nullable News accepted(List<Message> packet) {
+  @Override
+  public @Nullable News forward(long now, List<Message> packet) {
     List<TableEntry> own = new ArrayList<>();
     for (Message message : packet) {
       if (message instanceof TableEntry entry) {
@@ -135,22 +138,22 @@ public final class Tables {
         own.add(held);
       }
     }
-    return new News(Share.TABLES, now -> own);
+    return own.isEmpty() ? null : new News(Share.URGENT_DATA, then -> own);
   }
 
-  /** It has to be called after every input. */
+  @Override
   public void settle(long now) {
     for (Replica replica : replicas.values()) {
       replica.settle(now, self.phase());
     }
   }
 
-  /** Returns whether writes could be lost if this node stopped now. */
-  public boolean isNeeded(long now) {
+  @Override
+  public boolean delaysLeave(long now) {
     return replicas.values().stream().anyMatch(replica -> replica.isNeeded(now));
   }
 
-  /** Returns whether any table has an entry. */
+  @Override
   public boolean hasEntries() {
     for (Replica replica : replicas.values()) {
       if (replica.hasEntries()) {
@@ -158,5 +161,12 @@ public final class Tables {
       }
     }
     return false;
+  }
+
+  @Override
+  public void addToPing(Consumer<Message> ping) {
+    for (Replica replica : replicas.values()) {
+      replica.addToPing(ping);
+    }
   }
 }

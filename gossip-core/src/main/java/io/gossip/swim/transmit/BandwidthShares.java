@@ -15,13 +15,15 @@ public final class BandwidthShares {
     LIVENESS,
     /** New members and changes of state. They leave room for one datagram. */
     CHANGES,
-    /** Writes of tables. They leave room for two datagrams, and beyond that count as messages. */
-    TABLES,
     /**
-     * Messages, numbers, and repairs of journals and tables. They get what the others leave, and at
-     * least a quarter of the rate.
+     * Urgent news of extensions. It leaves room for two datagrams, and beyond that counts as DATA.
      */
-    MESSAGES;
+    URGENT_DATA,
+    /**
+     * All other traffic of extensions. It gets what the others leave, and at least a quarter of the
+     * rate.
+     */
+    DATA;
 
     /** Returns whether all protocol versions know such news, and gossip carries it too. */
     public boolean isAboutMembers() {
@@ -71,8 +73,8 @@ public final class BandwidthShares {
         switch (share) {
           case LIVENESS -> Math.max(level, departures.level(now));
           case CHANGES -> level - datagram;
-          case TABLES -> Math.max(level - 2 * datagram, room(now, Share.MESSAGES));
-          case MESSAGES -> Math.max(leftOver.level(now), Math.min(level, messages.level(now)));
+          case URGENT_DATA -> Math.max(level - 2 * datagram, room(now, Share.DATA));
+          case DATA -> Math.max(leftOver.level(now), Math.min(level, messages.level(now)));
         };
   }
 
@@ -84,7 +86,7 @@ public final class BandwidthShares {
 
   /** Counts a packet of a share. */
   void spend(long now, Share share, int bytes) {
-    if (share == Share.MESSAGES || (share == Share.TABLES && !membership.has(now, 2 * datagram))) {
+    if (share == Share.DATA || (share == Share.URGENT_DATA && !membership.has(now, 2 * datagram))) {
       if (!leftOver.has(now, 1) && messages.has(now, 1)) {
         membership.spend(now, bytes);
       }

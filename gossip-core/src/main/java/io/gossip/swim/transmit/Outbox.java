@@ -16,13 +16,11 @@ import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.Protocol;
-import io.gossip.wire.TableName;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +52,8 @@ public final class Outbox {
   private final Dissemination.Offer offer = this::put;
   private final Dissemination.Offer offerToSameView = this::putUnlessInViewHash;
   private final Dissemination.Offer offerDepartures = this::putDeparture;
-  private long journalRoot;
+  private final Consumer<Message> attach = this::put;
+  private final PingAttachments attachments;
 
   /**
    * The handle that the current packet has to name before its first record; 0 for none. A receiver
@@ -62,9 +61,17 @@ public final class Outbox {
    */
   private long addressee;
 
-  private final Map<TableName, Message> tableRoots = new EnumMap<>(TableName.class);
+  /** The source of further messages for a ping. */
+  public interface PingAttachments {
+    void addTo(Consumer<Message> ping);
+  }
 
-  public Outbox(EngineContext context, PacketSizes packetSizes, LocalHealth health) {
+  public Outbox(
+      EngineContext context,
+      PacketSizes packetSizes,
+      LocalHealth health,
+      PingAttachments attachments) {
+    this.attachments = attachments;
     this.packetSizes = packetSizes;
     this.datagramBytes = context.config().maxPacketSize();
     this.datagramOverhead = context.config().datagramOverhead();
@@ -89,16 +96,6 @@ public final class Outbox {
   /** Returns how the bandwidth is divided. */
   public BandwidthShares shares() {
     return shares;
-  }
-
-  /** Sets the root that pings carry from now on; 0 for none. */
-  public void setJournalRoot(long root) {
-    journalRoot = root;
-  }
-
-  /** Sets the root of a table that pings carry from now on. */
-  public void setTableRoot(Message.TableRoot root) {
-    tableRoots.put(root.table(), root);
   }
 
   /** The size limit in bytes of any packet. */
@@ -153,11 +150,8 @@ public final class Outbox {
       put(news);
     }
     put(message);
-    if (journalRoot != 0 && message instanceof Message.Ping && to.hasBroadcasts()) {
-      put(new Message.JournalRoot(List.of(journalRoot)));
-    }
-    if (!tableRoots.isEmpty() && message instanceof Message.Ping && to.hasBroadcasts()) {
-      tableRoots.values().forEach(this::put);
+    if (message instanceof Message.Ping && to.hasBroadcasts()) {
+      attachments.addTo(attach);
     }
     // Another cluster may have the address of a dead member by now. Older versions there would
     // believe the rumors.

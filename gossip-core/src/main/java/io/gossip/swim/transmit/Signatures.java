@@ -12,13 +12,13 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.StateCopy;
 import io.gossip.swim.members.VersionedState;
 import io.gossip.wire.Header;
-import io.gossip.wire.JournalEntry;
 import io.gossip.wire.OwnerKey;
 import io.gossip.wire.Signature;
 import io.gossip.wire.SignedBytes;
 import io.gossip.wire.Update;
 import java.util.Arrays;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,11 +97,13 @@ public final class Signatures {
     return new VersionedState(copy.signed(signer.sign(content)));
   }
 
-  /** Returns a message of this node, signed if there is a signer. */
-  public JournalEntry sign(JournalEntry entry) {
-    return signer == null
-        ? entry
-        : entry.withSignature(signer.sign(SignedBytes.entry(cluster, entry)));
+  /**
+   * Returns the signature of a statement; {@code null} if this node does not sign.
+   *
+   * @param statement returns its bytes for the hash of the cluster's name
+   */
+  public @Nullable Signature signatureOf(LongFunction<byte[]> statement) {
+    return signer == null ? null : signer.sign(statement.apply(cluster));
   }
 
   /** Returns this node's own accusation of a member, signed if there is a signer. */
@@ -182,9 +184,10 @@ public final class Signatures {
         owner -> SignedBytes.state(cluster, peer.handle, copy.version(), copy.entries()));
   }
 
-  /** Returns whether this message comes from its publisher. */
-  public boolean admits(Peer publisher, JournalEntry entry) {
-    return isSigned(publisher, entry.signature(), owner -> SignedBytes.entry(cluster, entry));
+  /** Returns whether a statement, as in {@link #signatureOf}, comes from this member. */
+  public boolean admits(
+      Peer author, @Nullable Signature signature, LongFunction<byte[]> statement) {
+    return isSigned(author, signature, owner -> statement.apply(cluster));
   }
 
   /** Returns whether this accusation comes from the accuser itself. */

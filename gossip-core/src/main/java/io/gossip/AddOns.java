@@ -1,0 +1,62 @@
+package io.gossip;
+
+import io.gossip.netty.AddOn;
+import io.gossip.netty.EventDispatcher;
+import io.gossip.netty.MessageExchange;
+import io.gossip.netty.NumberStore;
+import io.gossip.netty.Protection;
+import io.gossip.netty.RevocationStore;
+import io.gossip.netty.RunSettings;
+import io.gossip.netty.SettingStore;
+import io.gossip.netty.ShellStats;
+import io.gossip.netty.TableCopies;
+import io.gossip.wire.TableName;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The add-ons of a node. No other class puts them together. */
+final class AddOns {
+
+  /** Their order is that in which the engine calls them. */
+  final List<AddOn> all = new ArrayList<>();
+
+  final MessageExchange messages;
+  final SettingStore settings;
+  final RevocationStore revocations;
+  final NumberStore numbers;
+
+  AddOns(
+      GossipNodeBuilder builder,
+      RunSettings run,
+      EventDispatcher dispatcher,
+      Protection protection,
+      ShellStats stats) {
+    messages = add(new MessageExchange(dispatcher, protection, builder.eventQueueCapacity, stats));
+    TableCopies tables = add(new TableCopies());
+    settings =
+        add(
+            new SettingStore(
+                tables,
+                run,
+                dispatcher,
+                protection,
+                builder.authorities.get(TableName.SETTINGS),
+                stats));
+    revocations =
+        add(
+            new RevocationStore(
+                tables,
+                run.swim().cluster(),
+                dispatcher,
+                protection,
+                builder.authorities.get(TableName.REVOCATIONS),
+                Clock.systemUTC()));
+    numbers = add(new NumberStore(dispatcher));
+  }
+
+  private <A extends AddOn> A add(A addOn) {
+    all.add(addOn);
+    return addOn;
+  }
+}

@@ -1,0 +1,28 @@
+package io.gossip.swim.extension;
+
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.PacketOrigin;
+import io.gossip.swim.members.Streams;
+import io.gossip.swim.members.Tombstones;
+import io.gossip.swim.spread.Broadcasts;
+import io.gossip.swim.suspicion.LocalMember;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.transmit.Signatures;
+
+/**
+ * The parts of the engine that an extension may use.
+ *
+ * @param context members, timers, random numbers and counters
+ * @param origin where the present packet comes from
+ */
+public record ExtensionHost(
+    EngineContext context,
+    LocalMember self,
+    Tombstones tombstones,
+    Signatures signatures,
+    PacketOrigin origin,
+    Channels channels) {
+
+  /** The ways to send: to all members, on a stream, and in one datagram. */
+  public record Channels(Broadcasts broadcasts, Streams streams, Outbox outbox) {}
+}

@@ -1,0 +1,74 @@
+package io.gossip.sim;
+
+import io.gossip.membership.Member;
+import io.gossip.membership.NodeId;
+import io.gossip.message.MissedMessages;
+import io.gossip.message.ReceivedMessage;
+import io.gossip.swim.TableOutput;
+import io.gossip.swim.engine.Swim;
+import io.gossip.swim.journal.MessageOutput;
+import io.gossip.swim.journal.Messaging;
+import io.gossip.swim.numbers.NumberOutput;
+import io.gossip.swim.numbers.NumberRounds;
+import io.gossip.swim.table.Tables;
+import io.gossip.wire.Message;
+import io.gossip.wire.NumberList;
+import io.gossip.wire.TableEntry;
+import java.util.List;
+import java.util.Map;
+
+/** The extensions of a real node, for an application that trusts everything and uses nothing. */
+public final class QuietExtensions implements MessageOutput, TableOutput, NumberOutput {
+
+  private QuietExtensions() {}
+
+  /** Adds them to an engine that has not started. */
+  public static void addTo(Swim engine) {
+    QuietExtensions output = new QuietExtensions();
+    engine.extend(host -> new Messaging(host, output));
+    engine.extend(host -> new Tables(host, name -> output));
+    engine.extend(host -> new NumberRounds(host, output));
+  }
+
+  @Override
+  public List<Double> own() {
+    return List.of();
+  }
+
+  @Override
+  public void missed(MissedMessages missed) {}
+
+  @Override
+  public boolean trusts(Member sender) {
+    return true;
+  }
+
+  @Override
+  public boolean isGenuine(TableEntry entry) {
+    return true;
+  }
+
+  @Override
+  public void received(TableEntry entry) {}
+
+  @Override
+  public void received(ReceivedMessage message) {}
+
+  @Override
+  public void received(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {}
+
+  @Override
+  public void held(long ticket, boolean isHeld) {}
+
+  @Override
+  public void fetched(boolean isFromMember) {}
+
+  @Override
+  public void asked(NodeId asker, long nonce, TableEntry entry) {}
+
+  @Override
+  public void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers) {}
+
+  @Override
+  public void leavesAsLastHolder() {}
+}
