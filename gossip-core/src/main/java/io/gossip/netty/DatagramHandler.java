@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes datagrams from the socket to {@link Datagrams}, and tells the driver when a read is
+ * Passes datagrams from the socket to {@link Datagrams}, and tells the receiver when a read is
  * complete.
  */
 final class DatagramHandler extends SimpleChannelInboundHandler<DatagramPacket> {
@@ -17,12 +17,12 @@ final class DatagramHandler extends SimpleChannelInboundHandler<DatagramPacket> 
 
   private static final Logger log = LoggerFactory.getLogger(DatagramHandler.class);
 
-  private final NodeDriver driver;
+  private final NetworkInput receiver;
   private final Datagrams datagrams;
   private int read;
 
-  DatagramHandler(NodeDriver driver, Datagrams datagrams) {
-    this.driver = driver;
+  DatagramHandler(NetworkInput receiver, Datagrams datagrams) {
+    this.receiver = receiver;
     this.datagrams = datagrams;
   }
 
@@ -36,12 +36,12 @@ final class DatagramHandler extends SimpleChannelInboundHandler<DatagramPacket> 
   public void channelReadComplete(ChannelHandlerContext ctx) {
     boolean more = read >= MAX_PER_READ;
     read = 0;
-    driver.readComplete(more);
+    receiver.readComplete(more);
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    if (!driver.faults.breakdown.beginIfFatal(cause)) {
+    if (!receiver.faults().breakdown.beginIfFatal(cause)) {
       log.debug("Cannot read a datagram; the gossip node reads the next one", cause);
     }
   }

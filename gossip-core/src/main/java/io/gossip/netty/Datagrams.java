@@ -27,7 +27,7 @@ final class Datagrams {
   private static final Logger log = LoggerFactory.getLogger(Datagrams.class);
 
   private final SourceSocket source;
-  private final NodeDriver driver;
+  private final NetworkInput receiver;
   private final Protection protection;
   private final @Nullable PacketCipher cipher;
   private final ShellStats stats;
@@ -36,12 +36,12 @@ final class Datagrams {
 
   Datagrams(
       SourceSocket source,
-      NodeDriver driver,
+      NetworkInput receiver,
       Protection protection,
       @Nullable PacketCipher cipher,
       ShellStats stats) {
     this.source = source;
-    this.driver = driver;
+    this.receiver = receiver;
     this.protection = protection;
     this.cipher = cipher;
     this.stats = stats;
@@ -75,7 +75,7 @@ final class Datagrams {
   }
 
   private void sent(ChannelFuture sending) {
-    if (!sending.isSuccess() && !driver.faults.breakdown.beginIfFatal(sending.cause())) {
+    if (!sending.isSuccess() && !receiver.faults().breakdown.beginIfFatal(sending.cause())) {
       stats.add(ShellStats.Counter.SENDS_FAILED);
       log.debug("Cannot send a datagram", sending.cause());
     }
@@ -98,7 +98,7 @@ final class Datagrams {
       refuse(source, Refusals.Reason.PLAIN, now);
     } else if (rates.takePlain(from, now)) {
       rates.addKeyHolder(from, now); // nothing more can be checked without encryption
-      driver.datagram(from, bytes);
+      receiver.datagram(from, bytes);
     } else {
       refuse(source, Refusals.Reason.RATE, now);
     }
@@ -136,7 +136,7 @@ final class Datagrams {
       rates.addKeyHolder(from, now);
     }
     if (opened.outcome() == OpenResult.Outcome.DELIVER) {
-      driver.datagram(from, opened.bytes());
+      receiver.datagram(from, opened.bytes());
       return;
     }
     stats.add(ShellStats.Counter.DATAGRAMS_GREETING);

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>Every input takes the same steps: read the time once, call the state machine, show the view if
  * it has changed, deliver the events, flush what was sent, and set the timer to the next deadline.
  */
-final class NodeDriver {
+final class NodeDriver implements NetworkInput {
 
   /** Shortest time until the state machine is woken again after it has thrown an exception. */
   private static final long FAULT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -63,7 +63,7 @@ final class NodeDriver {
   private final long firstVersion;
   private final CompletableFuture<Membership> joined = new CompletableFuture<>();
   private final BroadcastProgress departure = new BroadcastProgress();
-  final EngineFaults faults;
+  private final EngineFaults faults;
   final NettyOutput output;
   final ProblemMonitor problems;
 
@@ -255,7 +255,13 @@ final class NodeDriver {
     return phase;
   }
 
-  SwimStats swimStats() {
+  @Override
+  public EngineFaults faults() {
+    return faults;
+  }
+
+  @Override
+  public SwimStats swimStats() {
     return swim.stats();
   }
 
@@ -352,38 +358,45 @@ final class NodeDriver {
     T apply(Swim swim, long now);
   }
 
-  void datagram(InetSocketAddress from, ByteBuffer packet) {
+  @Override
+  public void datagram(InetSocketAddress from, ByteBuffer packet) {
     handle(now -> swim.receive(now, from, packet));
   }
 
-  /** Handles the end of a read. {@code more} says that further datagrams may be waiting. */
-  void readComplete(boolean more) {
+  @Override
+  public void readComplete(boolean more) {
     inputWaiting = more;
     flushAndSetTimer();
   }
 
-  void accepted(long stream, InetSocketAddress from) {
+  @Override
+  public void accepted(long stream, InetSocketAddress from) {
     input(now -> swim.accepted(now, stream, from));
   }
 
-  void reached(long stream) {
+  @Override
+  public void reached(long stream) {
     input(now -> swim.reached(now, stream));
   }
 
-  void connected(long stream) {
+  @Override
+  public void connected(long stream) {
     input(now -> swim.connected(now, stream));
   }
 
-  void received(long stream, ByteBuffer frame) {
+  @Override
+  public void received(long stream, ByteBuffer frame) {
     assert !handlingInput : "the buffer would be released before the frame is handled";
     input(now -> swim.received(now, stream, frame));
   }
 
-  void declined(long stream, String reason) {
+  @Override
+  public void declined(long stream, String reason) {
     input(now -> swim.declined(now, stream, reason));
   }
 
-  void closed(long stream, StreamEnd end) {
+  @Override
+  public void closed(long stream, StreamEnd end) {
     input(now -> swim.closed(now, stream, end));
   }
 

@@ -112,11 +112,12 @@ public final class Protection {
     return tls;
   }
 
-  /** Sets where the revocations come from. */
+  /** Sets where the revocations come from. Only the node itself may call this. */
   void enforce(Supplier<RevocationList> revocations) {
     revoked = revocations;
   }
 
+  /** Returns the revocations that are in force. */
   RevocationList revoked() {
     return revoked.get();
   }

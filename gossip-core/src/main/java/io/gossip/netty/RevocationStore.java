@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,7 +71,8 @@ public final class RevocationStore implements AddOn {
     this.clocks = new WriterClocks(clock);
     this.copy =
         new TableCopy(
-            TableName.REVOCATIONS,
+            new TableCopy.Kind(
+                TableName.REVOCATIONS, "gossip.revocation.file", Set.of(ListConfirmation.KEY)),
             cluster,
             dispatcher,
             protection.refusals(),

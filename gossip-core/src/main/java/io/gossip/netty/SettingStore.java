@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -70,7 +71,7 @@ public final class SettingStore implements AddOn {
     this.isOnLoopback = run.bindHost() != null && run.bindHost().isLoopbackAddress();
     this.copy =
         new TableCopy(
-            TableName.SETTINGS,
+            new TableCopy.Kind(TableName.SETTINGS, "gossip.settings.file", Set.of()),
             run.swim().cluster(),
             dispatcher,
             protection.refusals(),

@@ -58,10 +58,12 @@ public final class ShellStats {
     return counts.get(counter.ordinal());
   }
 
+  /** Counts one event. Only the node itself may call this. */
   void add(Counter counter) {
     counts.incrementAndGet(counter.ordinal());
   }
 
+  /** Counts several events. Only the node itself may call this. */
   void add(Counter counter, long amount) {
     counts.addAndGet(counter.ordinal(), amount);
   }

@@ -14,6 +14,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
 
 /** Adds TLS to streams. Immutable: other certificates need a new object. */
 final class StreamTls {
@@ -100,5 +101,10 @@ final class StreamTls {
       handler.setHandshakeTimeoutMillis(handshakeMillis);
       return handler;
     }
+  }
+
+  /** Returns the present TLS of a node; {@code null} if its streams have none. */
+  static @Nullable StreamTls of(Protection protection) {
+    return protection.streamTls();
   }
 }

@@ -52,7 +52,7 @@ final class Streams {
   private final SocketShortage shortage;
   private final StreamLimits limits;
   private final ShellStats stats;
-  private final NodeDriver driver;
+  private final NetworkInput receiver;
   private final Protection protection;
   private final String cluster;
   private final SecureRandom random;
@@ -69,7 +69,7 @@ final class Streams {
       RunIo io,
       SocketShortage shortage,
       ShellStats stats,
-      NodeDriver driver,
+      NetworkInput receiver,
       Protection protection,
       String cluster,
       SecureRandom random) {
@@ -79,7 +79,7 @@ final class Streams {
     this.shortage = shortage;
     this.limits = io.limits();
     this.stats = stats;
-    this.driver = driver;
+    this.receiver = receiver;
     this.protection = protection;
     this.cluster = cluster;
     this.random = random;
@@ -112,7 +112,7 @@ final class Streams {
           try {
             connectEnded(handler, to, done.cause(), began);
           } catch (Throwable e) { // Netty would only log it, and the stream would never end
-            driver.faults.add(e);
+            receiver.faults().add(e);
           }
         });
   }
@@ -121,7 +121,7 @@ final class Streams {
       StreamHandler handler, InetSocketAddress to, @Nullable Throwable failure, long began) {
     if (failure == null) {
       if (protection.seals() && active.containsKey(handler.id())) {
-        driver.reached(handler.id()); // it opens only when both ends have shown their keys
+        receiver.reached(handler.id()); // it opens only when both ends have shown their keys
       }
     } else if (!breakdown.beginIfFatal(failure)) {
       log.debug("Cannot open a stream to {}", AddressText.of(to), failure);
@@ -226,7 +226,7 @@ final class Streams {
 
   /** Returns whether the certificate of the stream allows its other end to join with this id. */
   boolean permits(long id, NodeId name) {
-    StreamTls tls = protection.streamTls();
+    StreamTls tls = StreamTls.of(protection);
     StreamHandler handler = active.get(id);
     return tls == null || handler == null || handler.isPermitted(tls, name);
   }
@@ -262,22 +262,22 @@ final class Streams {
         unproven.remove(stream.id()); // it has shown a key
       }
       active.put(stream.id(), stream);
-      driver.accepted(stream.id(), from);
+      receiver.accepted(stream.id(), from);
     } else if (active.containsKey(stream.id())) {
-      driver.connected(stream.id());
+      receiver.connected(stream.id());
     }
   }
 
   void received(StreamHandler stream, ByteBuffer frame) {
     unproven.remove(stream.id());
     if (active.containsKey(stream.id())) {
-      driver.received(stream.id(), frame);
+      receiver.received(stream.id(), frame);
     }
   }
 
   void ended(StreamHandler stream, StreamEnd end) {
     if (active.remove(stream.id()) != null) {
-      driver.closed(stream.id(), end);
+      receiver.closed(stream.id(), end);
     }
   }
 
@@ -316,7 +316,7 @@ final class Streams {
 
   private ChannelHandler pipeline(
       StreamHandler handler, boolean initiator, @Nullable SealedStream encryption) {
-    StreamTls tls = protection.streamTls();
+    StreamTls tls = StreamTls.of(protection);
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
@@ -355,10 +355,11 @@ final class Streams {
     InetSocketAddress from = stream.from();
     if (from == null) {
       pipeline.addLast(
-          new NoticeReceiver(protection, cluster, reason -> driver.declined(stream.id(), reason)));
+          new NoticeReceiver(
+              protection, cluster, reason -> receiver.declined(stream.id(), reason)));
     } else if (!protection.refusesPlain()) {
       pipeline.addLast(
-          new NoticeSender(protection, cluster, from.getAddress(), driver.swimStats()));
+          new NoticeSender(protection, cluster, from.getAddress(), receiver.swimStats()));
     }
   }
 }

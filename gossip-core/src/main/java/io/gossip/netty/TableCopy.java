@@ -7,7 +7,6 @@ import io.gossip.membership.OneLine;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingRefusedException.Reason;
-import io.gossip.swim.ListConfirmation;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.Table;
 import io.gossip.swim.TableInput;
@@ -49,6 +48,14 @@ final class TableCopy implements TableOutput {
     void changed(@Nullable TableEntry before, TableEntry after);
   }
 
+  /**
+   * What tells one table from another.
+   *
+   * @param fileProperty the property with which users keep it in a file
+   * @param hiddenKeys the keys that mean nothing to users
+   */
+  record Kind(TableName name, String fileProperty, Set<String> hiddenKeys) {}
+
   private record Run(NodeDriver driver, Tables tables) {}
 
   final TableQuestions questions;
@@ -56,6 +63,7 @@ final class TableCopy implements TableOutput {
   /** Completes when a member has answered a fetch for the first time. */
   final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
 
+  private final Kind kind;
   private final EventDispatcher dispatcher;
   private final Refusals refusals;
   private final @Nullable Authority authority;
@@ -74,13 +82,14 @@ final class TableCopy implements TableOutput {
   private boolean isStored;
 
   TableCopy(
-      TableName name,
+      Kind kind,
       String cluster,
       EventDispatcher dispatcher,
       Refusals refusals,
       @Nullable Authority authority,
       Predicate<Member> trusted,
       Observer observer) {
+    this.kind = kind;
     this.dispatcher = dispatcher;
     this.refusals = refusals;
     this.authority = authority;
@@ -89,7 +98,7 @@ final class TableCopy implements TableOutput {
     this.cluster = Header.clusterHash(cluster);
     this.questions = new TableQuestions(dispatcher, this::post);
     this.receipts = dispatcher.addQueue(TableCopy.class);
-    this.table = new Table(name, () -> {}); // the state machine counts what is dropped
+    this.table = new Table(kind.name, () -> {}); // the state machine counts what is dropped
   }
 
   /** Begins a run of the node, on the I/O thread. */
@@ -238,14 +247,11 @@ final class TableCopy implements TableOutput {
   @Override
   public synchronized void leavesAsLastHolder() {
     Set<String> keys = table.values().keySet();
-    if (table.name() == TableName.REVOCATIONS) {
-      keys.remove(ListConfirmation.KEY);
-    }
+    keys.removeAll(kind.hiddenKeys);
     if (keys.isEmpty()) {
       return;
     }
-    boolean isSettings = table.name() == TableName.SETTINGS;
-    String what = isSettings ? "settings" : "revocations";
+    String what = table.name().name().toLowerCase(Locale.ROOT);
     if (isStored) {
       log.info(
           "No member that stays is known to hold these {}; they come back from their file: {}",
@@ -256,7 +262,7 @@ final class TableCopy implements TableOutput {
           "No member that stays is known to hold these {}, so they end with this node: {}. To keep them, set {}",
           what,
           keys,
-          isSettings ? "gossip.settings.file" : "gossip.revocation.file");
+          kind.fileProperty);
     }
   }
 

@@ -1,5 +1,4 @@
 package io.gossip.swim.table;
-import io.gossip.wire.Message.TableRoot;
 
 import io.gossip.membership.NodeId;
 import io.gossip.swim.SwimReport.Phase;
