@@ -1,6 +1,7 @@
 package io.gossip.netty;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +21,33 @@ final class CallQueue {
   private boolean draining;
 
   CallQueue(Class<?> listener, ShellStats stats) {
+    this(
+        listener,
+        stats,
+        "A listener threw an exception. It does not get this message or change again, and is"
+            + " called with the next one. Correct the listener");
+  }
+
+  /** Creates a queue that logs this warning when a call throws. */
+  CallQueue(Class<?> listener, ShellStats stats, String warning) {
     this.watch = new ListenerWatch(listener);
-    this.calls =
-        new ListenerCalls(
-            watch,
-            stats,
-            "A listener threw an exception. It does not get this message or change again, and is"
-                + " called with the next one. Correct the listener");
+    this.calls = new ListenerCalls(watch, stats, warning);
   }
 
   synchronized int waiting() {
     return waiting.size();
+  }
+
+  /** Returns the calls that wait. */
+  synchronized List<Runnable> snapshot() {
+    return List.copyOf(waiting);
+  }
+
+  /** Removes and returns the calls that wait. */
+  synchronized List<Runnable> takeAll() {
+    List<Runnable> taken = snapshot();
+    waiting.clear();
+    return taken;
   }
 
   synchronized void clear() {

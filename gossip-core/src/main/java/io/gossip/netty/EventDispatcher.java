@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +72,7 @@ public final class EventDispatcher {
   public int waiting() {
     int most = 0;
     for (Mailbox mailbox : mailboxes) {
-      most = Math.max(most, mailbox.waiting());
+      most = Math.max(most, mailbox.queue.waiting());
     }
     return most;
   }
@@ -81,9 +80,8 @@ public final class EventDispatcher {
   /** Returns the listeners that do not return, as of this {@link System#nanoTime}. */
   List<Problem> blockedListeners(long now) {
     NodeId id = view.self().id();
-    return Stream.concat(
-            mailboxes.stream().map(mailbox -> mailbox.watch.check(now, id, mailbox.waiting())),
-            queues.stream().map(queue -> queue.watch.check(now, id, queue.waiting())))
+    return queues.stream()
+        .map(queue -> queue.watch.check(now, id, queue.waiting()))
         .filter(Objects::nonNull)
         .toList();
   }
@@ -98,6 +96,7 @@ public final class EventDispatcher {
       if (kept != null) {
         mailbox.addAll(kept);
       }
+      queues.add(mailboxes.size(), mailbox.queue); // membership gets its thread before the add-ons
       mailboxes.add(mailbox);
     }
     deliver();
@@ -119,7 +118,10 @@ public final class EventDispatcher {
   /** Ends the calls of a listener; a call in progress still finishes. */
   public void unsubscribe(Mailbox mailbox) {
     mailbox.close();
-    mailboxes.remove(mailbox);
+    synchronized (this) {
+      mailboxes.remove(mailbox);
+      queues.remove(mailbox.queue);
+    }
   }
 
   /**
@@ -236,7 +238,7 @@ public final class EventDispatcher {
       return;
     }
     try {
-      mailboxes.forEach(mailbox -> mailbox.deliverOn(current));
+
       queues.forEach(queue -> queue.deliverOn(current));
       isStuck = false;
     } catch (OutOfMemoryError e) {
