@@ -265,6 +265,7 @@
                   <excludes>
                     <exclude>io/gossip/*</exclude>
                     <exclude>io/gossip/lab/**</exclude>
+                    <exclude>io/gossip/internal/**</exclude>
                     <exclude>io/gossip/netty/**</exclude>
                   </excludes>
                 </configuration>
@@ -277,6 +278,7 @@
                 <configuration>
                   <includes>
                     <include>io/gossip/*Test.java</include>
+                    <include>io/gossip/internal/**/*Test.java</include>
                     <include>io/gossip/netty/**/*Test.java</include>
                   </includes>
                 </configuration>

@@ -1,15 +1,15 @@
 package io.gossip;
 
-import io.gossip.netty.AddOn;
-import io.gossip.netty.EventDispatcher;
-import io.gossip.netty.MessageExchange;
-import io.gossip.netty.NumberStore;
+import io.gossip.addon.messages.MessageExchange;
+import io.gossip.addon.numbers.NumberStore;
+import io.gossip.addon.revocation.RevocationStore;
+import io.gossip.addon.settings.SettingStore;
+import io.gossip.addon.table.TableCopies;
+import io.gossip.internal.delivery.EventDispatcher;
+import io.gossip.internal.run.AddOn;
+import io.gossip.internal.run.RunSettings;
 import io.gossip.netty.Protection;
-import io.gossip.netty.RevocationStore;
-import io.gossip.netty.RunSettings;
-import io.gossip.netty.SettingStore;
 import io.gossip.netty.ShellStats;
-import io.gossip.netty.TableCopies;
 import io.gossip.wire.TableName;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.gossip;
 
 import io.gossip.crypto.FrameCipher;
 import io.gossip.crypto.PacketCipher;
+import io.gossip.internal.run.RunSettings;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.netty.Protection;
-import io.gossip.netty.RunSettings;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimConfigBuilder;
 import io.gossip.wire.Limits;

@@ -1,18 +1,18 @@
 package io.gossip;
 
 import io.gossip.crypto.Keyring;
+import io.gossip.internal.delivery.EventDispatcher;
+import io.gossip.internal.delivery.Mailbox;
+import io.gossip.internal.run.BroadcastProgress;
+import io.gossip.internal.run.NodeParts;
+import io.gossip.internal.run.RunSettings;
+import io.gossip.internal.run.Shell;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import io.gossip.membership.TrailEntry;
-import io.gossip.netty.BroadcastProgress;
-import io.gossip.netty.EventDispatcher;
-import io.gossip.netty.Mailbox;
-import io.gossip.netty.NodeParts;
 import io.gossip.netty.Protection;
-import io.gossip.netty.RunSettings;
-import io.gossip.netty.Shell;
 import io.gossip.netty.ShellStartException;
 import io.gossip.netty.ShellStats;
 import io.gossip.netty.Signing;

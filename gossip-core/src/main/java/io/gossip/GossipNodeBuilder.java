@@ -1,13 +1,13 @@
 package io.gossip;
 
 import io.gossip.crypto.Authority;
+import io.gossip.internal.io.NettyInWar;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.OneLine;
 import io.gossip.netty.AddressPreference;
 import io.gossip.netty.Encryption;
 import io.gossip.netty.MemberFilter;
-import io.gossip.netty.NettyInWar;
 import io.gossip.netty.NettyVersion;
 import io.gossip.netty.Signing;
 import io.gossip.netty.Tls;

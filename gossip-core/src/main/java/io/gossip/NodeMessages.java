@@ -1,9 +1,9 @@
 package io.gossip;
 
+import io.gossip.addon.messages.MessageExchange;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MessageStats;
 import io.gossip.message.Publication;
-import io.gossip.netty.MessageExchange;
 
 /** The messages of a {@link GossipNode}. */
 record NodeMessages(MessageExchange exchange) implements Messages {

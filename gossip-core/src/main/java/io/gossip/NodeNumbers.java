@@ -1,10 +1,10 @@
 package io.gossip;
 
+import io.gossip.addon.numbers.NumberStore;
+import io.gossip.addon.numbers.protocol.NumberNames;
 import io.gossip.membership.Member;
-import io.gossip.netty.NumberStore;
 import io.gossip.number.MemberNumber;
 import io.gossip.number.NumberSummary;
-import io.gossip.swim.NumberNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

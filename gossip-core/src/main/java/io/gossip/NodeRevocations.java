@@ -1,6 +1,6 @@
 package io.gossip;
 
-import io.gossip.netty.RevocationStore;
+import io.gossip.addon.revocation.RevocationStore;
 import io.gossip.revocation.CertificateId;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;

@@ -1,8 +1,8 @@
 package io.gossip;
 
+import io.gossip.addon.settings.SettingStore;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
-import io.gossip.netty.SettingStore;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;

@@ -1,7 +1,7 @@
 package io.gossip;
 
-import io.gossip.netty.RunSettings;
-import io.gossip.netty.Shell;
+import io.gossip.internal.run.RunSettings;
+import io.gossip.internal.run.Shell;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

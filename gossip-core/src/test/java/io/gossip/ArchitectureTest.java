@@ -1,6 +1,7 @@
 package io.gossip;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -23,7 +24,12 @@ import java.util.List;
 @AnalyzeClasses(packages = "io.gossip", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String[] STATE_MACHINE = {
-    "io.gossip.membership..", "io.gossip.wire..", "io.gossip.swim..", "io.gossip.crypto.."
+    "io.gossip.membership..",
+    "io.gossip.wire..",
+    "io.gossip.swim..",
+    "io.gossip.crypto..",
+    "io.gossip.addon.*.protocol",
+    "io.gossip.addon.shared"
   };
 
   /**
@@ -39,9 +45,6 @@ class ArchitectureTest {
           "sync",
           "spread",
           "extension",
-          "journal",
-          "table",
-          "numbers",
           "diagnosis",
           "engine");
 
@@ -72,14 +75,12 @@ class ArchitectureTest {
           .resideInAPackage("io.gossip.swim")
           .should()
           .dependOnClassesThat(
-              oursOutside(
-                  "io.gossip.swim", "io.gossip.wire", "io.gossip.membership", "io.gossip.message"));
+              oursOutside("io.gossip.swim", "io.gossip.wire", "io.gossip.membership"));
 
   @ArchTest
   static void packagesOfTheEngineUseOnlyEarlierOnes(JavaClasses classes) {
     List<String> allowed = new ArrayList<>();
-    allowed.addAll(
-        List.of("io.gossip.swim", "io.gossip.wire", "io.gossip.membership", "io.gossip.message"));
+    allowed.addAll(List.of("io.gossip.swim", "io.gossip.wire", "io.gossip.membership"));
     for (String name : ENGINE) {
       allowed.add("io.gossip.swim." + name);
       noClasses()
@@ -92,10 +93,11 @@ class ArchitectureTest {
   }
 
   @ArchTest
-  static final ArchRule onlyTheSocketsUseTheEngineBehindItsContract =
+  static final ArchRule onlyTheRunAndAddOnsUseTheEngineBehindItsContract =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.gossip.swim..", "io.gossip.netty")
+          .resideOutsideOfPackages(
+              "io.gossip.swim..", "io.gossip.internal.run", "io.gossip.addon..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.gossip.swim.*..");
@@ -112,7 +114,12 @@ class ArchitectureTest {
   static final ArchRule onlyTheShellAndItsUsersImportCrypto =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.gossip.crypto", "io.gossip.netty", "io.gossip")
+          .resideOutsideOfPackages(
+              "io.gossip.crypto",
+              "io.gossip.netty",
+              "io.gossip.internal..",
+              "io.gossip.addon.*",
+              "io.gossip")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.gossip.crypto");
@@ -127,18 +134,62 @@ class ArchitectureTest {
               oursOutside(
                   "io.gossip.netty",
                   "io.gossip.swim",
-                  "io.gossip.swim.engine",
-                  "io.gossip.swim.extension",
-                  "io.gossip.swim.journal",
-                  "io.gossip.swim.table",
-                  "io.gossip.swim.numbers",
-                  "io.gossip.message",
-                  "io.gossip.setting",
-                  "io.gossip.number",
                   "io.gossip.revocation",
                   "io.gossip.wire",
                   "io.gossip.membership",
                   "io.gossip.crypto"));
+
+  @ArchTest
+  static final ArchRule onlyTheApiPutsAddOnsTogether =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.gossip", "io.gossip.addon..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.gossip.addon..");
+
+  @ArchTest
+  static final ArchRule nothingBelowTheApiUsesIt =
+      noClasses()
+          .that()
+          .resideInAnyPackage("io.gossip.internal..", "io.gossip.addon..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.gossip");
+
+  @ArchTest
+  static final ArchRule membershipNamesNothingOfAnAddOn =
+      noClasses()
+          .that()
+          .resideInAnyPackage("io.gossip.swim..", "io.gossip.internal..")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "io\\.gossip\\.((message|setting|number|revocation)\\.|wire\\..*(Journal|Table|Number)).*");
+
+  @ArchTest
+  static final ArchRule addOnsShareOnlyTablesAndHelpers =
+      slices()
+          .matching("io.gossip.addon.(*)..")
+          .should()
+          .notDependOnEachOther()
+          .ignoreDependency(DescribedPredicate.alwaysTrue(), resideInAnyPackage("..addon.shared"))
+          .ignoreDependency(
+              resideInAnyPackage("..addon.settings..", "..addon.revocation.."),
+              resideInAnyPackage("..addon.table.."));
+
+  @ArchTest
+  static final ArchRule protocolsOfAddOnsKnowNeitherTheShellNorTheWholeEngine =
+      noClasses()
+          .that()
+          .resideInAnyPackage("io.gossip.addon.*.protocol", "io.gossip.addon.shared")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "io.gossip.internal..",
+              "io.gossip.netty",
+              "io.gossip.swim.engine",
+              "io.gossip.swim.diagnosis");
 
   @ArchTest
   static final ArchRule theStateMachineKnowsNoIoAndNoThreads =

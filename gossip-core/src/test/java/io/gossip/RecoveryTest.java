@@ -9,12 +9,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.crypto.Key;
 import io.gossip.crypto.Keyring;
+import io.gossip.internal.run.Sabotage;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.Problem;
 import io.gossip.netty.Encryption;
-import io.gossip.netty.Sabotage;
 import io.gossip.netty.ShellStats;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;

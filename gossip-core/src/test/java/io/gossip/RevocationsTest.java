@@ -5,6 +5,7 @@ import static io.gossip.SettingsTest.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossip.addon.revocation.protocol.ListConfirmation;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MissedMessages;
@@ -15,7 +16,6 @@ import io.gossip.revocation.Revocation.Kind;
 import io.gossip.revocation.StoredRevocations;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException.Reason;
-import io.gossip.swim.ListConfirmation;
 import io.gossip.swim.SwimStats;
 import io.gossip.wire.Header;
 import io.gossip.wire.Signature;

@@ -28,7 +28,7 @@ class TableWarningsTest {
   private static final AuthorityKey KEY = AuthorityKey.generate();
 
   private final LoopbackNodes nodes = new LoopbackNodes();
-  private final Logger logger = (Logger) LoggerFactory.getLogger("io.gossip.netty");
+  private final Logger logger = (Logger) LoggerFactory.getLogger("io.gossip.addon");
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
   private final GossipNode node =
       nodes.start("a", builder -> builder.revocationAuthority(KEY.holder()));

@@ -3,7 +3,7 @@ package io.gossip.fuzz;
 import io.gossip.crypto.FrameCipher;
 import io.gossip.crypto.Key;
 import io.gossip.crypto.Keyring;
-import io.gossip.netty.EmbeddedShell;
+import io.gossip.internal.run.EmbeddedShell;
 import io.gossip.netty.Encryption;
 import io.gossip.netty.ShellStartException;
 import io.gossip.netty.Tls;

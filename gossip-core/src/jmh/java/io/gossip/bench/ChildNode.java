@@ -167,7 +167,7 @@ final class ChildNode implements AutoCloseable {
 
   /** Turns off the log lines at the start of each node, which would hide the rest. */
   static void quietStarts() {
-    ((Logger) LoggerFactory.getLogger("io.gossip.netty.Shell")).setLevel(Level.ERROR);
+    ((Logger) LoggerFactory.getLogger("io.gossip.internal.run.Shell")).setLevel(Level.ERROR);
   }
 
   /** Runs the node. The arguments are its name, its address and its seeds. */

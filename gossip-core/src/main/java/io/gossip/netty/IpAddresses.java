@@ -6,12 +6,12 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
 /** Checks and converts IP addresses, without ever asking a name server. */
-final class IpAddresses {
+public final class IpAddresses {
 
   private IpAddresses() {}
 
   /** Returns whether a packet can come from this address, so that an answer can go back. */
-  static boolean isSource(InetSocketAddress address) {
+  public static boolean isSource(InetSocketAddress address) {
     InetAddress host = address.getAddress();
     return host != null
         && address.getPort() != 0
@@ -22,7 +22,7 @@ final class IpAddresses {
   /**
    * Returns the same address without a host name. An IPv4 address mapped into IPv6 becomes IPv4.
    */
-  static InetAddress plain(InetAddress address) {
+  public static InetAddress plain(InetAddress address) {
     try {
       if (address instanceof Inet6Address v6 && v6.getScopeId() != 0) {
         return Inet6Address.getByAddress(null, v6.getAddress(), v6.getScopeId());
@@ -34,7 +34,7 @@ final class IpAddresses {
   }
 
   /** Does the same for the source of a packet. Creates no object if nothing changes. */
-  static InetSocketAddress plain(InetSocketAddress address) {
+  public static InetSocketAddress plain(InetSocketAddress address) {
     return address.getAddress() instanceof Inet6Address v6 && isMapped(v6.getAddress())
         ? new InetSocketAddress(plain(v6), address.getPort())
         : address;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * {@code spring.cloud.inetutils.preferred-networks}, the beginning of an address ({@code 192.168})
  * or a regular expression for an address ({@code 10\.0\.\d+\.7}).
  */
-final class PreferredNetwork {
+public final class PreferredNetwork {
 
   /** The characters of such an expression. A text with any other character can match no address. */
   private static final Pattern ADDRESS_PATTERN =
@@ -31,7 +31,7 @@ final class PreferredNetwork {
    *
    * @throws IllegalArgumentException if the text can match no address
    */
-  static PreferredNetwork parse(String text) {
+  public static PreferredNetwork parse(String text) {
     try {
       return new PreferredNetwork(text, Cidr.parse(text), null);
     } catch (IllegalArgumentException e) {
@@ -47,7 +47,7 @@ final class PreferredNetwork {
     }
   }
 
-  boolean contains(InetAddress address) {
+  public boolean contains(InetAddress address) {
     if (network != null) {
       return network.contains(address);
     }

@@ -113,12 +113,12 @@ public final class Protection {
   }
 
   /** Sets where the revocations come from. Only the node itself may call this. */
-  void enforce(Supplier<RevocationList> revocations) {
+  public void enforce(Supplier<RevocationList> revocations) {
     revoked = revocations;
   }
 
   /** Returns the revocations that are in force. */
-  RevocationList revoked() {
+  public RevocationList revoked() {
     return revoked.get();
   }
 
@@ -141,7 +141,7 @@ public final class Protection {
    * Returns whether the application accepts this member and its address is in an allowed network.
    * Without the second check, invented members could make this node send packets to any address.
    */
-  boolean accepts(Member member) {
+  public boolean accepts(Member member) {
     if (!allows(member.address().getAddress())) {
       return false;
     }
@@ -165,7 +165,7 @@ public final class Protection {
   }
 
   /** Returns whether packets and streams from this address are read at all. */
-  boolean allows(InetAddress source) {
+  public boolean allows(InetAddress source) {
     if (networks.isEmpty()) {
       return true;
     }

@@ -166,12 +166,12 @@ public final class Refusals {
    *
    * @param source {@code null} if the address of the sender is not proven
    */
-  void add(@Nullable InetAddress source, Reason reason, String detail) {
+  public void add(@Nullable InetAddress source, Reason reason, String detail) {
     add(source, reason, detail, System.nanoTime());
   }
 
   /** Does the same, for callers that have just read {@code System.nanoTime()}. */
-  void add(@Nullable InetAddress source, Reason reason, String detail, long now) {
+  public void add(@Nullable InetAddress source, Reason reason, String detail, long now) {
     counts.incrementAndGet(reason.ordinal());
     boolean shouldLog;
     Key key = new Key(source, reason);

@@ -20,15 +20,15 @@ public final class ShellStartException extends Exception {
     this.kind = kind;
   }
 
-  static ShellStartException portInUse(String message, Throwable cause) {
+  public static ShellStartException portInUse(String message, Throwable cause) {
     return new ShellStartException(message, cause, Kind.PORT_IN_USE);
   }
 
-  static ShellStartException moduleMissing(String message) {
+  public static ShellStartException moduleMissing(String message) {
     return new ShellStartException(message, null, Kind.MODULE_MISSING);
   }
 
-  static ShellStartException because(String message, @Nullable Throwable cause) {
+  public static ShellStartException because(String message, @Nullable Throwable cause) {
     return new ShellStartException(message, cause, Kind.OTHER);
   }
 

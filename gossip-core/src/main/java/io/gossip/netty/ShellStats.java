@@ -59,12 +59,12 @@ public final class ShellStats {
   }
 
   /** Counts one event. Only the node itself may call this. */
-  void add(Counter counter) {
+  public void add(Counter counter) {
     counts.incrementAndGet(counter.ordinal());
   }
 
   /** Counts several events. Only the node itself may call this. */
-  void add(Counter counter, long amount) {
+  public void add(Counter counter, long amount) {
     counts.addAndGet(counter.ordinal(), amount);
   }
 }

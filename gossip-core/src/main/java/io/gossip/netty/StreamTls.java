@@ -17,7 +17,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /** Adds TLS to streams. Immutable: other certificates need a new object. */
-final class StreamTls {
+public final class StreamTls {
 
   private static final String[] PROTOCOLS = {"TLSv1.3"};
 
@@ -47,7 +47,7 @@ final class StreamTls {
    * Returns whether the node that joins over this stream has shown a certificate that names it,
    * where this is required.
    */
-  boolean permits(Channel channel, NodeId id) {
+  public boolean permits(Channel channel, NodeId id) {
     if (!tls.verifyNodeIdentity()) {
       return true;
     }
@@ -62,7 +62,8 @@ final class StreamTls {
   }
 
   /** Adds TLS as the first handler, if this stream uses it. */
-  void addTo(Channel channel, boolean initiator, Protection protection, long handshakeMillis) {
+  public void addTo(
+      Channel channel, boolean initiator, Protection protection, long handshakeMillis) {
     ChannelPipeline pipeline = channel.pipeline();
     if (initiator ? !tls.verifyOutgoing() : !tls.verifyIncoming()) {
       if (initiator) {
@@ -104,7 +105,7 @@ final class StreamTls {
   }
 
   /** Returns the present TLS of a node; {@code null} if its streams have none. */
-  static @Nullable StreamTls of(Protection protection) {
+  public static @Nullable StreamTls of(Protection protection) {
     return protection.streamTls();
   }
 }

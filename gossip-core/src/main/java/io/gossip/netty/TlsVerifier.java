@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Checks whether the TLS handshake of a stream succeeded, and whether the certificate of the other
  * end is that of a member.
  */
-final class TlsVerifier extends ChannelDuplexHandler {
+public final class TlsVerifier extends ChannelDuplexHandler {
 
   private static final int MAX_DETAIL = 200;
 
@@ -55,12 +55,12 @@ final class TlsVerifier extends ChannelDuplexHandler {
   }
 
   /** Returns what was wrong with TLS; {@code null} if nothing is known. */
-  @Nullable String refusal() {
+  public @Nullable String refusal() {
     return refusal;
   }
 
   /** Returns whether the TLS handshake succeeded, and no problem has appeared since. */
-  boolean isSecured() {
+  public boolean isSecured() {
     return secured && !refused && !failed;
   }
 

@@ -1,7 +1,4 @@
-/**
- * The network side of a node: UDP and TCP on one port, one event loop with one timer, name
- * resolution, and the delivery of events to listeners.
- */
+/** The options and counters of the network side of a node, and the checks behind them. */
 @NullMarked
 package io.gossip.netty;
 

@@ -28,7 +28,7 @@ import javax.tools.ToolProvider;
 public final class PlantedBugs {
   private static final int SEEDS = 200;
   private static final long MOST_MINUTES = 5;
-  private static final List<String> PACKAGES = List.of("membership", "wire", "swim");
+  private static final List<String> PACKAGES = List.of("membership", "wire", "swim", "addon");
 
   private final Path sources;
   private final Path work;

@@ -1,16 +1,16 @@
 package io.gossip.sim;
 
+import io.gossip.addon.messages.protocol.MessageOutput;
+import io.gossip.addon.messages.protocol.Messaging;
+import io.gossip.addon.numbers.protocol.NumberOutput;
+import io.gossip.addon.numbers.protocol.NumberRounds;
+import io.gossip.addon.table.protocol.TableOutput;
+import io.gossip.addon.table.protocol.Tables;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
-import io.gossip.swim.TableOutput;
 import io.gossip.swim.engine.Swim;
-import io.gossip.swim.journal.MessageOutput;
-import io.gossip.swim.journal.Messaging;
-import io.gossip.swim.numbers.NumberOutput;
-import io.gossip.swim.numbers.NumberRounds;
-import io.gossip.swim.table.Tables;
 import io.gossip.wire.Message;
 import io.gossip.wire.NumberList;
 import io.gossip.wire.TableEntry;

@@ -1,13 +1,13 @@
 package io.gossip.sim;
 
+import io.gossip.addon.messages.protocol.MessageOutput;
+import io.gossip.addon.messages.protocol.MessageQuota;
+import io.gossip.addon.messages.protocol.Messaging;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
-import io.gossip.swim.MessageQuota;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.engine.Swim;
-import io.gossip.swim.journal.MessageOutput;
-import io.gossip.swim.journal.Messaging;
 import io.gossip.wire.Message;
 import io.gossip.wire.Protocol;
 import java.nio.ByteBuffer;

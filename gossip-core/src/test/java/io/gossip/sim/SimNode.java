@@ -1,5 +1,7 @@
 package io.gossip.sim;
 
+import io.gossip.addon.numbers.protocol.NumberRounds;
+import io.gossip.addon.table.protocol.Tables;
 import io.gossip.crypto.Keyring;
 import io.gossip.crypto.PacketStats;
 import io.gossip.membership.Member;
@@ -16,8 +18,6 @@ import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.engine.Swim;
-import io.gossip.swim.numbers.NumberRounds;
-import io.gossip.swim.table.Tables;
 import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.gossip.sim;
 
+import io.gossip.addon.numbers.protocol.NumberNames;
+import io.gossip.addon.numbers.protocol.NumberOutput;
 import io.gossip.membership.Identity;
 import io.gossip.membership.Member;
-import io.gossip.swim.NumberNames;
-import io.gossip.swim.numbers.NumberOutput;
 import io.gossip.wire.Limits;
 import io.gossip.wire.NumberList;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.gossip.sim;
 
+import io.gossip.addon.revocation.protocol.ListConfirmation;
+import io.gossip.addon.table.protocol.Table;
+import io.gossip.addon.table.protocol.TableInput;
+import io.gossip.addon.table.protocol.TableOutput;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
-import io.gossip.swim.ListConfirmation;
 import io.gossip.swim.SwimReport;
-import io.gossip.swim.Table;
-import io.gossip.swim.TableInput;
-import io.gossip.swim.TableOutput;
 import io.gossip.wire.EntryUse;
 import io.gossip.wire.Message;
 import io.gossip.wire.SignedBytes;

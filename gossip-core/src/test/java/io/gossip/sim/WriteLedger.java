@@ -1,6 +1,6 @@
 package io.gossip.sim;
 
-import io.gossip.swim.ListConfirmation;
+import io.gossip.addon.revocation.protocol.ListConfirmation;
 import io.gossip.wire.TableEntry;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -86,7 +86,8 @@ class ScenariosTest {
 
   private static List<String> withoutCost(String... args) {
     StringWriter report = new StringWriter();
-    SimulationMain.run(new PrintWriter(report), args);
+    int code = SimulationMain.run(new PrintWriter(report), args);
+    assertThat(code).as(report.toString()).isZero();
     return report.toString().lines().filter(line -> !line.startsWith("wall time")).toList();
   }
 

@@ -1,6 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.addon.numbers.protocol.NumberNames;
 import io.gossip.membership.Identity;
 import io.gossip.number.MemberNumber;
 import io.gossip.spring.GossipProperties;
@@ -13,7 +14,6 @@ import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.loadbalancer.InstanceChoices;
 import io.gossip.spring.portcheck.DoubtedInstances;
 import io.gossip.spring.portcheck.LostCalls;
-import io.gossip.swim.NumberNames;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;

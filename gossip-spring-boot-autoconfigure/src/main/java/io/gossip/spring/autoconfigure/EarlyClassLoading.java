@@ -1,6 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.netty.ClassPreloading;
+import io.gossip.internal.run.ClassPreloading;
 import io.gossip.netty.NettyVersion;
 import io.gossip.netty.TransportType;
 import io.gossip.spring.GossipInstanceProperties;

@@ -1,9 +1,9 @@
 package io.gossip.spring.cache;
 
 import io.gossip.Messages;
+import io.gossip.addon.messages.protocol.MessageQuota;
 import io.gossip.message.MessageRefusedException;
 import io.gossip.message.Publication;
-import io.gossip.swim.MessageQuota;
 import io.gossip.swim.TokenBucket;
 import java.time.Duration;
 import java.util.Collection;

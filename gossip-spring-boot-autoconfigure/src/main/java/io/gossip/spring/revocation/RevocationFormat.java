@@ -3,11 +3,11 @@ package io.gossip.spring.revocation;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossip.addon.table.protocol.Table;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.StoredRevocations;
 import io.gossip.setting.Setting;
 import io.gossip.spring.service.RevocationText;
-import io.gossip.swim.Table;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLDecoder;

@@ -78,11 +78,11 @@ class LineBreaksTest {
   @Test
   void nameOfTheClusterStaysOnItsLine(CapturedOutput log) {
     LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
-    logging.setLogLevel("io.gossip.netty", LogLevel.INFO);
+    logging.setLogLevel("io.gossip.internal", LogLevel.INFO);
     try {
       application("gossip.cluster-name", TEXT).run(context -> assertThat(context).hasNotFailed());
     } finally {
-      logging.setLogLevel("io.gossip.netty", null);
+      logging.setLogLevel("io.gossip.internal", null);
     }
     assertThat(log).contains("of cluster " + SHOWN);
   }

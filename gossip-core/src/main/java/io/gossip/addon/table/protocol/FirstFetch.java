@@ -1,0 +1,105 @@
+package io.gossip.addon.table.protocol;
+
+import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.spread.Broadcasts;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets the table for a node that has just started. It asks until a member has answered that is not
+ * new itself, or until several others have. A node that is alone asks when a member appears.
+ */
+final class FirstFetch {
+  private static final int MOST_ANSWERS = 8;
+
+  /** A node that has been a member for so long has got the table by repair. */
+  private static final long NEW_NANOS = 5_000_000_000L;
+
+  private final PeerSelector selector;
+  private final Broadcasts broadcasts;
+  private final TableRepair repair;
+  private final TableOutput output;
+  private final Set<Peer> answered = new LinkedHashSet<>();
+  private @Nullable Peer asked;
+  private boolean isWanted;
+  private boolean isAwaited;
+  private long wholeFrom = Long.MAX_VALUE;
+
+  FirstFetch(PeerSelector selector, Broadcasts broadcasts, TableRepair repair, TableOutput output) {
+    this.broadcasts = broadcasts;
+    this.selector = selector;
+    this.repair = repair;
+    this.output = output;
+  }
+
+  void begin() {
+    isWanted = true;
+    isAwaited = true;
+  }
+
+  /** It has to be called after every input. */
+  void proceed(long now, Phase phase) {
+    if (phase != Phase.JOINED && phase != Phase.ALONE) {
+      return;
+    }
+    if (!isWanted) {
+      wholeFrom = Math.min(wholeFrom, now + NEW_NANOS);
+    } else if ((isAwaited || broadcasts.receivers() > 0)
+        && repair.mayBegin(now)
+        && (asked == null || !repair.isAsking(asked))) {
+      askNext(now);
+    }
+  }
+
+  void pageReceived(long now, Peer member, TableRepair.Result result) {
+    if (isWanted && result != TableRepair.Result.NOT_DONE) {
+      answered.add(member);
+      if (result == TableRepair.Result.DONE_WITH_WHOLE_TABLE
+          || (answered.size() >= MOST_ANSWERS && repair.mayBegin(now))) {
+        end(now);
+      }
+    }
+  }
+
+  /** Returns whether others can take the table of this node for the whole one. */
+  boolean isWhole(long now) {
+    return !isWanted && now >= wholeFrom;
+  }
+
+  /** The first choice is the oldest of several members. */
+  private void askNext(long now) {
+    asked =
+        selector
+            .pickRare(
+                asked == null ? MOST_ANSWERS : 1,
+                peer ->
+                    peer.hasBroadcasts()
+                        && !answered.contains(peer)
+                        && !repair.isAsking(peer)
+                        && output.trusts(peer.member))
+            .stream()
+            .min(Comparator.comparingLong(peer -> peer.member.generation()))
+            .orElse(null);
+    if (asked != null) {
+      repair.begin(now, asked);
+    } else if (repair.isIdle() && !answered.isEmpty()) {
+      end(now);
+    } else if (repair.isIdle() && isAwaited) {
+      isAwaited = false;
+      output.fetched(false);
+    }
+  }
+
+  private void end(long now) {
+    isWanted = false;
+    wholeFrom = now;
+    asked = null;
+    answered.clear();
+    isAwaited = false;
+    output.fetched(true);
+  }
+}

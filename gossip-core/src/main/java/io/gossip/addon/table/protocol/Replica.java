@@ -1,0 +1,203 @@
+package io.gossip.addon.table.protocol;
+
+import io.gossip.membership.NodeId;
+import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.PacketOrigin;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.suspicion.LocalMember;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Message;
+import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableName;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One table at this node, with the parts that keep it equal to those of the other members. */
+final class Replica implements TableInput {
+
+  private final MembershipList list;
+  private final TableOutput output;
+  private final Table table;
+  private final TablePages pages;
+  private final TablePublisher publisher;
+  private final TableRepair repair;
+  private final EntryChecks checks;
+  private final FirstFetch firstFetch;
+  private final TableDownload download;
+  private final Surveys surveys;
+  final SuccessorSearch successor;
+  private Message.@Nullable TableRoot announcedRoot;
+
+  Replica(
+      EngineContext context,
+      TableName name,
+      TableOutput output,
+      LocalMember self,
+      PacketOrigin source,
+      ExtensionHost.Channels channels) {
+    this.list = context.list();
+    this.output = output;
+    Outbox outbox = channels.outbox();
+    this.table = new Table(name, () -> context.stats().drop(Drop.LIMIT));
+    this.pages = new TablePages(context, table, outbox);
+    this.publisher = new TablePublisher(context, self, table, output, channels.broadcasts());
+    this.repair = new TableRepair(context, table, outbox);
+    this.checks = new EntryChecks(context, output, source);
+    this.firstFetch =
+        new FirstFetch(new PeerSelector(context), channels.broadcasts(), repair, output);
+    this.download = new TableDownload(context, name, channels.streams(), outbox);
+    this.surveys = new Surveys(context, table, output, outbox);
+    this.successor = new SuccessorSearch(context, table, output, outbox);
+  }
+
+  @Override
+  public void write(long now, long ticket, List<TableEntry> entries) {
+    entries.forEach(this::merge);
+    publisher.publish(now, ticket, entries);
+  }
+
+  @Override
+  public void restore(List<TableEntry> entries) {
+    entries.forEach(this::merge);
+  }
+
+  @Override
+  public void fetch() {
+    firstFetch.begin();
+  }
+
+  @Override
+  public void survey(long now, long ticket, long hash, List<NodeId> members, long timeoutNanos) {
+    surveys.begin(now, ticket, hash, members, timeoutNanos);
+  }
+
+  @Override
+  public void answer(long now, NodeId asker, Message.TableAnswer answer) {
+    surveys.answer(now, asker, answer);
+  }
+
+  /** Handles the messages of a packet that are for this table. */
+  void packet(long now, Peer sender, List<Message> messages) {
+    TableName name = table.name();
+    if (messages.get(messages.size() - 1) instanceof Message.TablePage page
+        && repair.expects(sender, page.nonce())) {
+      checks.markProven();
+    }
+    for (Message message : messages) {
+      if (message instanceof TableEntry entry && entry.table() == name) {
+        entryReceived(now, sender, entry);
+      } else if (message instanceof Message.TableRoot root && root.table() == name) {
+        rootReceived(now, sender, root.sum());
+      } else if (message instanceof Message.TableRequest request && request.table() == name) {
+        requestReceived(now, sender, request);
+      } else if (message instanceof Message.TablePage page && page.table() == name) {
+        pageReceived(now, sender, page, messages.size() > 1);
+      } else if (message instanceof Message.TableQuestion question && question.table() == name) {
+        surveys.questionReceived(now, sender, question);
+      } else if (message instanceof Message.TableAnswer answer && answer.table() == name) {
+        surveys.answerReceived(sender, answer);
+      }
+    }
+  }
+
+  /** Handles a frame if it belongs to a download of this table, and returns whether it has. */
+  boolean frame(long now, long stream, Peer sender, List<Message> messages) {
+    Message last = messages.get(messages.size() - 1);
+    if (stream < 0
+        && last instanceof Message.TableRequest request
+        && request.table() == table.name()) {
+      return pages.requestedOnStream(now, stream, request, firstFetch.isWhole(now));
+    }
+    if (!download.owns(stream) || !(last instanceof Message.TablePage page)) {
+      return false;
+    }
+    for (Message message : messages) {
+      if (message instanceof TableEntry entry && entry.table() == table.name()) {
+        entryReceived(now, sender, entry);
+      }
+    }
+    download.pageReceived(now, page);
+    return true;
+  }
+
+  /**
+   * Returns this entry or a later one from the table; {@code null} if this node cannot pass it on.
+   */
+  @Nullable TableEntry accepted(TableEntry entry) {
+    TableEntry held = table.find(entry.key());
+    return entry.winsAgainst(held) || !list.self().isActive() || !output.trusts(list.self().member)
+        ? null
+        : held;
+  }
+
+  void settle(long now, Phase phase) {
+    publisher.resume(now);
+    firstFetch.proceed(now, phase);
+  }
+
+  boolean hasEntries() {
+    return table.root() != 0;
+  }
+
+  boolean isNeeded(long now) {
+    return publisher.isNeeded() || pages.isNeeded(now);
+  }
+
+  private void requestReceived(long now, Peer sender, Message.TableRequest request) {
+    if (request.isForRoot()) {
+      successor.requested(now, sender, request);
+    } else {
+      pages.requested(now, sender, request, firstFetch.isWhole(now));
+    }
+  }
+
+  private void pageReceived(long now, Peer sender, Message.TablePage page, boolean hasEntries) {
+    if (successor.pageReceived(sender, page)) {
+      rootReceived(now, sender, page.sum());
+      return;
+    }
+    boolean isExpected = repair.expects(sender, page.nonce());
+    firstFetch.pageReceived(now, sender, repair.pageReceived(now, sender, page));
+    if (isExpected && hasEntries && repair.isAsking(sender)) {
+      download.moreAt(now, sender, page.last() + 1);
+    }
+  }
+
+  private void entryReceived(long now, Peer sender, TableEntry entry) {
+    if (entry.winsAgainst(table.find(entry.key()))
+        && checks.admits(sender, entry)
+        && merge(entry)) {
+      output.received(entry);
+      repair.entryReceived(now, sender);
+    }
+  }
+
+  private void rootReceived(long now, Peer sender, long root) {
+    if (!output.trusts(sender.member)) {
+      return;
+    }
+    if (root == table.root()) {
+      publisher.confirmAll(sender);
+    } else {
+      repair.differs(now, sender, root);
+    }
+  }
+
+  void addToPing(Consumer<Message> ping) {
+    if (announcedRoot != null) {
+      ping.accept(announcedRoot);
+    }
+  }
+
+  private boolean merge(TableEntry entry) {
+    boolean isNew = table.merge(entry);
+    announcedRoot = new Message.TableRoot(table.name(), table.root());
+    return isNew;
+  }
+}

@@ -1,0 +1,82 @@
+package io.gossip.addon.table.protocol;
+
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.transmit.BandwidthShares.Share;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Message;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Looks for a member that has the same table and stays, before this node leaves. Members with
+ * another root get this node's, and so begin a repair.
+ */
+final class SuccessorSearch {
+  private static final int ASKED_AT_ONCE = 3;
+
+  private final RandomGenerator random;
+  private final PeerSelector selector;
+  private final Table table;
+  private final TableOutput output;
+  private final Outbox outbox;
+  private long nonce;
+  private boolean hasBegun;
+  private long confirmedRoot;
+
+  SuccessorSearch(EngineContext context, Table table, TableOutput output, Outbox outbox) {
+    this.random = context.random();
+    this.selector = new PeerSelector(context);
+    this.table = table;
+    this.output = output;
+    this.outbox = outbox;
+  }
+
+  /** Asks some members, unless one has the table. */
+  void ask(long now) {
+    if (isOpen()) {
+      nonce = nonce == 0 ? random.nextLong() : nonce;
+      List<Message> question =
+          List.of(
+              new Message.TableRoot(table.name(), table.root()),
+              Message.TableRequest.forRoot(table.name(), nonce));
+      for (Peer member :
+          selector.pickRare(
+              ASKED_AT_ONCE, peer -> peer.hasBroadcasts() && output.trusts(peer.member))) {
+        outbox.sendTogether(now, member, Share.URGENT_DATA, question);
+      }
+    }
+    hasBegun = true;
+  }
+
+  /** Answers the search of a member. Two that leave together must not rely on each other. */
+  void requested(long now, Peer member, Message.TableRequest request) {
+    if (!hasBegun) {
+      outbox.sendBare(
+          now,
+          member.address(),
+          new Message.TablePage(table.name(), request.nonce(), 0, table.root(), false));
+    }
+  }
+
+  /** Handles a page, and returns whether it answers this search. */
+  boolean pageReceived(Peer member, Message.TablePage page) {
+    boolean isAnswer = hasBegun && page.nonce() == nonce;
+    if (isAnswer && member.isActive() && page.sum() == table.root()) {
+      confirmedRoot = page.sum();
+    }
+    return isAnswer;
+  }
+
+  /** Returns whether this node may be the last one that holds an entry. */
+  boolean isOpen() {
+    return confirmedRoot != table.root();
+  }
+
+  void end() {
+    if (isOpen()) {
+      output.leavesAsLastHolder();
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.gossip.addon.table.protocol;
+
+import io.gossip.swim.StreamEnd;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.Streams;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Message;
+import io.gossip.wire.Protocol;
+import io.gossip.wire.TableName;
+import java.util.List;
+
+/**
+ * Gets the rest of a large table over a stream, once in the life of a process. The repair by
+ * datagrams goes on beside it, and does the work if the stream fails.
+ */
+final class TableDownload implements Streams.Owner {
+  private static final int MOST_ATTEMPTS = 5;
+  private static final long PAUSE_NANOS = 1_000_000_000L;
+  private static final long TIMEOUT_NANOS = 10_000_000_000L;
+
+  private final EngineContext context;
+  private final TableName name;
+  private final Streams streams;
+  private final Outbox outbox;
+  private int attemptsLeft = MOST_ATTEMPTS;
+  private long notBefore = Long.MIN_VALUE;
+  private long open; // 0 for no stream
+  private long nextHash;
+
+  TableDownload(EngineContext context, TableName name, Streams streams, Outbox outbox) {
+    this.context = context;
+    this.name = name;
+    this.streams = streams;
+    this.outbox = outbox;
+  }
+
+  /** Notes that a member has more entries from this hash on. */
+  void moreAt(long now, Peer member, long hash) {
+    if (open != 0
+        || attemptsLeft == 0
+        || now < notBefore
+        || !Protocol.hasTableQuestions(member.member.protocol())) {
+      return;
+    }
+    long stream = streams.next(this);
+    open = stream;
+    attemptsLeft--;
+    notBefore = now + PAUSE_NANOS;
+    nextHash = hash;
+    context.timers().always(now + TIMEOUT_NANOS, then -> close(stream));
+    streams.connect(stream, member.address());
+  }
+
+  boolean owns(long stream) {
+    return open == stream;
+  }
+
+  @Override
+  public void connected(long now, long stream) {
+    ask(now);
+  }
+
+  void pageReceived(long now, Message.TablePage page) {
+    if (page.last() == -1) {
+      attemptsLeft = 0;
+      close(open);
+    } else {
+      nextHash = page.last() + 1;
+      ask(now);
+    }
+  }
+
+  @Override
+  public void closed(long now, long stream, StreamEnd end) {
+    open = 0;
+  }
+
+  private void ask(long now) {
+    outbox.frame(now, open, List.of(new Message.TableRequest(name, 0, nextHash, -1, List.of())));
+  }
+
+  private void close(long stream) {
+    if (owns(stream)) {
+      open = 0;
+      streams.close(stream);
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.gossip.addon.table.protocol;
+
+import io.gossip.addon.shared.RepairQueue;
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.Timers;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.Limits;
+import io.gossip.wire.Message.TablePage;
+import io.gossip.wire.Message.TableRequest;
+import io.gossip.wire.Message.TableRoot;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/**
+ * Gets the entries that this node lacks from a member whose root differs, page by page in the order
+ * of their hashes. As long as entries come from one member, no other is asked, so nothing comes
+ * twice.
+ */
+final class TableRepair {
+  private static final long ANSWER_NANOS = 300_000_000L;
+  private static final int TRIES = 5;
+  private static final int MOST_WALKS = 3;
+  private static final int MOST_PAGES = 2 * Table.MOST_VALUES;
+
+  /** After so long without a new entry, a further member may be asked. */
+  private static final long STALLED_NANOS = 1_000_000_000L;
+
+  // The subjects in the queue
+  private static final long REQUEST = 0;
+  private static final long ROOT = 1;
+
+  /** The way through the table of one member. */
+  private static final class Walk {
+    long nonce;
+    long firstRoot;
+    int pages;
+    boolean isWhole;
+  }
+
+  /** The state of a repair after a page. */
+  enum Result {
+    NOT_DONE,
+    DONE,
+    DONE_WITH_WHOLE_TABLE
+  }
+
+  private final Timers timers;
+  private final RandomGenerator random;
+  private final SwimStats stats;
+  private final Table table;
+  private final RepairQueue queue;
+  private final RepairLimits limits = new RepairLimits();
+  private final Map<Peer, Walk> walks = new LinkedHashMap<>();
+  private long progressAt = Long.MIN_VALUE / 2;
+
+  TableRepair(EngineContext context, Table table, Outbox outbox) {
+    this.timers = context.timers();
+    this.random = context.random();
+    this.stats = context.stats();
+    this.table = table;
+    this.queue = new RepairQueue(context, outbox);
+  }
+
+  /** Handles a root of a member that differs from this node's. */
+  void differs(long now, Peer member, long root) {
+    if (mayBegin(now) && !isAsking(member) && limits.take(now, member, root)) {
+      begin(now, member);
+    }
+  }
+
+  void begin(long now, Peer member) {
+    Walk walk = new Walk();
+    walks.put(member, walk);
+    askForPage(now, member, walk, 0);
+  }
+
+  /** Notes that a member has sent a new entry. */
+  void entryReceived(long now, Peer member) {
+    if (isAsking(member)) {
+      progressAt = now;
+    }
+  }
+
+  /**
+   * Handles the end of an answer. One that comes twice is normal, because requests are repeated.
+   */
+  Result pageReceived(long now, Peer member, TablePage page) {
+    Walk walk = walks.get(member);
+    if (walk == null || walk.nonce != page.nonce()) {
+      return Result.NOT_DONE;
+    }
+    if (walk.pages++ == 0) {
+      walk.firstRoot = page.sum();
+      walk.isWhole = page.isWhole();
+    }
+    boolean isEqual = page.sum() == table.root();
+    if (!isEqual && page.last() != -1) {
+      if (walk.pages < MOST_PAGES) {
+        askForPage(now, member, walk, page.last() + 1);
+        return Result.NOT_DONE;
+      }
+      stats.drop(Drop.LIMIT);
+      walk.isWhole = false;
+    }
+    walks.remove(member);
+    if (!isEqual) {
+      limits.endedUnequal(now, member, walk.firstRoot);
+      queue.add(now, member, ROOT, then -> List.of(new TableRoot(table.name(), table.root())));
+    }
+    return walk.isWhole ? Result.DONE_WITH_WHOLE_TABLE : Result.DONE;
+  }
+
+  boolean mayBegin(long now) {
+    return isIdle() || (walks.size() < MOST_WALKS && now - progressAt >= STALLED_NANOS);
+  }
+
+  boolean isIdle() {
+    return walks.isEmpty();
+  }
+
+  boolean isAsking(Peer member) {
+    return walks.containsKey(member);
+  }
+
+  boolean expects(Peer member, long nonce) {
+    Walk walk = walks.get(member);
+    return walk != null && walk.nonce == nonce;
+  }
+
+  private void askForPage(long now, Peer member, Walk walk, long from) {
+    walk.nonce = random.nextLong();
+    List<Long> held = table.between(from, -1).keySet().stream().limit(Limits.TABLE_HASHES).toList();
+    long to = held.size() < Limits.TABLE_HASHES ? -1 : held.get(held.size() - 1);
+    ask(now, member, new TableRequest(table.name(), walk.nonce, from, to, held), TRIES);
+  }
+
+  private void ask(long now, Peer member, TableRequest request, int triesLeft) {
+    if (!expects(member, request.nonce())) {
+      return;
+    }
+    if (triesLeft == 0) {
+      walks.remove(member);
+      return;
+    }
+    queue.add(now, member, REQUEST, then -> List.of(request));
+    timers.whileStaying(now + ANSWER_NANOS, then -> ask(then, member, request, triesLeft - 1));
+  }
+}

@@ -1,0 +1,170 @@
+package io.gossip.addon.table.protocol;
+
+import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.extension.LastingData;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.PacketOrigin;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.spread.News;
+import io.gossip.swim.suspicion.LocalMember;
+import io.gossip.swim.transmit.BandwidthShares.Share;
+import io.gossip.swim.transmit.Outbox;
+import io.gossip.wire.EntryUse;
+import io.gossip.wire.Message;
+import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableName;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The tables that this node holds. Other ones look empty to members that ask. */
+public final class Tables implements LastingData {
+
+  private final EngineContext context;
+  private final LocalMember self;
+  private final PacketOrigin source;
+  private final ExtensionHost.Channels channels;
+  private final Function<TableName, @Nullable TableOutput> outputs;
+  private final Outbox outbox;
+  private final Map<TableName, Replica> replicas = new EnumMap<>(TableName.class);
+
+  /**
+   * Creates the tables.
+   *
+   * @param outputs is asked at the start, and returns {@code null} for a table that this node does
+   *     not hold
+   */
+  public Tables(ExtensionHost host, Function<TableName, @Nullable TableOutput> outputs) {
+    this.context = host.context();
+    this.self = host.self();
+    this.source = host.origin();
+    this.channels = host.channels();
+    this.outbox = channels.outbox();
+    this.outputs = outputs;
+  }
+
+  @Override
+  public boolean handles(Message message) {
+    return message instanceof Message.TableRoot
+        || message instanceof TableEntry
+        || message instanceof Message.TableRequest
+        || message instanceof Message.TablePage
+        || message instanceof Message.TableQuestion
+        || message instanceof Message.TableAnswer;
+  }
+
+  @Override
+  public void start(long now) {
+    for (TableName name : TableName.values()) {
+      TableOutput output = outputs.apply(name);
+      if (output != null) {
+        replicas.put(name, new Replica(context, name, output, self, source, channels));
+      }
+    }
+  }
+
+  public TableInput input(TableName name) {
+    return Objects.requireNonNull(replicas.get(name), "this node does not hold that table");
+  }
+
+  @Override
+  public void packet(long now, Peer sender, List<Message> messages) {
+    replicas.values().forEach(replica -> replica.packet(now, sender, messages));
+    for (Message message : messages) {
+      if (message instanceof TableEntry entry && !replicas.containsKey(entry.table())) {
+        context.stats().drop(Drop.FILTERED);
+      } else if (message instanceof Message.TableRequest request
+          && !replicas.containsKey(request.table())
+          && messages.size() == 1) {
+        outbox.sendBare(
+            now,
+            sender.address(),
+            new Message.TablePage(request.table(), request.nonce(), -1, 0, false));
+      } else if (message instanceof Message.TableQuestion question
+          && !replicas.containsKey(question.table())
+          && messages.size() == 1) {
+        outbox.sendBare(
+            now,
+            sender.address(),
+            new Message.TableAnswer(question.table(), question.nonce(), EntryUse.UNUSED, ""));
+      }
+    }
+  }
+
+  @Override
+  public boolean frame(long now, long stream, long senderHandle, List<Message> messages) {
+    Peer sender = context.list().find(senderHandle);
+    for (Replica replica : replicas.values()) {
+      if (sender != null && replica.frame(now, stream, sender, messages)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void askForSuccessor(long now) {
+    replicas.values().forEach(replica -> replica.successor.ask(now));
+  }
+
+  @Override
+  public boolean lacksSuccessor() {
+    return replicas.values().stream().anyMatch(replica -> replica.successor.isOpen());
+  }
+
+  @Override
+  public void endSuccessorSearch() {
+    replicas.values().forEach(replica -> replica.successor.end());
+  }
+
+  @Override
+  public @Nullable News forward(long now, List<Message> packet) {
+    List<TableEntry> own = new ArrayList<>();
+    for (Message message : packet) {
+      if (message instanceof TableEntry entry) {
+        Replica replica = replicas.get(entry.table());
+        TableEntry held = replica == null ? null : replica.accepted(entry);
+        if (held == null) {
+          return null;
+        }
+        own.add(held);
+      }
+    }
+    return own.isEmpty() ? null : new News(Share.URGENT_DATA, then -> own);
+  }
+
+  @Override
+  public void settle(long now) {
+    for (Replica replica : replicas.values()) {
+      replica.settle(now, self.phase());
+    }
+  }
+
+  @Override
+  public boolean delaysLeave(long now) {
+    return replicas.values().stream().anyMatch(replica -> replica.isNeeded(now));
+  }
+
+  @Override
+  public boolean hasEntries() {
+    for (Replica replica : replicas.values()) {
+      if (replica.hasEntries()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void addToPing(Consumer<Message> ping) {
+    for (Replica replica : replicas.values()) {
+      replica.addToPing(ping);
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package io.gossip.internal.delivery;
+
+import io.gossip.netty.ListenerWatch;
+import io.gossip.netty.ShellStats;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls of the application that run in order, one at a time, on the threads of the {@link
+ * EventDispatcher}. Its owner bounds their number.
+ */
+public final class CallQueue {
+  private static final Logger log = LoggerFactory.getLogger(CallQueue.class);
+
+  final ListenerWatch watch;
+  private final ListenerCalls calls;
+  private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private boolean draining;
+
+  CallQueue(Class<?> listener, ShellStats stats) {
+    this(
+        listener,
+        stats,
+        "A listener threw an exception. It does not get this message or change again, and is"
+            + " called with the next one. Correct the listener");
+  }
+
+  /** Creates a queue that logs this warning when a call throws. */
+  CallQueue(Class<?> listener, ShellStats stats, String warning) {
+    this.watch = new ListenerWatch(listener);
+    this.calls = new ListenerCalls(watch, stats, warning);
+  }
+
+  public synchronized int waiting() {
+    return waiting.size();
+  }
+
+  /** Returns the calls that wait. */
+  synchronized List<Runnable> snapshot() {
+    return List.copyOf(waiting);
+  }
+
+  /** Removes and returns the calls that wait. */
+  synchronized List<Runnable> takeAll() {
+    List<Runnable> taken = snapshot();
+    waiting.clear();
+    return taken;
+  }
+
+  public synchronized void clear() {
+    waiting.clear();
+  }
+
+  public synchronized void add(Runnable call) {
+    waiting.add(call);
+  }
+
+  /** Adds a call unless the same one still waits. */
+  public synchronized void addOnce(Runnable call) {
+    if (!waiting.contains(call)) {
+      waiting.add(call);
+    }
+  }
+
+  /**
+   * Starts the calls, unless they are in progress. Without a thread for them, they go on waiting.
+   */
+  synchronized void deliverOn(Executor executor) {
+    if (!draining && !waiting.isEmpty()) {
+      try {
+        executor.execute(this::drain);
+        draining = true;
+      } catch (RejectedExecutionException e) {
+        log.debug("The gossip node stops; listeners are called after its next start", e);
+      }
+    }
+  }
+
+  private void drain() {
+    for (Runnable call = next(); call != null; call = next()) {
+      calls.run(call);
+    }
+  }
+
+  private synchronized @Nullable Runnable next() {
+    Runnable call = waiting.poll();
+    draining = call != null;
+    return call;
+  }
+}

@@ -1,0 +1,52 @@
+package io.gossip.internal.run;
+
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The classes of the engine that have a static initializer, or a nested class with one. If a full
+ * heap makes an initializer fail, the JVM never tries it again, and no node of the process could
+ * recover. So they all run before the first node does.
+ */
+final class EngineClasses {
+
+  private static final String TEXT =
+      """
+      addon.messages.protocol.JournalRepair addon.numbers.protocol.NumberNames
+      addon.revocation.protocol.ListConfirmation addon.table.protocol.Table
+      addon.table.protocol.TablePages addon.table.protocol.TableRepair membership.AddressText
+      membership.Evidence membership.MemberStatus membership.Precedence membership.Problem
+      membership.TrailEntry swim.GossipMode swim.Merge swim.Misconduct swim.Rule swim.SeedText
+      swim.Sharing swim.StreamEnd swim.SwimReport swim.SwimSetting swim.SwimStats
+      swim.engine.Addressing swim.engine.Receiver swim.join.Admission swim.join.Proofs
+      swim.members.CompactTrailEntry swim.members.Convergence swim.members.HashTree
+      swim.members.LastMinuteStats swim.members.MembershipList swim.members.PacketOrigin
+      swim.members.PendingPings swim.members.RoundTrip swim.members.Rumor swim.members.StateCopy
+      swim.members.StateWriter swim.members.Suspicion swim.members.Timers swim.members.Trail
+      swim.members.VersionedState swim.members.Zone swim.probe.Probe swim.spread.Broadcast
+      swim.spread.Broadcasts swim.suspicion.CrashQuorum swim.suspicion.LocalMember
+      swim.suspicion.Reconciler swim.suspicion.ReturnChecks swim.transmit.BandwidthShares
+      swim.transmit.RepliesToDeparted wire.EntryUse wire.EvidenceCode wire.MalformedPacketException
+      wire.MessageReader wire.MessageRules wire.MessageType wire.MessageWriter wire.Notice
+      wire.NumberList wire.Payload wire.Proof wire.Protocol wire.RangeStatus wire.RefusalReason
+      wire.TableName
+      """;
+
+  /** The names below {@code io.gossip}. */
+  static final List<String> NAMES = List.of(TEXT.strip().split("\\s+"));
+
+  private EngineClasses() {}
+
+  static void initialize() {
+    ClassLoader loader = EngineClasses.class.getClassLoader();
+    for (String name : NAMES) {
+      try {
+        for (Class<?> member : Class.forName("io.gossip." + name, false, loader).getNestMembers()) {
+          Class.forName(member.getName(), true, loader);
+        }
+      } catch (ClassNotFoundException | LinkageError e) { // as in a native image or a shaded jar
+        LoggerFactory.getLogger(EngineClasses.class).debug("{} is initialized later", name, e);
+      }
+    }
+  }
+}
