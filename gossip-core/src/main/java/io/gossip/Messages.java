@@ -24,8 +24,8 @@ public interface Messages {
    * Publishes a message. Never waits for the network.
    *
    * @param name the kind of message: 1 to 128 bytes without control characters
-   * @throws MessageRefusedException if the message is too large, the cluster publishes too much, or
-   *     the node takes no part in it
+   * @throws io.gossip.message.MessageRefusedException if the message is too large, the cluster
+   *     publishes too much, or the node takes no part in it
    * @throws IllegalArgumentException if the name is not valid
    */
   Publication publish(String name, byte[] payload);

@@ -31,8 +31,8 @@ public interface Revocations {
    * Adds an entry to the signed list, or changes its end.
    *
    * @return as {@link Settings#update}
-   * @throws SettingRefusedException if this node cannot sign or is not running, the end is in the
-   *     past, or the list has 1,000 entries
+   * @throws io.gossip.setting.SettingRefusedException if this node cannot sign or is not running,
+   *     the end is in the past, or the list has 1,000 entries
    */
   CompletionStage<Void> revoke(Revocation revocation);
 
@@ -44,7 +44,7 @@ public interface Revocations {
    * {@code interval}, or has not matched the list for ten seconds. An authority without a source
    * calls this every second or so, from the end of {@link #fetch} on.
    *
-   * @throws SettingRefusedException if this node cannot sign or is not running
+   * @throws io.gossip.setting.SettingRefusedException if this node cannot sign or is not running
    */
   void confirm(Duration interval);
 
@@ -54,8 +54,8 @@ public interface Revocations {
    * time.
    *
    * @throws Exception what the source throws; its last answer stays in force
-   * @throws SettingRefusedException if the answer has more than 1,000 entries; it is enforced here
-   *     only
+   * @throws io.gossip.setting.SettingRefusedException if the answer has more than 1,000 entries; it
+   *     is enforced here only
    */
   void ask(RevocationSource source) throws Exception;
 

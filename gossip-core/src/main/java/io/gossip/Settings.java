@@ -52,7 +52,7 @@ public interface Settings {
    * @return completes when two other members hold the changes, or all if there are fewer. It fails
    *     if that takes ten seconds or the node stops; the changes then still spread from here when
    *     they can
-   * @throws SettingRefusedException if one of the changes is not allowed
+   * @throws io.gossip.setting.SettingRefusedException if one of the changes is not allowed
    */
   CompletionStage<Void> update(Map<String, @Nullable String> changes);
 

@@ -162,7 +162,7 @@ public final class Refusals {
   }
 
   /**
-   * Adds a refusal.
+   * Adds a refusal. Only the node itself may call this.
    *
    * @param source {@code null} if the address of the sender is not proven
    */

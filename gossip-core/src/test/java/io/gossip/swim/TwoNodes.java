@@ -6,6 +6,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.sim.QuietExtensions;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Header;
@@ -25,6 +26,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * Two state machines that reach only each other, and without delay. All other members are records
@@ -63,10 +65,19 @@ public final class TwoNodes {
   }
 
   public TwoNodes(SwimConfig config) {
-    a = new Side("a", 0, config);
-    b = new Side("b", 1, config);
-    a.learns(b.self());
-    b.learns(a.self());
+    this(config, QuietExtensions::addTo, QuietExtensions::addTo, Protocol.FIRST);
+  }
+
+  /**
+   * Creates two nodes whose engines get their extensions from these functions, and that know each
+   * other with these versions.
+   */
+  public TwoNodes(
+      SwimConfig config, Consumer<Swim> extendA, Consumer<Swim> extendB, ProtocolRange announced) {
+    a = new Side("a", 0, config, extendA);
+    b = new Side("b", 1, config, extendB);
+    a.learns(b.self(announced));
+    b.learns(a.self(announced));
   }
 
   /** One of the two nodes. */
@@ -81,7 +92,7 @@ public final class TwoNodes {
     /** The bytes that it has sent to the other node since then. */
     int bytes;
 
-    Side(String name, int number, SwimConfig config) {
+    Side(String name, int number, SwimConfig config, Consumer<Swim> extend) {
       id = new NodeId(name);
       address = Simulation.address(number);
       Member self =
@@ -98,11 +109,12 @@ public final class TwoNodes {
       // Packet size probes would add bytes.
       SwimConfig numbers = config.toBuilder().without(Rule.SIZE_TRIALS, Rule.PATH_CHECKS).build();
       swim = new Swim(self, numbers, List.of(), new SplittableRandom(number), this);
+      extend.accept(swim);
       swim.start(0);
     }
 
-    private Update.Alive self() {
-      return alive(id, 0, address);
+    private Update.Alive self(ProtocolRange announced) {
+      return new Update.Alive(id, SingleNodeHarness.GENERATION, 0, address, "", announced, 0);
     }
 
     /** Receives these updates from an unknown sender. */

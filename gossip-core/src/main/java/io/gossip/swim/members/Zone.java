@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One zone or region as this node sees it; a data structure of {@link Zones} and {@link
+ * One zone or region as this node sees it; a data structure of {@link Zones} and {@code
  * PartitionHold}. Its members are those of the view except this node itself.
  */
 public final class Zone {
