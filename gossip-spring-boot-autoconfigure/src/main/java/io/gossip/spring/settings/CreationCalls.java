@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +30,7 @@ import org.springframework.asm.SpringAsmInfo;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the beans that call a getter while they are created, and so probably keep its result. It
@@ -71,8 +73,18 @@ final class CreationCalls {
       return List.of();
     }
     String owner = ClassUtils.getUserClass(type).getName();
+    Set<String> getters =
+        Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+            .filter(each -> each.getParameterCount() == 0 && each.getReturnType() != void.class)
+            .map(Method::getName)
+            .filter(name -> !NO_READERS.contains(name))
+            .collect(Collectors.toSet());
     Predicate<Call> isRead =
-        call -> call.owner.equals(owner) && (call.isField || VERB.matcher(call.method).find());
+        call ->
+            call.owner.equals(owner)
+                && (call.isField
+                    || getters.contains(call.method)
+                    || VERB.matcher(call.method).find());
     return Stream.of(target, ScopedProxyUtils.getOriginalBeanName(target))
         .flatMap(name -> callers(name, isRead).stream())
         .filter(name -> !name.equals(ScopedProxyUtils.getOriginalBeanName(target)))

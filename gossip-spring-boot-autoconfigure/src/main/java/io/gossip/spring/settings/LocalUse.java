@@ -159,7 +159,8 @@ final class LocalUse {
 
   private SettingUse waiting() {
     return service.properties.refreshScope()
-        ? new SettingUse(State.WAITING, "beans of the refresh scope wait for their wave")
+        ? new SettingUse(
+            State.WAITING, "beans of the refresh scope wait for their wave, or for a scheduled job")
         : new SettingUse(
             State.NEEDS_RESTART,
             "gossip.settings.refresh-scope is false: it waits for a refresh of the application");

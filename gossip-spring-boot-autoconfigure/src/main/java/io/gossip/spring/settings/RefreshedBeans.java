@@ -1,6 +1,9 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.batch.Background;
 import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
@@ -28,6 +32,8 @@ import org.springframework.context.event.GenericApplicationListener;
 final class RefreshedBeans {
   static final String SCOPE = "refresh";
 
+  private static final Duration JOB_PAUSE = Duration.ofMillis(200);
+
   private final BoundContext bound;
   private final ConfigurableListableBeanFactory factory;
   private final ScopedInstances instances;
@@ -38,6 +44,11 @@ final class RefreshedBeans {
   /** The changed keys that each bean has not yet been built with. */
   private final Map<String, Set<String>> inTrial = new ConcurrentHashMap<>();
 
+  /** The beans that wait for the end of a scheduled job, with the values that they have. */
+  private final Map<String, Map<String, String>> postponed = new ConcurrentHashMap<>();
+
+  private final Set<String> awaited = ConcurrentHashMap.newKeySet();
+  private final Background jobWatch = new Background("gossip-settings-jobs");
   private volatile Map<String, String> builtWith = Map.of();
   private volatile boolean hasRefused;
 
@@ -51,6 +62,7 @@ final class RefreshedBeans {
   }
 
   void start(Map<String, String> values) {
+    jobWatch.start();
     builtWith = values;
     Stream.of(factory.getBeanDefinitionNames())
         .filter(
@@ -81,7 +93,18 @@ final class RefreshedBeans {
 
   /** Returns whether the beans have been built with this value. */
   boolean have(String key, @Nullable String value) {
-    return Objects.equals(builtWith.get(key), value);
+    return Objects.equals(builtWith.get(key), value)
+        && postponed.entrySet().stream()
+            .allMatch(
+                each ->
+                    Objects.equals(each.getValue().get(key), value)
+                        || !users(Set.of(key)).containsKey(each.getKey()));
+  }
+
+  /** Destroys the replaced instances that still wait. */
+  void close() {
+    jobWatch.stop();
+    instances.replaced.close();
   }
 
   /** Returns the keys that each bean uses, of these. */
@@ -131,30 +154,56 @@ final class RefreshedBeans {
     if (isStarting) {
       stale.keySet().retainAll(watched.reads.keySet());
     }
+    postponed.forEach(
+        (bean, held) ->
+            stale.put(
+                bean,
+                users(BoundContext.differences(held, bound.values()))
+                    .getOrDefault(bean, Set.of())));
     inTrial.putAll(stale);
-    replace(stale.keySet());
+    replace(stale.keySet(), builtWith);
     inTrial.clear();
     if (hasRefused) { // other beans may have taken the value
       Map<String, String> tried = values;
       values = bound.values();
       Set<String> others = users(BoundContext.differences(tried, values)).keySet();
       others.retainAll(watched.reads.keySet());
-      replace(others);
+      replace(others, tried);
     }
     builtWith = values;
     return stale.keySet();
   }
 
   /** A bean goes after those that it depends on, so that a caller cannot build it from old ones. */
-  private void replace(Set<String> beans) {
+  private void replace(Set<String> beans, Map<String, String> held) {
     BeanDependencies dependencies = new BeanDependencies(factory);
+    // A new instance would start its job beside the one that runs.
+    Set<String> busy =
+        beans.stream().filter(instances.jobs::finishRunning).collect(Collectors.toSet());
     List<String> order =
         beans.stream()
+            .filter(name -> Collections.disjoint(busy, dependencies.of(name, beans)))
             .sorted(Comparator.comparing(name -> dependencies.of(name, beans).size()))
             .toList();
 
     order.forEach(name -> bound.attempt("Destroying bean " + name, () -> instances.retire(name)));
     order.forEach(name -> bound.attempt("Building bean " + name, () -> factory.getBean(name)));
+    beans.forEach(
+        name ->
+            postponed.compute(
+                name,
+                (same, older) ->
+                    order.contains(name) ? null : Objects.requireNonNullElse(older, held)));
+    busy.stream().filter(awaited::add).forEach(this::awaitJobs);
+  }
+
+  private void awaitJobs(String bean) {
+    if (instances.jobs.isFinishing(bean)) {
+      jobWatch.after(() -> awaitJobs(bean), JOB_PAUSE);
+    } else {
+      awaited.remove(bean);
+      binding.onUnplannedChange.run();
+    }
   }
 
   private Set<String> directUsers(String key, List<ConfigurationPropertyName> properties) {
@@ -190,7 +239,8 @@ final class RefreshedBeans {
         ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean;
     if (keys != null) {
       hasRefused = true;
-      binding.refuse(LateRefusal.of(keys, false, name, failure, builtWith));
+      binding.refuse(
+          LateRefusal.of(keys, false, name, failure, postponed.getOrDefault(bean, builtWith)));
       return true;
     }
     // A bean that is built for the first time can fail for any reason, so only values count that

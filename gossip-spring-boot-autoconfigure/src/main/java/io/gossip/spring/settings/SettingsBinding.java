@@ -32,7 +32,7 @@ final class SettingsBinding {
   final LongAdder failures = new LongAdder();
   final List<BoundContext> contexts = new CopyOnWriteArrayList<>();
 
-  /** Is run when a bean has refused a value outside a wave. */
+  /** Is run when the refresh scope needs another wave, although no setting has changed. */
   volatile Runnable onUnplannedChange = () -> {};
 
   private final Lock telling = new ReentrantLock();

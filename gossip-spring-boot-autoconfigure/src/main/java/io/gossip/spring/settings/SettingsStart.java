@@ -124,6 +124,10 @@ public final class SettingsStart
   @Override
   public void destroy() {
     binding.contexts.remove(context);
+    RefreshedBeans scope = context.refreshed;
+    if (scope != null) {
+      scope.close();
+    }
     if (!hasBeans && file != null && !binding.source.values().isEmpty()) {
       log.warn(
           "The start has failed with the settings {} of {}. If one of them is the cause, override"

@@ -1,5 +1,7 @@
 package io.gossip.spring.settings;
 
+import java.net.BindException;
+import java.nio.channels.OverlappingFileLockException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
@@ -8,11 +10,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.Scope;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * The refresh scope, with a note of the properties that each of its beans has read. Thread-safe.
  */
 final class WatchedScope implements Scope {
+  private static final int MOST_ATTEMPTS = 3;
+
   /** The beans that have been built. */
   final Map<String, KeyReads> reads = new ConcurrentHashMap<>();
 
@@ -39,12 +44,11 @@ final class WatchedScope implements Scope {
         (MethodInterceptor)
             call -> {
               KeyReads outer = readsOf(name).enter();
-              RunningCalls calls = instances.callsOf(name);
-              calls.begin();
+
               try {
-                return call.proceed();
+                return instances.workOf(name).call(call);
               } finally {
-                calls.end();
+
                 KeyReads.leave(outer);
               }
             });
@@ -56,18 +60,24 @@ final class WatchedScope implements Scope {
         () -> {
           KeyReads outer = readsOf(name).enter();
           try {
-            return instances.created(name, factory.getObject());
+            return instances.create(name, factory);
           } finally {
             KeyReads.leave(outer);
           }
         };
-    try {
-      return scope.get(name, watched);
-    } catch (RuntimeException e) {
-      if (!recovery.test(name, e)) {
-        throw e;
+    for (int attempt = 1; ; attempt++) {
+      try {
+        Object bean = scope.get(name, watched);
+        if (attempt > 1) {
+          instances.forgetError(name);
+        }
+        return bean;
+      } catch (RuntimeException e) {
+        boolean isFreed = (isTaken(e) || attempt > 1) && instances.replaced.destroyNow(name);
+        if (attempt == MOST_ATTEMPTS || (!isFreed && !recovery.test(name, e))) {
+          throw e;
+        }
       }
-      return scope.get(name, watched);
     }
   }
 
@@ -93,5 +103,11 @@ final class WatchedScope implements Scope {
 
   private KeyReads readsOf(String name) {
     return reads.computeIfAbsent(name, any -> new KeyReads());
+  }
+
+  /** Returns whether a new instance has failed for something that the old one may still hold. */
+  private static boolean isTaken(RuntimeException failure) {
+    Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+    return cause instanceof BindException || cause instanceof OverlappingFileLockException;
   }
 }

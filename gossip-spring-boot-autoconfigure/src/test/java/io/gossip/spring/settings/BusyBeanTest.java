@@ -2,24 +2,34 @@ package io.gossip.spring.settings;
 
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.spring.Cluster;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.sql.Connection;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.scope.GenericScope;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
-/** A bean of the refresh scope that is in a long call while its key changes. */
+/** Beans of the refresh scope that are at work while their key changes. */
 class BusyBeanTest {
 
   static class Reports implements AutoCloseable {
@@ -42,6 +52,45 @@ class BusyBeanTest {
     @Override
     public void close() {
       closed.add(zone);
+    }
+  }
+
+  static class Import {
+    private final Runnable work;
+
+    Import(Runnable work) {
+      this.work = work;
+    }
+
+    @Scheduled(fixedDelay = 3_600_000)
+    public void run() {
+      work.run();
+    }
+  }
+
+  /** Its answers are read after its calls, and it needs a port for itself. */
+  static class Feed implements AutoCloseable {
+    private final ServerSocket socket;
+
+    Feed(int port) throws IOException {
+      socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+    }
+
+    public ServerSocket open() {
+      return socket;
+    }
+
+    @Override
+    public void close() throws IOException {
+      socket.close();
+    }
+  }
+
+  record Feeds() {
+    @Bean
+    @RefreshScope
+    Feed feed(@Value("${shop.port:0}") int port) throws IOException {
+      return new Feed(port);
     }
   }
 
@@ -94,5 +143,140 @@ class BusyBeanTest {
 
               assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
             });
+  }
+
+  @Test
+  void beanIsReplacedAfterItsScheduledJobAndOthersDoNotWaitForThat() {
+    record Jobs() {
+      @Bean
+      @RefreshScope
+      Import job(@Value("${shop.zone:UTC}") String zone, StringBuffer runs, Semaphore end) {
+        return new Import(
+            () -> {
+              runs.append(zone);
+              end.acquireUninterruptibly();
+              end.release();
+            });
+      }
+    }
+    StringBuffer runs = new StringBuffer();
+    Semaphore end = new Semaphore(0);
+    local(Beans.class, Jobs.class)
+        .withBean(StringBuffer.class, () -> runs)
+        .withBean(Semaphore.class, () -> end)
+        .run(
+            context -> {
+              await().atMost(Cluster.PATIENCE).until(end::hasQueuedThreads);
+
+              SettingOutcome duringJob = set(context, "shop.zone", "CET");
+              String other = context.getBean(Reports.class).write(() -> {});
+              end.release();
+
+              assertThat(duringJob.waiting()).containsExactly("local");
+              assertThat(other).isEqualTo("CET");
+              assertThat(
+                      settings(context)
+                          .awaitApplied("shop.zone", "CET", null, Cluster.PATIENCE)
+                          .applied())
+                  .isOne();
+              await()
+                  .atMost(Cluster.PATIENCE)
+                  .untilAsserted(() -> assertThat(runs).hasToString("UTCCET"));
+            });
+  }
+
+  @Test
+  void replacedThreadPoolFinishesItsJobs() {
+    record Pools() {
+      @Bean
+      @RefreshScope
+      @ConfigurationProperties("pool")
+      ThreadPoolTaskExecutor workers() {
+        return new ThreadPoolTaskExecutor();
+      }
+    }
+    local(Pools.class)
+        .run(
+            context -> {
+              ThreadPoolTaskExecutor pool = context.getBean(ThreadPoolTaskExecutor.class);
+              CompletableFuture<String> end = new CompletableFuture<>();
+              pool.execute(end::join);
+              CompletableFuture<String> queued = CompletableFuture.supplyAsync(end::join, pool);
+
+              set(context, "pool.core-pool-size", "2");
+              end.complete("done");
+
+              assertThat(queued).succeedsWithin(Cluster.PATIENCE).isEqualTo("done");
+              assertThat(pool.getCorePoolSize()).isEqualTo(2);
+            });
+  }
+
+  @Test
+  void replacedConnectionPoolClosesAfterItsLastTransaction() {
+    record Pools() {
+      @Bean
+      @RefreshScope
+      @ConfigurationProperties("pool")
+      HikariDataSource pool() {
+        return new HikariDataSource();
+      }
+    }
+    local(Pools.class)
+        .withPropertyValues("pool.jdbc-url=jdbc:h2:mem:")
+        .run(
+            context -> {
+              HikariDataSource old = context.getBean("scopedTarget.pool", HikariDataSource.class);
+              try (Connection transaction = context.getBean(DataSource.class).getConnection()) {
+                set(context, "pool.maximum-pool-size", "2");
+
+                assertThat(old.isClosed()).isFalse();
+                assertThat(transaction.isValid(1)).isTrue();
+              }
+              await().atMost(Cluster.PATIENCE).until(old::isClosed);
+            });
+  }
+
+  @Test
+  void whatACallHasReturnedStaysOpenUntilTheApplicationStops() {
+    local(Feeds.class)
+        .run(
+            context -> {
+              ServerSocket answer = context.getBean(Feed.class).open();
+
+              set(context, "shop.port", "0");
+
+              assertThat(answer.isClosed()).isFalse();
+              context.close();
+              assertThat(answer.isClosed()).isTrue();
+            });
+  }
+
+  @Test
+  void oldBeanGivesWayIfTheNewOneNeedsItsPort() {
+    local(Feeds.class)
+        .run(
+            context -> {
+              ServerSocket old = context.getBean(Feed.class).open();
+
+              assertThat(set(context, "shop.port", String.valueOf(old.getLocalPort())).applied())
+                  .isOne();
+
+              assertThat(old.isClosed()).isTrue();
+              assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
+            });
+  }
+
+  @Test
+  void singletonThatHasCopiedAResultNeedsARestart() {
+    record Copy() {
+      @Bean
+      Integer port(Feed feed) {
+        return feed.open().getLocalPort();
+      }
+    }
+    local(Feeds.class, Copy.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.port", "0").needRestart()).containsKey("local"));
   }
 }

@@ -1,0 +1,71 @@
+package io.gossip.spring.settings;
+
+import io.gossip.spring.batch.Background;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * The replaced instances of beans, each of which is destroyed when its work has ended. Thread-safe.
+ */
+final class ReplacedInstances {
+
+  /** So that an instance usually ends before the next one opens the same resources. */
+  private static final int SHORT_WAIT_MILLIS = 500;
+
+  private static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(1);
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  private record Instance(
+      String name, BooleanSupplier hasEnded, Runnable destruction, long since) {}
+
+  private final Set<Instance> waiting = ConcurrentHashMap.newKeySet();
+  private final Background thread = new Background("gossip-settings-destroy");
+
+  ReplacedInstances() {
+    thread.start();
+  }
+
+  /** Destroys an instance on this thread if its work ends soon, and else later. */
+  void add(String name, BooleanSupplier hasEnded, Runnable destruction) {
+    for (int i = 0; i < SHORT_WAIT_MILLIS; i++) {
+      if (hasEnded.getAsBoolean()) {
+        destruction.run();
+        return;
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
+    waiting.add(new Instance(name, hasEnded, destruction, System.nanoTime()));
+    thread.once(this::destroyEnded, PAUSE);
+  }
+
+  /** Destroys the instances of a bean at once, and returns whether there were any. */
+  boolean destroyNow(String name) {
+    return destroy(each -> each.name.equals(name));
+  }
+
+  /** Destroys all, because the context closes. */
+  void close() {
+    thread.stopAfterCurrentTask();
+    destroy(any -> true);
+  }
+
+  private void destroyEnded() {
+    if (!waiting.isEmpty()) {
+      thread.once(this::destroyEnded, PAUSE);
+      destroy(
+          each -> System.nanoTime() - each.since > LONGEST_NANOS || each.hasEnded.getAsBoolean());
+    }
+  }
+
+  private boolean destroy(Predicate<Instance> isDue) {
+    List<Instance> due = waiting.stream().filter(isDue).filter(waiting::remove).toList();
+    due.forEach(each -> each.destruction.run());
+    return !due.isEmpty();
+  }
+}
