@@ -68,6 +68,9 @@ final class RefusalWatch {
 
   private static boolean isDecided(Watched watched) {
     SettingOutcome outcome = watched.query.ask(watched.write.value(), OutcomeQuery.ROUND);
-    return outcome.waiting().isEmpty() && outcome.notAnswered().isEmpty();
+    // A member that needs a restart for one bean may still refuse the value in another.
+    return outcome.waiting().isEmpty()
+        && outcome.needRestart().isEmpty()
+        && outcome.notAnswered().isEmpty();
   }
 }
