@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.BindMethod;
@@ -198,33 +197,6 @@ public final class TrialBinding {
         .withBindMethod(BindMethod.JAVA_BEAN);
   }
 
-  /** For a copy whose constructor has not run, so that its setters may fail with any value. */
-  private record TypesOnly(boolean callsSetters) implements BindHandler {
-    @Override
-    public <T> Bindable<T> onStart(
-        ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
-      return callsSetters || context.getDepth() == 0
-          ? target
-          : Bindable.<T>of(target.getType()).withAnnotations(target.getAnnotations());
-    }
-
-    @Override
-    public @Nullable Object onSuccess(
-        ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
-      return callsSetters || context.getDepth() > 1 ? result : null;
-    }
-
-    @Override
-    public @Nullable Object onFailure(
-        ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
-        throws Exception {
-      if (error instanceof ConversionFailedException || error instanceof BindException) {
-        throw error;
-      }
-      return null;
-    }
-  }
-
   /** Finds the values that one bean does not take. */
   private final class Trial {
     private final PropertiesBean bean;
@@ -316,7 +288,10 @@ public final class TrialBinding {
           binder.bind(
               bean.prefix(),
               withoutConstructor(bean.type()),
-              new TypesOnly(!bean.hasStaticState()));
+              new SingleValues(
+                  bean.type(),
+                  bean.isValidated() ? beanValidation.obtain() : List.of(),
+                  !bean.hasStaticState()));
           return null;
         }
         Object copy =
