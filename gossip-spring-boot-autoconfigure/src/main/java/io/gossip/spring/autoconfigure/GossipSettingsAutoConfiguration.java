@@ -162,6 +162,8 @@ public final class GossipSettingsAutoConfiguration {
               loader, TrialBinding.VALIDATOR, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS)
           .registerTypeIfPresent(loader, "jakarta.validation.Validator")
           .registerTypeIfPresent(loader, "dev.openfeature.sdk.Client")
+          .registerTypeIfPresent(
+              loader, "org.springframework.transaction.support.TransactionSynchronizationManager")
           .registerTypeIfPresent(loader, "tools.jackson.core.JsonParser")
           .registerTypeIfPresent(
               loader, "org.springframework.cloud.context.environment.EnvironmentChangeEvent");

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.logging.LoggerGroups;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
@@ -22,6 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -47,6 +49,7 @@ final class BoundContext {
   private final boolean hasCloud;
   private final Map<String, Map<String, String>> atLateCreation = new ConcurrentHashMap<>();
   private volatile Map<String, String> atStart = Map.of();
+  private volatile Map<String, String> atScheduling = Map.of();
   private Map<String, String> bound = Map.of();
   private volatile Map<String, String> settled = Map.of();
   private volatile Map<String, String> told = Map.of();
@@ -68,6 +71,7 @@ final class BoundContext {
   /** Notes the values with which the beans are created. */
   void createdWith(Map<String, String> values) {
     atStart = values;
+    atScheduling = values;
     bound = values;
     settled = values;
     told = values;
@@ -149,7 +153,9 @@ final class BoundContext {
     RefreshedBeans scope = refreshed;
     if (scope != null && isStarted) {
       Set<String> rebuilt = scope.rebuild(isStarting);
-      if (!isStarting) {
+      if (isStarting) {
+        atScheduling = settled;
+      } else {
         attempt(
             "A listener of the refresh scope",
             () -> context.publishEvent(CloudEvents.refreshed(rebuilt)));
@@ -180,6 +186,25 @@ final class BoundContext {
   boolean isOlderThan(String bean, String key) {
     return context.getBeanFactory().containsSingleton(bean)
         && !Objects.equals(atLateCreation.getOrDefault(bean, atStart).get(key), settled.get(key));
+  }
+
+  /**
+   * Returns whether Spring has asked a bean for its configuration, which it does once, with another
+   * value of this key.
+   */
+  boolean hasConfiguredWithOlder(String bean, String key) {
+    Class<?> type = context.getBeanFactory().getType(bean, false);
+    if (type == null || !ScopedProxyUtils.isScopedTarget(bean)) {
+      return false;
+    }
+    if (SchedulingConfigurer.class.isAssignableFrom(type)) {
+      return !Objects.equals(atScheduling.get(key), settled.get(key));
+    }
+    return hasChangedSinceStart(key)
+        && ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+            .anyMatch(
+                each ->
+                    each.getName().matches("org\\.springframework\\..*(Configurer|Customizer)"));
   }
 
   boolean hasChangedSinceStart(String key) {

@@ -124,6 +124,9 @@ final class LocalUse {
           context.isOlderThan(bean, key)
               ? restart("bean " + bean + " reads it only at the start")
               : APPLIED);
+      if (context.hasConfiguredWithOlder(bean, key)) {
+        add(key, restart("bean " + bean + " configures Spring only at the start"));
+      }
       addCopiers(context, key, context.creationCalls.readersOfScoped(bean));
     }
   }

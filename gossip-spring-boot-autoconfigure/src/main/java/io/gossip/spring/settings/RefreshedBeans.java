@@ -55,7 +55,7 @@ final class RefreshedBeans {
   RefreshedBeans(BoundContext bound, RefreshScope scope, SettingsBinding binding) {
     this.bound = bound;
     this.factory = bound.context.getBeanFactory();
-    this.instances = new ScopedInstances(scope, factory);
+    this.instances = new ScopedInstances(scope, factory, this::hasUntriedValue);
     this.binding = binding;
     this.watched = new WatchedScope(scope, instances, this::recover);
     factory.registerScope(SCOPE, watched);
@@ -197,6 +197,13 @@ final class RefreshedBeans {
     busy.stream().filter(awaited::add).forEach(this::awaitJobs);
   }
 
+  private boolean hasUntriedValue(String bean) {
+    Map<String, String> held = postponed.getOrDefault(bean, builtWith);
+    return !refusedElsewhere(bean).isEmpty()
+        || inTrial.getOrDefault(bean, Set.of()).stream()
+            .anyMatch(key -> !Objects.equals(held.get(key), binding.source.valueOf(key)));
+  }
+
   private void awaitJobs(String bean) {
     if (instances.jobs.isFinishing(bean)) {
       jobWatch.after(() -> awaitJobs(bean), JOB_PAUSE);
@@ -245,14 +252,21 @@ final class RefreshedBeans {
     }
     // A bean that is built for the first time can fail for any reason, so only values count that
     // other members have refused.
-    Set<String> suspects = new TreeSet<>(binding.accepted.lastGood.refusedKeys());
-    suspects.removeAll(binding.accepted.refusals().keySet());
-    Set<String> used = users(suspects).get(bean);
-    if (used == null) {
+    Set<String> used = refusedElsewhere(bean);
+    if (used.isEmpty()) {
       return hasRefused;
     }
     binding.refuse(LateRefusal.of(used, false, name, failure, Map.of()));
     binding.onUnplannedChange.run();
     return true;
+  }
+
+  /** Returns the keys of a bean whose values only other members have refused so far. */
+  private Set<String> refusedElsewhere(String bean) {
+    Set<String> keys = new TreeSet<>(binding.accepted.lastGood.refusedKeys());
+    keys.removeAll(binding.accepted.refusals().keySet());
+    return keys.isEmpty()
+        ? keys
+        : KeyReads.ignoredIn(() -> users(keys)).getOrDefault(bean, Set.of());
   }
 }

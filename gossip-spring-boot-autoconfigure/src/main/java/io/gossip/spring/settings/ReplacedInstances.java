@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.membership.OneLine;
 import io.gossip.spring.batch.Background;
 import java.time.Duration;
 import java.util.List;
@@ -9,6 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The replaced instances of beans, each of which is destroyed when its work has ended. Thread-safe.
@@ -21,8 +25,10 @@ final class ReplacedInstances {
   private static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(1);
   private static final Duration PAUSE = Duration.ofMillis(200);
 
+  private static final Logger log = LoggerFactory.getLogger(ReplacedInstances.class);
+
   private record Instance(
-      String name, BooleanSupplier hasEnded, Runnable destruction, long since) {}
+      String name, BooleanSupplier hasEnded, SingletonSupplier<Boolean> destruction, long since) {}
 
   private final Set<Instance> waiting = ConcurrentHashMap.newKeySet();
   private final Background thread = new Background("gossip-settings-destroy");
@@ -33,14 +39,18 @@ final class ReplacedInstances {
 
   /** Destroys an instance on this thread if its work ends soon, and else later. */
   void add(String name, BooleanSupplier hasEnded, Runnable destruction) {
+    Instance instance =
+        new Instance(
+            name, hasEnded, SingletonSupplier.of(() -> run(name, destruction)), System.nanoTime());
+    waiting.add(instance);
     for (int i = 0; i < SHORT_WAIT_MILLIS; i++) {
       if (hasEnded.getAsBoolean()) {
-        destruction.run();
+        destroy(instance::equals);
         return;
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }
-    waiting.add(new Instance(name, hasEnded, destruction, System.nanoTime()));
+
     thread.once(this::destroyEnded, PAUSE);
   }
 
@@ -64,8 +74,19 @@ final class ReplacedInstances {
   }
 
   private boolean destroy(Predicate<Instance> isDue) {
-    List<Instance> due = waiting.stream().filter(isDue).filter(waiting::remove).toList();
-    due.forEach(each -> each.destruction.run());
+    List<Instance> due = waiting.stream().filter(isDue).toList();
+    due.forEach(each -> each.destruction.get()); // runs once, and a second caller waits for it
+    due.forEach(waiting::remove);
     return !due.isEmpty();
+  }
+
+  private static boolean run(String name, Runnable destruction) {
+    try {
+      destruction.run();
+      return true;
+    } catch (RuntimeException e) {
+      log.warn("The old instance of bean {} has failed to stop", name, OneLine.trace(e));
+      return false;
+    }
   }
 }

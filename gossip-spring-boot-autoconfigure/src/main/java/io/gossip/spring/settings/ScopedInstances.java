@@ -1,15 +1,20 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.settings.live.KnownPools;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.context.scope.GenericScope;
+import org.springframework.context.Lifecycle;
 
 /**
  * The present instances of the refresh scope. Spring Cloud's way to destroy one holds up all new
@@ -21,9 +26,12 @@ final class ScopedInstances {
   private record Creation(Thread thread, String name) {}
 
   final ScheduledJobs jobs;
+  final InstanceHistory history = new InstanceHistory();
   final ReplacedInstances replaced = new ReplacedInstances();
 
   private final GenericScope scope;
+  private final Predicate<String> hasUntriedValue;
+  private final Set<String> toStart = ConcurrentHashMap.newKeySet();
   private final ConfigurableListableBeanFactory factory;
   private final Map<String, OpenWork> work = new ConcurrentHashMap<>();
   private final Set<String> withoutDestruction = ConcurrentHashMap.newKeySet();
@@ -31,7 +39,11 @@ final class ScopedInstances {
   private final Map<Object, Runnable> destructions =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
-  ScopedInstances(GenericScope scope, ConfigurableListableBeanFactory factory) {
+  ScopedInstances(
+      GenericScope scope,
+      ConfigurableListableBeanFactory factory,
+      Predicate<String> hasUntriedValue) {
+    this.hasUntriedValue = hasUntriedValue;
     this.scope = scope;
     this.jobs = new ScheduledJobs(factory);
     this.factory = factory;
@@ -52,10 +64,26 @@ final class ScopedInstances {
         });
   }
 
-  /** Creates an instance. */
+  /** Creates an instance, and starts it if the one before was running. */
   Object create(String name, ObjectFactory<?> creation) {
+    boolean isTrial = hasUntriedValue.test(name);
     Object bean = jobs.create(name, creation);
     Runnable destruction = registered.remove(new Creation(Thread.currentThread(), name));
+    try {
+      if (isTrial) {
+        KnownPools.tryConnection(bean);
+      }
+      if (toStart.contains(name) && bean instanceof Lifecycle service && !service.isRunning()) {
+        service.start();
+      }
+    } catch (RuntimeException e) {
+      if (destruction != null) {
+        destruction.run();
+      }
+      throw e;
+    }
+    toStart.remove(name);
+    history.add(name, bean);
     if (destruction != null) {
       destructions.put(bean, destruction);
       withoutDestruction.remove(name);
@@ -72,23 +100,51 @@ final class ScopedInstances {
   void retire(String name) {
     BooleanSupplier jobsHaveEnded = jobs.cancel(name);
     forgetError(name);
+    if (isRunningService(history.newest(name))) {
+      toStart.add(name);
+    }
     Object bean = scope.remove(name);
     OpenWork open = Objects.requireNonNullElseGet(work.remove(name), OpenWork::new);
     if (bean == null) {
       return;
     }
     jobs.remove(name, bean);
-    if (destructions.containsKey(bean) || !withoutDestruction.contains(name)) {
-
-      Runnable destruction =
-          Objects.requireNonNullElse(
-              destructions.remove(bean), () -> factory.destroyBean(name, bean));
-      replaced.add(name, () -> jobsHaveEnded.getAsBoolean() && open.hasEnded(bean), destruction);
+    Runnable destruction = destructionOf(name, bean);
+    if (destruction != null || isRunningService(bean)) {
+      replaced.add(
+          name,
+          () -> jobsHaveEnded.getAsBoolean() && open.hasEnded(bean),
+          () -> end(bean, destruction));
     }
   }
 
   /** Clears the failure that the health indicator of the scope would show. */
   void forgetError(String name) {
     scope.getErrors().remove(name);
+  }
+
+  /** An instance is unknown here if it was created before the scope was watched. */
+  private @Nullable Runnable destructionOf(String name, Object bean) {
+    Runnable known = destructions.remove(bean);
+    return known != null || withoutDestruction.contains(name)
+        ? known
+        : () -> factory.destroyBean(name, bean);
+  }
+
+  /** A thread pool needs no start, and a stop would hold back its jobs. */
+  private static boolean isRunningService(@Nullable Object bean) {
+    return bean instanceof Lifecycle service && !(bean instanceof Executor) && service.isRunning();
+  }
+
+  private static void end(Object bean, @Nullable Runnable destruction) {
+    try {
+      if (isRunningService(bean)) {
+        ((Lifecycle) bean).stop();
+      }
+    } finally {
+      if (destruction != null) {
+        destruction.run();
+      }
+    }
   }
 }

@@ -56,6 +56,10 @@ final class WatchedScope implements Scope {
 
   @Override
   public Object get(String name, ObjectFactory<?> factory) {
+    Object inUse = instances.history.inTransaction(name);
+    if (inUse != null) {
+      return inUse;
+    }
     ObjectFactory<?> watched =
         () -> {
           KeyReads outer = readsOf(name).enter();
@@ -73,8 +77,9 @@ final class WatchedScope implements Scope {
         }
         return bean;
       } catch (RuntimeException e) {
-        boolean isFreed = (isTaken(e) || attempt > 1) && instances.replaced.destroyNow(name);
-        if (attempt == MOST_ATTEMPTS || (!isFreed && !recovery.test(name, e))) {
+        boolean mayBeHeld = attempt == 1 && isTaken(e);
+        boolean isFreed = (mayBeHeld || attempt > 1) && instances.replaced.destroyNow(name);
+        if (attempt == MOST_ATTEMPTS || !(mayBeHeld || isFreed || recovery.test(name, e))) {
           throw e;
         }
       }

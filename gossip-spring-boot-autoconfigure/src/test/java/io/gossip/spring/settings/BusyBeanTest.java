@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
@@ -9,11 +10,13 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.spring.Cluster;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.sql.Connection;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -21,13 +24,18 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.scope.GenericScope;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Beans of the refresh scope that are at work while their key changes. */
 class BusyBeanTest {
@@ -83,6 +91,25 @@ class BusyBeanTest {
     @Override
     public void close() throws IOException {
       socket.close();
+    }
+  }
+
+  static class Poller implements Lifecycle {
+    private volatile boolean isRunning;
+
+    @Override
+    public void start() {
+      isRunning = true;
+    }
+
+    @Override
+    public void stop() {
+      isRunning = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+      return isRunning;
     }
   }
 
@@ -150,7 +177,7 @@ class BusyBeanTest {
     record Jobs() {
       @Bean
       @RefreshScope
-      Import job(@Value("${shop.zone:UTC}") String zone, StringBuffer runs, Semaphore end) {
+      Import job(@Value("${shop.zone:UTC}") String zone, StringWriter runs, Semaphore end) {
         return new Import(
             () -> {
               runs.append(zone);
@@ -159,10 +186,10 @@ class BusyBeanTest {
             });
       }
     }
-    StringBuffer runs = new StringBuffer();
+    StringWriter runs = new StringWriter();
     Semaphore end = new Semaphore(0);
     local(Beans.class, Jobs.class)
-        .withBean(StringBuffer.class, () -> runs)
+        .withBean(StringWriter.class, () -> runs)
         .withBean(Semaphore.class, () -> end)
         .run(
             context -> {
@@ -213,16 +240,7 @@ class BusyBeanTest {
 
   @Test
   void replacedConnectionPoolClosesAfterItsLastTransaction() {
-    record Pools() {
-      @Bean
-      @RefreshScope
-      @ConfigurationProperties("pool")
-      HikariDataSource pool() {
-        return new HikariDataSource();
-      }
-    }
-    local(Pools.class)
-        .withPropertyValues("pool.jdbc-url=jdbc:h2:mem:")
+    withDatabase()
         .run(
             context -> {
               HikariDataSource old = context.getBean("scopedTarget.pool", HikariDataSource.class);
@@ -278,5 +296,90 @@ class BusyBeanTest {
         .run(
             context ->
                 assertThat(set(context, "shop.port", "0").needRestart()).containsKey("local"));
+  }
+
+  @Test
+  void transactionKeepsThePoolWithWhichItHasBegun() {
+    withDatabase()
+        .run(
+            context -> {
+              HikariDataSource pool = context.getBean(HikariDataSource.class);
+              try (Connection connection = pool.getConnection()) {
+                TransactionSynchronizationManager.bindResource(pool, connection);
+
+                CompletableFuture.runAsync(() -> set(context, "pool.maximum-pool-size", "2"))
+                    .join();
+
+                assertThat(TransactionSynchronizationManager.unbindResource(pool))
+                    .isSameAs(connection);
+              }
+              assertThat(pool.getMaximumPoolSize()).isEqualTo(2);
+            });
+  }
+
+  @Test
+  void urlWithWhichThePoolGetsNoConnectionIsRefused() {
+    withDatabase()
+        .run(
+            context -> {
+              assertThat(set(context, "pool.jdbc-url", "jdbc:h3:mem:").refused())
+                  .containsKey("local");
+
+              assertThat(context.getBean(HikariDataSource.class).getJdbcUrl())
+                  .isEqualTo("jdbc:h2:mem:");
+            });
+  }
+
+  @Test
+  void newBeanRunsOnlyIfTheOldOneDidAndThatIsStopped() {
+    record Pollers() {
+      @Bean
+      @RefreshScope
+      Poller poller(Environment environment) {
+        assertThat(environment.getProperty("shop.topic", "a")).isNotEmpty();
+        return new Poller();
+      }
+    }
+    local(Pollers.class)
+        .run(
+            context -> {
+              Poller poller = context.getBean(Poller.class);
+              set(context, "shop.topic", "b");
+              assertThat(poller.isRunning()).isFalse();
+              Poller old = context.getBean("scopedTarget.poller", Poller.class);
+              poller.start();
+
+              set(context, "shop.topic", "c");
+
+              assertThat(poller.isRunning()).isTrue();
+              assertThat(old.isRunning()).isFalse();
+            });
+  }
+
+  @Test
+  void beanThatSpringAsksOnlyAtTheStartNeedsARestart() {
+    record Tasks() {
+      @Bean
+      @RefreshScope
+      SchedulingConfigurer tasks(@Value("${shop.cron:@yearly}") String cron) {
+        return registrar -> registrar.addCronTask(() -> {}, cron);
+      }
+    }
+    local(Beans.class, Tasks.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.cron", "@daily").needRestart()).containsKey("local"));
+  }
+
+  private static ApplicationContextRunner withDatabase() {
+    record Pools() {
+      @Bean
+      @RefreshScope
+      @ConfigurationProperties("pool")
+      HikariDataSource pool() {
+        return new HikariDataSource();
+      }
+    }
+    return local(Pools.class).withInitializer(configured(Map.of("pool.jdbc-url", "jdbc:h2:mem:")));
   }
 }

@@ -6,6 +6,7 @@ import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.Settings;
 import io.gossip.spring.Cluster;
 import java.nio.file.Files;
@@ -122,6 +123,30 @@ class RefusedValuesTest {
     stored
         .withUserConfiguration(PresentBeans.class)
         .run(present -> assertThat(present.getBean(Present.class).limit()).isEqualTo(2.5));
+  }
+
+  @Test
+  void newcomerDoesNotStartAPoolWithARefusedUrl() {
+    record Pools() {
+      @Bean
+      @RefreshScope
+      @ConfigurationProperties("pool")
+      HikariDataSource pool() {
+        return new HikariDataSource();
+      }
+    }
+    member("first", Pools.class)
+        .run(
+            first -> {
+              set(first, "pool.jdbc-url", "jdbc:h2:mem:");
+              set(first, "pool.jdbc-url", "jdbc:h3:mem:");
+
+              newcomer(first, "pool.jdbc-url", Pools.class)
+                  .run(
+                      second ->
+                          assertThat(second.getBean(HikariDataSource.class).getJdbcUrl())
+                              .isEqualTo("jdbc:h2:mem:"));
+            });
   }
 
   private static ApplicationContextRunner newcomer(
