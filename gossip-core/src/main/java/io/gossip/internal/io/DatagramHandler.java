@@ -28,7 +28,7 @@ public final class DatagramHandler extends SimpleChannelInboundHandler<DatagramP
   }
 
   @Override
-  protected void channelRead0(ChannelHandlerContext ctx, DatagramPacket packet) {
+  public void channelRead0(ChannelHandlerContext ctx, DatagramPacket packet) {
     read++;
     datagrams.receive(IpAddresses.plain(packet.sender()), packet.content().nioBuffer());
   }
