@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.logging.LoggerGroups;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
@@ -182,8 +184,19 @@ final class BoundContext {
     return settled;
   }
 
-  /** Returns whether a singleton exists that was created with another value of this key. */
+  /**
+   * Returns whether a bean lasts that was created with another value of this key: as a singleton,
+   * or inside one.
+   */
   boolean isOlderThan(String bean, String key) {
+    ConfigurableListableBeanFactory factory = context.getBeanFactory();
+    return factory.containsSingleton(bean) || ScopedProxyUtils.isScopedTarget(bean)
+        ? isOlderSingleton(bean, key)
+        : Stream.of(factory.getDependentBeans(bean))
+            .anyMatch(holder -> isOlderSingleton(holder, key));
+  }
+
+  private boolean isOlderSingleton(String bean, String key) {
     return context.getBeanFactory().containsSingleton(bean)
         && !Objects.equals(atLateCreation.getOrDefault(bean, atStart).get(key), settled.get(key));
   }

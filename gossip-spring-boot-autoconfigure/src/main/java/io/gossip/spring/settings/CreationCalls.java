@@ -27,6 +27,7 @@ import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.util.ClassUtils;
@@ -34,8 +35,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Finds the beans that call a getter while they are created, and so probably keep its result. It
- * reads the byte code of constructors, {@code @Bean} and init methods, and of what these call in
- * their own class. Thread-safe.
+ * reads the byte code of constructors, factory beans, {@code @Bean} and init methods, and of what
+ * these call in their own class. Thread-safe.
  */
 final class CreationCalls {
   private static final String CONSTRUCTOR = "<init>";
@@ -137,6 +138,11 @@ final class CreationCalls {
       calls.addAll(
           callsFrom(
               ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance)), CONSTRUCTOR));
+    }
+    if (instance instanceof FactoryBean) {
+      for (String method : List.of("getObject", "createInstance")) {
+        calls.addAll(callsFrom(ClassUtils.getUserClass(instance), method));
+      }
     }
     return calls;
   }

@@ -115,6 +115,15 @@ final class LocalUse {
             why != null && context.isOlderThan(bean.name(), key)
                 ? restart(bean.type().getSimpleName() + " " + why)
                 : APPLIED);
+        if (context.beans.keepsDeleted(bean.name(), property)) {
+          add(
+              key,
+              new SettingUse(
+                  State.NEEDS_RESTART,
+                  "bean "
+                      + bean.name()
+                      + " has no getter for its default: set a value, or restart"));
+        }
         addCopiers(context, key, context.beans.copiers(bean, property));
       }
     }

@@ -142,6 +142,11 @@ final class PropertiesBeans {
         : live.whyOnlyAtStart(property);
   }
 
+  boolean keepsDeleted(String bean, ConfigurationPropertyName property) {
+    LiveBean live = beans.get(bean);
+    return live != null && live.keepsDeleted(property);
+  }
+
   /** Returns the pools that will read all their properties when they start. */
   List<String> unstartedPools() {
     return beans.entrySet().stream()

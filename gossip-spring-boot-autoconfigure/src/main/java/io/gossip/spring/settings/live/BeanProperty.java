@@ -31,7 +31,7 @@ record BeanProperty(
   static @Nullable BeanProperty find(Object owner, ConfigurationPropertyName name) {
     String element = uniform(name.getLastElement(ConfigurationPropertyName.Form.UNIFORM));
     Field field =
-        Fields.of(owner.getClass()).stream()
+        Stream.concat(Fields.of(owner.getClass()).stream(), Fields.staticOf(owner.getClass()))
             .filter(each -> nameOf(each).equals(element))
             .findFirst()
             .orElse(null);

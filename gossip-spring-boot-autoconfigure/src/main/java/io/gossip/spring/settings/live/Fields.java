@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.CollectionFactory;
 import org.springframework.util.ClassUtils;
@@ -51,6 +52,16 @@ final class Fields {
         fields::add,
         field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
     return fields;
+  }
+
+  /** Returns the static fields that can be read, and that a setter could fill. */
+  static Stream<Field> staticOf(Class<?> type) {
+    return Stream.of(ClassUtils.getUserClass(type).getDeclaredFields())
+        .filter(
+            field ->
+                Modifier.isStatic(field.getModifiers())
+                    && !Modifier.isFinal(field.getModifiers())
+                    && field.trySetAccessible());
   }
 
   /** Returns the values of the fields, with copies of the usual collections. */

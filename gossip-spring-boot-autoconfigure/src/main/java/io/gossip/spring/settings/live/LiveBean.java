@@ -5,12 +5,14 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -46,6 +48,7 @@ public final class LiveBean {
   private final Map<ConfigurationPropertyName, Optional<Object>> replaced =
       new ConcurrentHashMap<>();
 
+  private final Set<ConfigurationPropertyName> withoutDefault = ConcurrentHashMap.newKeySet();
   private volatile Object bean;
   private volatile @Nullable InitMethods init;
   private volatile boolean hasCollaborators;
@@ -126,10 +129,12 @@ public final class LiveBean {
     if (value != null) {
       remember(property);
       place.set(value);
+      withoutDefault.remove(property);
     } else if (replaced.containsKey(place.name())) {
       place.set(replaced.get(place.name()).orElse(null));
       replaced.remove(place.name());
     } else if (!place.isReadable()) {
+      withoutDefault.add(property);
       throw new UnsupportedOperationException("the default of " + property + " is not known");
     }
   }
@@ -139,13 +144,19 @@ public final class LiveBean {
    */
   public void derive() {
     InitMethods methods = init;
-    if (methods != null && !hasCollaborators && methods.canBeRepeated()) {
+    if (methods != null
+        && !hasCollaborators
+        && !(bean instanceof FactoryBean)
+        && methods.canBeRepeated()) {
       methods.repeat();
     }
   }
 
   /** Returns why a property may have no effect although it is set; {@code null} if it has one. */
   public @Nullable String whyOnlyAtStart(ConfigurationPropertyName property) {
+    if (bean instanceof FactoryBean) {
+      return "comes from a factory that is asked only once";
+    }
     Boolean isFollowed = KnownPools.follows(bean, property);
     if (isFollowed != null) {
       return isFollowed ? null : "reads it only when the pool starts";
@@ -154,6 +165,11 @@ public final class LiveBean {
     return methods != null && methods.exist() && (hasCollaborators || !methods.canBeRepeated())
         ? "has the value, but its init method is not repeated, because it uses other beans or resources"
         : null;
+  }
+
+  /** Returns whether a deleted value is still set, because the default is not known. */
+  public boolean keepsDeleted(ConfigurationPropertyName property) {
+    return withoutDefault.contains(property);
   }
 
   /** Returns whether the bean is a pool of threads or connections. */

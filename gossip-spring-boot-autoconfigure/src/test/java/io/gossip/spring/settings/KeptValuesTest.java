@@ -1,0 +1,130 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.local;
+import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.setting.SettingUse;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
+
+/** Beans that keep an old value in ways that are easy to miss. */
+class KeptValuesTest {
+
+  static class Labels implements FactoryBean<String> {
+    private final Shop shop;
+    private String unit = "";
+
+    Labels(Shop shop) {
+      this.shop = shop;
+    }
+
+    public void setUnit(String unit) {
+      this.unit = unit;
+    }
+
+    @Override
+    public String getObject() {
+      return shop.getLimit() + unit;
+    }
+
+    @Override
+    public Class<?> getObjectType() {
+      return String.class;
+    }
+  }
+
+  static class Texts {
+    static String name = "old";
+    int letters;
+
+    public void setName(String value) {
+      name = value;
+    }
+
+    public void setMotto(String motto) {
+      letters = motto.length();
+    }
+  }
+
+  @Test
+  void productOfAFactoryNeedsARestart() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("pool")
+      Labels label(Shop shop) {
+        return new Labels(shop);
+      }
+    }
+    local(Shop.bean(), Beans.class)
+        .run(
+            context -> {
+              assertThat(context.getBean("label")).isEqualTo("7");
+
+              assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local");
+              assertThat(set(context, "pool.unit", "kg").needRestart()).containsKey("local");
+            });
+  }
+
+  @Test
+  void prototypeNeedsARestartOnlyIfASingletonHoldsIt() {
+    record Beans() {
+      @Bean
+      @Scope("prototype")
+      Integer held(@Value("${shop.held:1}") int value) {
+        return value;
+      }
+
+      @Bean
+      @Scope("prototype")
+      Long free(@Value("${shop.free:1}") long value) {
+        return value;
+      }
+
+      @Bean
+      String holder(Integer held) {
+        return held.toString();
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.held", "2").needRestart()).containsKey("local");
+              assertThat(set(context, "shop.free", "2").applied()).isOne();
+            });
+  }
+
+  @Test
+  void deletionBringsBackAStaticDefaultAndReportsOneThatCannotBeRead() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Texts texts() {
+        return new Texts();
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              settings(context).update(Map.of("shop.name", "new", "shop.motto", "new"));
+
+              settings(context).remove("shop.name");
+              settings(context).remove("shop.motto");
+
+              assertThat(Texts.name).isEqualTo("old");
+              assertThat(
+                      new LocalUse(context.getBean(SettingsService.class), Set.of("shop.motto"))
+                          .of("shop.motto")
+                          .state())
+                  .isEqualTo(SettingUse.State.NEEDS_RESTART);
+              assertThat(set(context, "shop.motto", "again").applied()).isOne();
+            });
+  }
+}
