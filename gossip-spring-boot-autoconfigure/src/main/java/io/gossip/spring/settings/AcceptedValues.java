@@ -83,6 +83,23 @@ final class AcceptedValues {
     return new Choice(accepted, refused);
   }
 
+  /** Returns why keys must not be deleted, if only these values remain. */
+  Map<String, String> refusedDeletions(Map<String, String> values) {
+    Set<String> deleted = new HashSet<>(source.values().keySet());
+    deleted.addAll(lastGood.refusedKeys());
+    deleted.removeIf(key -> values.containsKey(key) || !keys.isAllowed(key));
+    Map<String, String> reasons = new TreeMap<>();
+    for (BoundContext each : deleted.isEmpty() ? List.<BoundContext>of() : contexts) {
+      for (String key : KeyReads.ignoredIn(() -> each.trial.needed(deleted, values))) {
+        reasons.put(
+            key,
+            key
+                + " cannot be deleted, because a bean has no default for it: set another value, or configure one");
+      }
+    }
+    return reasons;
+  }
+
   /** Decides again for a new context, about the values of its file if it has one. */
   void begin(@Nullable Map<String, String> stored) {
     accept(Objects.requireNonNullElse(stored, offered));
@@ -153,7 +170,8 @@ final class AcceptedValues {
 
   private Choice chooseWithLastGood(Map<String, String> values) {
     Map<String, String> candidates = new TreeMap<>(values);
-    Map<String, String> reasons = new TreeMap<>();
+    Map<String, String> reasons = refusedDeletions(values);
+    reasons.keySet().forEach(key -> candidates.compute(key, (same, none) -> lastGoodOf(key)));
     lateRefusals.forEach(
         (key, late) -> {
           reasons.put(key, late.reason());

@@ -52,6 +52,13 @@ record Injection(String text, String need, Consumer<String> reader) {
         .map(used -> SettingKeys.parse(used.group(1)));
   }
 
+  /** Returns whether a placeholder for this property is left unresolved. */
+  boolean lacks(ConfigurationPropertyName property, UnaryOperator<String> resolver) {
+    return new Injection(resolver.apply(text), need, reader)
+        .properties()
+        .anyMatch(property::equals);
+  }
+
   /**
    * Returns what a value has to be; {@code null} if it is good.
    *

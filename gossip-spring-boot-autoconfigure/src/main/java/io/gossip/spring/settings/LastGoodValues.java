@@ -107,7 +107,7 @@ final class LastGoodValues {
 
   private boolean isRefused(Setting write) {
     Setting kept = held.get(recordOf(write.key()));
-    return kept != null && write.value() != null && isAfter(kept, write);
+    return kept != null && (write.value() != null || kept.value() != null) && isAfter(kept, write);
   }
 
   private static boolean isAfter(Setting kept, Setting write) {

@@ -31,9 +31,8 @@ final class RefusalWatch {
 
   /** Watches a write in place of earlier ones of its key. */
   void add(Setting write, @Nullable Setting previous) {
-    if (write.value() == null) {
-      byKey.remove(write.key());
-    } else if (StringUtils.hasText(service.properties.authority())) {
+    if (!LastGoodValues.isRecord(write.key())
+        && StringUtils.hasText(service.properties.authority())) {
       long patience =
           service.properties.waveInterval().multipliedBy(WAVES).plusMinutes(1).toNanos();
       byKey.put(

@@ -256,9 +256,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
 
   private void keepLastGood() {
     for (Setting write : table.entries()) {
-      if (write.value() != null
-          && binding.hasHandled(write)
-          && binding.accepted.refusals().containsKey(write.key())) {
+      if (binding.hasHandled(write) && binding.accepted.refusals().containsKey(write.key())) {
         binding.accepted.lastGood.keep(table, write, binding.source.valueOf(write.key()));
       }
     }

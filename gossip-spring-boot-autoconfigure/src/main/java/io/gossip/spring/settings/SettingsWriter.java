@@ -115,8 +115,10 @@ final class SettingsWriter {
         .refusals()
         .keySet()
         .forEach(key -> before.compute(key, (same, wrong) -> binding.source.valueOf(key)));
-    Map<String, String> refusals =
-        binding.accepted.choose(AcceptedValues.with(before, changes)).refusals();
+    Map<String, String> after = AcceptedValues.with(before, changes);
+    Map<String, String> refusals = binding.accepted.refusedDeletions(after);
+    refusals.keySet().retainAll(changes.keySet());
+    refusals.putAll(binding.accepted.choose(after).refusals());
     Map<String, String> known =
         refusals.isEmpty() ? refusals : binding.accepted.choose(before).refusals();
     refusals.forEach(

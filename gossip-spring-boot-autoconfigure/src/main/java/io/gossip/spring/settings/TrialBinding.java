@@ -89,6 +89,28 @@ public final class TrialBinding {
     return refusals;
   }
 
+  /**
+   * Returns the deleted keys without which an annotation cannot be resolved, if these values
+   * remain.
+   */
+  List<String> needed(Set<String> deleted, Map<String, String> values) {
+    Placeholders placeholders = new Placeholders(context.getEnvironment());
+    MutablePropertySources sources = sourcesWith(values, false);
+    PropertyResolver resolver = new PropertySourcesPropertyResolver(sources);
+    Binder binder = binder(sources);
+    return deleted.stream()
+        .filter(key -> !binder.bind(SettingKeys.parse(key), Bindable.of(Object.class)).isBound())
+        .filter(
+            key ->
+                placeholders.affectedBy(key).stream()
+                    .flatMap(
+                        name -> targets.obtain().injections.getOrDefault(name, List.of()).stream())
+                    .anyMatch(
+                        injection ->
+                            injection.lacks(SettingKeys.parse(key), resolver::resolvePlaceholders)))
+        .toList();
+  }
+
   /** Returns the beans that these keys concern. */
   private Map<PropertiesBean, List<String>> keysByBean(Set<String> keys) {
     Map<PropertiesBean, List<String>> found = new LinkedHashMap<>();

@@ -4,11 +4,13 @@ import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.Settings;
 import io.gossip.spring.Cluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -147,6 +149,40 @@ class RefusedValuesTest {
                           assertThat(second.getBean(HikariDataSource.class).getJdbcUrl())
                               .isEqualTo("jdbc:h2:mem:"));
             });
+  }
+
+  @Test
+  void deletionOfAKeyWithoutDefaultIsRefusedAndFailsNoStart(@TempDir Path folder)
+      throws IOException {
+    record Beans() {
+      @Bean
+      Integer limit(@Value("${shop.limit}") int limit) {
+        return limit;
+      }
+    }
+    Path file =
+        Files.writeString(
+            folder.resolve("file"), "{\"version\": 1, \"settings\": {\"shop.limit\": 5}}");
+    ApplicationContextRunner stored =
+        member("shop", Beans.class).withPropertyValues("gossip.settings.file=" + file);
+    stored.run(
+        context -> {
+          assertThatThrownBy(() -> settings(context).remove("shop.limit"))
+              .hasMessageContaining("no default");
+          Cluster.node(context)
+              .settings()
+              .remove("shop.limit"); // as a writer without the bean does
+          await()
+              .atMost(Cluster.PATIENCE)
+              .until(() -> Files.readString(file).contains("last-good"));
+        });
+
+    stored.run(
+        context -> {
+          assertThat(context.getBean("limit")).isEqualTo(5);
+          assertThat(settings(context).outcome("shop.limit").refused()).containsKey("shop");
+          assertThat(set(context, "shop.limit", "5").applied()).isOne();
+        });
   }
 
   private static ApplicationContextRunner newcomer(
