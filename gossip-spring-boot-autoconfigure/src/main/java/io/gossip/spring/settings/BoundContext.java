@@ -217,7 +217,9 @@ final class BoundContext {
         && ClassUtils.getAllInterfacesForClassAsSet(type).stream()
             .anyMatch(
                 each ->
-                    each.getName().matches("org\\.springframework\\..*(Configurer|Customizer)"));
+                    each.getName()
+                        .matches(
+                            "org\\.springframework\\..*(Configurer|Customizer|ServletContextInitializer)"));
   }
 
   boolean hasChangedSinceStart(String key) {

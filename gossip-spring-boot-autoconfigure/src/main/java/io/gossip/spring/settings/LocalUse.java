@@ -62,7 +62,13 @@ final class LocalUse {
     RefreshedBeans scope = context.refreshed;
     Set<String> inScope = new HashSet<>();
     if (scope != null) {
-      scope.users(keys).values().forEach(inScope::addAll);
+      scope
+          .users(keys)
+          .forEach(
+              (bean, used) -> {
+                inScope.addAll(used);
+                used.forEach(key -> inspectRebuilt(context, scope, bean, key));
+              });
       inScope.forEach(
           key -> add(key, scope.have(key, context.values().get(key)) ? APPLIED : waiting()));
     }
@@ -100,6 +106,17 @@ final class LocalUse {
             });
   }
 
+  /** Finds what keeps the old value although this bean is built again. */
+  private void inspectRebuilt(BoundContext context, RefreshedBeans scope, String bean, String key) {
+    if (context.hasConfiguredWithOlder(bean, key)) {
+      add(key, restart("bean " + bean + " configures Spring only at the start"));
+    }
+    if (scope.hasRead(bean, key)
+        && context.targets().beans.stream().noneMatch(each -> each.name().equals(bean))) {
+      addCopiers(context, key, context.creationCalls.readersOfScoped(bean));
+    }
+  }
+
   private void inspectBeans(
       BoundContext context, String key, ConfigurationPropertyName property, boolean isInScope) {
     for (PropertiesBean bean : context.targets().beans) {
@@ -133,9 +150,7 @@ final class LocalUse {
           context.isOlderThan(bean, key)
               ? restart("bean " + bean + " reads it only at the start")
               : APPLIED);
-      if (context.hasConfiguredWithOlder(bean, key)) {
-        add(key, restart("bean " + bean + " configures Spring only at the start"));
-      }
+
       addCopiers(context, key, context.creationCalls.readersOfScoped(bean));
     }
   }

@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.Advised;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -57,8 +56,15 @@ final class RefreshedBeans {
     this.factory = bound.context.getBeanFactory();
     this.instances = new ScopedInstances(scope, factory, this::hasUntriedValue);
     this.binding = binding;
-    this.watched = new WatchedScope(scope, instances, this::recover);
+    this.watched = new WatchedScope(scope, factory, instances, this::recover);
     factory.registerScope(SCOPE, watched);
+  }
+
+  /** Returns whether a bean has looked up this very key. */
+  boolean hasRead(String bean, String key) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    KeyReads reads = watched.reads.get(bean);
+    return reads != null && reads.include(name, name.getNumberOfElements());
   }
 
   void start(Map<String, String> values) {
@@ -70,11 +76,11 @@ final class RefreshedBeans {
                 SCOPE.equals(factory.getBeanDefinition(name).getScope())
                     && !factory.getBeanDefinition(name).isAbstract())
         .forEach(declared::add);
+    // Before requests come, because a proxy must not get advice while other threads call it.
     for (String name : declared) {
-      if (ScopedProxyUtils.isScopedTarget(name)
-          && factory.getBean(ScopedProxyUtils.getOriginalBeanName(name)) instanceof Advised proxy
-          && !proxy.isFrozen()) {
-        watched.watchCalls(name, proxy);
+      if (ScopedProxyUtils.isScopedTarget(name)) {
+        factory.getBean(ScopedProxyUtils.getOriginalBeanName(name));
+        watched.watchCalls(name);
       }
     }
   }

@@ -26,6 +26,7 @@ final class ScopedInstances {
   private record Creation(Thread thread, String name) {}
 
   final ScheduledJobs jobs;
+  final ServletCalls servlets = new ServletCalls();
   final InstanceHistory history = new InstanceHistory();
   final ReplacedInstances replaced = new ReplacedInstances();
 
@@ -73,6 +74,7 @@ final class ScopedInstances {
       if (isTrial) {
         KnownPools.tryConnection(bean);
       }
+      servlets.init(name, bean);
       if (toStart.contains(name) && bean instanceof Lifecycle service && !service.isRunning()) {
         service.start();
       }
@@ -110,11 +112,11 @@ final class ScopedInstances {
     }
     jobs.remove(name, bean);
     Runnable destruction = destructionOf(name, bean);
-    if (destruction != null || isRunningService(bean)) {
+    if (destruction != null || isRunningService(bean) || servlets.isInContainer(name)) {
       replaced.add(
           name,
           () -> jobsHaveEnded.getAsBoolean() && open.hasEnded(bean),
-          () -> end(bean, destruction));
+          () -> end(name, bean, destruction));
     }
   }
 
@@ -136,11 +138,12 @@ final class ScopedInstances {
     return bean instanceof Lifecycle service && !(bean instanceof Executor) && service.isRunning();
   }
 
-  private static void end(Object bean, @Nullable Runnable destruction) {
+  private void end(String name, Object bean, @Nullable Runnable destruction) {
     try {
       if (isRunningService(bean)) {
         ((Lifecycle) bean).stop();
       }
+      servlets.destroy(name, bean);
     } finally {
       if (destruction != null) {
         destruction.run();

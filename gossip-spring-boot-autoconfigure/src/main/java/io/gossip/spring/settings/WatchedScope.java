@@ -3,12 +3,15 @@ package io.gossip.spring.settings;
 import java.net.BindException;
 import java.nio.channels.OverlappingFileLockException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.ObjectFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.Scope;
 import org.springframework.core.NestedExceptionUtils;
 
@@ -21,7 +24,9 @@ final class WatchedScope implements Scope {
   /** The beans that have been built. */
   final Map<String, KeyReads> reads = new ConcurrentHashMap<>();
 
+  private final Set<String> withWatchedCalls = ConcurrentHashMap.newKeySet();
   private final Scope scope;
+  private final ConfigurableListableBeanFactory beanFactory;
   private final ScopedInstances instances;
   private final BiPredicate<String, RuntimeException> recovery;
 
@@ -31,31 +36,47 @@ final class WatchedScope implements Scope {
    * @param recovery is told when a bean cannot be built, and returns whether to try once more
    */
   WatchedScope(
-      Scope scope, ScopedInstances instances, BiPredicate<String, RuntimeException> recovery) {
+      Scope scope,
+      ConfigurableListableBeanFactory beanFactory,
+      ScopedInstances instances,
+      BiPredicate<String, RuntimeException> recovery) {
     this.scope = scope;
+    this.beanFactory = beanFactory;
     this.instances = instances;
     this.recovery = recovery;
   }
 
   /** Counts the calls of a bean, and notes what it reads in them, because it may keep that. */
-  void watchCalls(String name, Advised proxy) {
-    proxy.addAdvice(
-        0,
-        (MethodInterceptor)
-            call -> {
-              KeyReads outer = readsOf(name).enter();
+  void watchCalls(String name) {
+    String proxyName = ScopedProxyUtils.getOriginalBeanName(name);
+    if (beanFactory.containsSingleton(proxyName)
+        && withWatchedCalls.add(name)
+        && beanFactory.getBean(proxyName) instanceof Advised proxy
+        && !proxy.isFrozen()) {
+      proxy.addAdvice(
+          0,
+          (MethodInterceptor)
+              call -> {
+                KeyReads outer = readsOf(name).enter();
 
-              try {
-                return instances.workOf(name).call(call);
-              } finally {
+                try {
+                  Object result = instances.workOf(name).call(call);
+                  instances.servlets.note(name, call);
+                  return result;
+                } finally {
 
-                KeyReads.leave(outer);
-              }
-            });
+                  KeyReads.leave(outer);
+                }
+              });
+    }
   }
 
   @Override
   public Object get(String name, ObjectFactory<?> factory) {
+    // A proxy asks for its target before it looks at its advice, so its first call is seen too.
+    if (!withWatchedCalls.contains(name) && ScopedProxyUtils.isScopedTarget(name)) {
+      watchCalls(name);
+    }
     Object inUse = instances.history.inTransaction(name);
     if (inUse != null) {
       return inUse;

@@ -6,14 +6,23 @@ import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.setting.SettingUse;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.FilterConfig;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.web.servlet.ServletContextInitializer;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
+import org.springframework.core.env.Environment;
+import org.springframework.mock.web.MockFilterConfig;
 
 /** Beans that keep an old value in ways that are easy to miss. */
 class KeptValuesTest {
@@ -38,6 +47,46 @@ class KeptValuesTest {
     @Override
     public Class<?> getObjectType() {
       return String.class;
+    }
+  }
+
+  static class Stamp implements Filter {
+    private final String text;
+    private String state = "new";
+
+    Stamp(Environment environment) {
+      text = environment.getProperty("shop.stamp", "a");
+    }
+
+    @Override
+    public void init(FilterConfig config) {
+      state = config.getFilterName() + " " + text;
+    }
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain) {}
+
+    @Override
+    public void destroy() {
+      state = "destroyed";
+    }
+
+    public String state() {
+      return state;
+    }
+  }
+
+  record Stamps() {
+    @Bean
+    @RefreshScope
+    Stamp stamp(Environment environment) {
+      return new Stamp(environment);
+    }
+
+    @Bean
+    String container(Stamp filter) {
+      filter.init(new MockFilterConfig("stamp"));
+      return filter.state();
     }
   }
 
@@ -126,5 +175,42 @@ class KeptValuesTest {
                   .isEqualTo(SettingUse.State.NEEDS_RESTART);
               assertThat(set(context, "shop.motto", "again").applied()).isOne();
             });
+  }
+
+  @Test
+  void rebuiltFilterIsInitializedAsTheContainerDidIt() {
+    local(Stamps.class)
+        .run(
+            context -> {
+              Stamp old = context.getBean("scopedTarget.stamp", Stamp.class);
+
+              set(context, "shop.stamp", "b");
+
+              assertThat(context.getBean(Stamp.class).state()).isEqualTo("stamp b");
+              assertThat(old.state()).isEqualTo("destroyed");
+            });
+  }
+
+  @Test
+  void copyFromABeanThatReadsTheEnvironmentNeedsARestart() {
+    local(Stamps.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.stamp", "b").needRestart()).containsKey("local"));
+  }
+
+  @Test
+  void registrationInTheWebServerNeedsARestart() {
+    record Beans() {
+      @Bean
+      @RefreshScope
+      ServletContextInitializer registration(Shop shop) {
+        return server -> server.setSessionTimeout(shop.getLimit());
+      }
+    }
+    local(Shop.bean(), Beans.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local"));
   }
 }
