@@ -1,6 +1,6 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.settings.live.KnownPools;
+import io.gossip.spring.settings.live.ConnectionTrial;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -72,7 +72,7 @@ final class ScopedInstances {
     Runnable destruction = registered.remove(new Creation(Thread.currentThread(), name));
     try {
       if (isTrial) {
-        KnownPools.tryConnection(bean);
+        ConnectionTrial.run(bean);
       }
       servlets.init(name, bean);
       if (toStart.contains(name) && bean instanceof Lifecycle service && !service.isRunning()) {

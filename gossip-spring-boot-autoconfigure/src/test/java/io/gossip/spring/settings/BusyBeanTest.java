@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -327,6 +328,23 @@ class BusyBeanTest {
 
               assertThat(context.getBean(HikariDataSource.class).getJdbcUrl())
                   .isEqualTo("jdbc:h2:mem:");
+            });
+  }
+
+  @Test
+  void poolOfAnotherLibraryMustConnectToo() {
+    record Pools() {
+      @Bean
+      @RefreshScope
+      DataSource pool(@Value("${pool.url:jdbc:h2:mem:}") String url) {
+        return JdbcConnectionPool.create(url, "", "");
+      }
+    }
+    local(Pools.class)
+        .run(
+            context -> {
+              assertThat(set(context, "pool.url", "jdbc:h2:mem:other").applied()).isOne();
+              assertThat(set(context, "pool.url", "jdbc:h3:mem:").refused()).containsKey("local");
             });
   }
 

@@ -3,13 +3,12 @@ package io.gossip.spring.settings.live;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.util.ReflectionUtils;
 
 /** The properties that pools of well-known libraries follow while they run. */
-public final class KnownPools {
+final class KnownPools {
   private static final Map<String, Pattern> FOLLOWED =
       Map.of(
           "org.springframework.scheduling.concurrent.ExecutorConfigurationSupport",
@@ -28,20 +27,6 @@ public final class KnownPools {
           "org.apache.commons.dbcp2.BasicDataSource.dataSource");
 
   private KnownPools() {}
-
-  /**
-   * Starts a connection pool, which otherwise notices a wrong URL only at its first use. Other
-   * beans are left alone.
-   */
-  public static void tryConnection(Object bean) {
-    if (isUnstarted(bean)) {
-      try {
-        ((DataSource) bean).getConnection().close();
-      } catch (Exception e) {
-        throw new IllegalStateException("the pool gets no connection", e);
-      }
-    }
-  }
 
   static boolean isUnstarted(Object bean) {
     return bean instanceof AutoCloseable

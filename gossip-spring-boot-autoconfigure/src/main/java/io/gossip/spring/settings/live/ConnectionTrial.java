@@ -1,0 +1,48 @@
+package io.gossip.spring.settings.live;
+
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.sql.DataSource;
+import org.springframework.util.ClassUtils;
+
+/** Lets a new data source connect, which otherwise notices a wrong URL only at its first use. */
+public final class ConnectionTrial {
+
+  /** Some pools would try for ever. */
+  private static final int PATIENCE_SECONDS = 10;
+
+  private static final boolean HAS_JDBC = ClassUtils.isPresent("javax.sql.DataSource", null);
+
+  private ConnectionTrial() {}
+
+  /** Throws if this bean is a data source and gets no connection. */
+  public static void run(Object bean) {
+    if (!HAS_JDBC || !(bean instanceof DataSource source)) {
+      return;
+    }
+    boolean isKnown = KnownPools.isUnstarted(bean);
+    FutureTask<Boolean> trial =
+        new FutureTask<>(
+            () -> {
+              source.getConnection().close();
+              return true;
+            });
+    Thread thread = new Thread(trial, "gossip-settings-connection");
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      trial.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      // One that routes by tenant throws an unchecked exception outside a request.
+      if (isKnown || !(e.getCause() instanceof RuntimeException)) {
+        throw new IllegalStateException("the data source gets no connection", e);
+      }
+    } finally {
+      trial.cancel(true);
+    }
+  }
+}
