@@ -6,6 +6,7 @@ import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.bus.RefreshWaves;
 import io.gossip.spring.settings.ClusterSettings;
+import io.gossip.spring.settings.DefinitionPlaceholders;
 import io.gossip.spring.settings.GossipSettingsEndpoint;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import io.gossip.spring.settings.SettingsMeters;
@@ -39,6 +40,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 
 /**
  * The bean {@link ClusterSettings}, the settings as properties, their file and their endpoint.
@@ -69,6 +71,11 @@ public final class GossipSettingsAutoConfiguration {
     }
     String cluster = binder.bindOrCreate("gossip", GossipProperties.class).clusterName();
     return new SettingsStart(context, properties, new SettingsFile(path, cluster));
+  }
+
+  @Bean
+  static DefinitionPlaceholders gossipDefinitionPlaceholders(Environment environment) {
+    return new DefinitionPlaceholders(environment);
   }
 
   /** Also without keys: each member passes settings on, and must check them first. */

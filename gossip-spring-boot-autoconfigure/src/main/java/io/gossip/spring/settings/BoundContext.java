@@ -44,11 +44,12 @@ final class BoundContext {
   final TrialBinding trial;
   final PropertiesBeans beans;
   final CreationCalls creationCalls;
-  final SingletonSupplier<Set<ConfigurationPropertyName>> inConditions;
+  private final SingletonSupplier<Set<ConfigurationPropertyName>> inConditions;
   volatile @Nullable RefreshedBeans refreshed;
 
   private final SettingsBinding binding;
   private final boolean hasCloud;
+  private final Set<ConfigurationPropertyName> inDefinitions = ConcurrentHashMap.newKeySet();
   private final Map<String, Map<String, String>> atLateCreation = new ConcurrentHashMap<>();
   private volatile Map<String, String> atStart = Map.of();
   private volatile Map<String, String> atScheduling = Map.of();
@@ -72,6 +73,10 @@ final class BoundContext {
 
   /** Notes the values with which the beans are created. */
   void createdWith(Map<String, String> values) {
+    context
+        .getBeansOfType(DefinitionPlaceholders.class, false, false)
+        .values()
+        .forEach(found -> inDefinitions.addAll(found.names));
     atStart = values;
     atScheduling = values;
     bound = values;
@@ -220,6 +225,11 @@ final class BoundContext {
                     each.getName()
                         .matches(
                             "org\\.springframework\\..*(Configurer|Customizer|ServletContextInitializer)"));
+  }
+
+  /** Returns whether Spring reads a property before even the settings of the file are there. */
+  boolean isReadBeforeSettings(ConfigurationPropertyName property) {
+    return inConditions.obtain().contains(property) || inDefinitions.contains(property);
   }
 
   boolean hasChangedSinceStart(String key) {

@@ -21,10 +21,10 @@ final class LocalUse {
       List.of(State.REFUSED, State.NEEDS_RESTART, State.WAITING, State.APPLIED);
 
   private static final SettingUse APPLIED = SettingUse.of(State.APPLIED);
-  private static final SettingUse IN_CONDITION =
+  private static final SettingUse READ_BEFORE_SETTINGS =
       new SettingUse(
           State.NEEDS_RESTART,
-          "a condition reads it, which settings never change: put the value into the configuration, and restart");
+          "a condition or XML reads it, which settings never change: put the value into the configuration, and restart");
 
   /** These build their objects from the properties once. */
   private static final List<String> COPYING_LIBRARIES =
@@ -90,13 +90,16 @@ final class LocalUse {
                 inspectBeans(context, key, property, inScope.contains(key));
                 String value = context.values().get(key);
                 if (value != null
-                    && context.inConditions.obtain().contains(property)
+                    && context.isReadBeforeSettings(property)
                     && !value.equalsIgnoreCase(configured.valueOf(SettingKeys.parse(key)))) {
-                  add(key, IN_CONDITION);
+                  add(key, READ_BEFORE_SETTINGS);
                 }
                 if (LogLevels.LEVELS.isAncestorOf(property)
                     || (ConfiguredValues.isFlag(property)
-                        && configured.valueOf(property) != null)) {
+                        && configured.valueOf(property) != null
+                        && !binding.readAtStart.include(
+                            SettingKeys.parse(key),
+                            SettingKeys.parse(key).getNumberOfElements()))) {
                   add(key, APPLIED);
                 }
               }

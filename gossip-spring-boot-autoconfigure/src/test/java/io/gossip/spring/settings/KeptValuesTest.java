@@ -1,10 +1,12 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.openfeature.sdk.Client;
 import io.gossip.setting.SettingUse;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -21,6 +23,7 @@ import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.env.Environment;
 import org.springframework.mock.web.MockFilterConfig;
 
@@ -212,5 +215,39 @@ class KeptValuesTest {
         .run(
             context ->
                 assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local"));
+  }
+
+  @Test
+  void placeholderInABeanDefinitionIsNotCountedAsApplied() {
+    local(Shop.bean())
+        .withBean(PropertySourcesPlaceholderConfigurer.class)
+        .withBean(
+            "fromXml",
+            Shop.Server.class,
+            Shop.Server::new,
+            definition -> definition.getPropertyValues().add("port", "${shop.limit:1}"))
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
+                  .contains("XML");
+              assertThat(context.getBean(Shop.Server.class).getPort()).isOne();
+            });
+  }
+
+  @Test
+  void flagThatIsReadOnlyDuringTheStartNeedsARestart() {
+    record Beans() {
+      @Bean
+      Boolean once(Client flags) {
+        return flags.getBooleanValue("once", false);
+      }
+    }
+    local(Beans.class)
+        .withInitializer(configured(Map.of("feature.once", false, "feature.other", false)))
+        .run(
+            context -> {
+              assertThat(set(context, "feature.once", "on").needRestart()).containsKey("local");
+              assertThat(set(context, "feature.other", "on").applied()).isOne();
+            });
   }
 }
