@@ -195,7 +195,7 @@ final class BoundContext {
    */
   boolean isOlderThan(String bean, String key) {
     ConfigurableListableBeanFactory factory = context.getBeanFactory();
-    return factory.containsSingleton(bean) || ScopedProxyUtils.isScopedTarget(bean)
+    return (factory.containsSingleton(bean) || ScopedProxyUtils.isScopedTarget(bean))
         ? isOlderSingleton(bean, key)
         : Stream.of(factory.getDependentBeans(bean))
             .anyMatch(holder -> isOlderSingleton(holder, key));
