@@ -29,6 +29,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
@@ -36,11 +37,13 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.Ordered;
-import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * The bean {@link ClusterSettings}, the settings as properties, their file and their endpoint.
@@ -74,8 +77,9 @@ public final class GossipSettingsAutoConfiguration {
   }
 
   @Bean
-  static DefinitionPlaceholders gossipDefinitionPlaceholders(Environment environment) {
-    return new DefinitionPlaceholders(environment);
+  @Conditional(OnKeys.class)
+  static DefinitionPlaceholders gossipDefinitionPlaceholders() {
+    return new DefinitionPlaceholders();
   }
 
   /** Also without keys: each member passes settings on, and must check them first. */
@@ -174,6 +178,17 @@ public final class GossipSettingsAutoConfiguration {
           .registerTypeIfPresent(loader, "tools.jackson.core.JsonParser")
           .registerTypeIfPresent(
               loader, "org.springframework.cloud.context.environment.EnvironmentChangeEvent");
+    }
+  }
+
+  /** Matches if the application allows any setting. */
+  static final class OnKeys implements Condition {
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return Binder.get(context.getEnvironment())
+          .bind("gossip.settings.keys", Bindable.listOf(String.class))
+          .isBound();
     }
   }
 

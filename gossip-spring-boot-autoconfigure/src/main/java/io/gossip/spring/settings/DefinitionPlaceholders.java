@@ -5,11 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.config.BeanDefinitionVisitor;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.PriorityOrdered;
-import org.springframework.core.env.Environment;
 
 /**
  * The properties that bean definitions refer to, as those from XML do. Spring replaces these
@@ -19,22 +16,12 @@ public final class DefinitionPlaceholders implements BeanFactoryPostProcessor, P
 
   final Set<ConfigurationPropertyName> names = ConcurrentHashMap.newKeySet();
 
-  private final Environment environment;
-
-  /** Creates a search that runs only if this environment allows settings. */
-  public DefinitionPlaceholders(Environment environment) {
-    this.environment = environment;
-  }
-
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory factory) {
-    if (Binder.get(environment)
-        .bind("gossip.settings.keys", Bindable.listOf(String.class))
-        .isBound()) {
-      BeanDefinitionVisitor visitor = new BeanDefinitionVisitor(this::note);
-      for (String name : factory.getBeanDefinitionNames()) {
-        visitor.visitBeanDefinition(factory.getBeanDefinition(name));
-      }
+
+    BeanDefinitionVisitor visitor = new BeanDefinitionVisitor(this::note);
+    for (String name : factory.getBeanDefinitionNames()) {
+      visitor.visitBeanDefinition(factory.getBeanDefinition(name));
     }
   }
 
