@@ -1,7 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.crypto.Authority;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.bus.RefreshWaves;
@@ -73,7 +72,10 @@ public final class GossipSettingsAutoConfiguration {
       return new SettingsStart(context, properties, null);
     }
     String cluster = binder.bindOrCreate("gossip", GossipProperties.class).clusterName();
-    return new SettingsStart(context, properties, new SettingsFile(path, cluster));
+    SettingsFile file = new SettingsFile(path, cluster);
+    SettingsStart start = new SettingsStart(context, properties, file);
+    start.onFailureWithStoredValues(new SettingsAfterFailedStart(context, properties, file));
+    return start;
   }
 
   @Bean
@@ -86,14 +88,7 @@ public final class GossipSettingsAutoConfiguration {
   @Bean
   GossipNodeCustomizer gossipSettingsAuthority(
       GossipSettingsProperties properties, ObjectProvider<SslBundles> bundles) {
-    return builder -> {
-      Authority authority =
-          AuthorityFactory.of(
-              "gossip.settings.authority", properties.authority(), bundles.getIfAvailable());
-      if (authority != null) {
-        builder.settingsAuthority(authority);
-      }
-    };
+    return AuthorityFactory.forSettings(properties, bundles::getIfAvailable);
   }
 
   @Bean

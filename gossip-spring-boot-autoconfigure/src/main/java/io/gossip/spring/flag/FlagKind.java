@@ -5,6 +5,8 @@ import java.util.regex.Pattern;
 /** The kinds of flags, each with the values that it accepts. */
 public enum FlagKind {
   SWITCH("true, false, on, off or a percentage from 0% to 100%"),
+  INTEGER("a whole number of 32 bits"),
+  LONG("a whole number of 64 bits"),
   NUMBER("a number"),
   TEXT("a text");
 
@@ -28,6 +30,8 @@ public enum FlagKind {
   public boolean accepts(String value) {
     return switch (this) {
       case SWITCH -> FlagValues.toBoolean(value) != null || Percentage.parse(value.strip()) != null;
+      case INTEGER -> FlagValues.toInteger(value) != null;
+      case LONG -> FlagValues.toLong(value) != null;
       case NUMBER -> FlagValues.toDouble(value) != null;
       case TEXT -> true;
     };

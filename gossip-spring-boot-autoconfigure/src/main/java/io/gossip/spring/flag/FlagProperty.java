@@ -29,7 +29,7 @@ final class FlagProperty {
   private final Environment environment;
   private final String key;
   private final String asked;
-  private final ConfigurationPropertyName name;
+  final ConfigurationPropertyName name;
   private final boolean isRelaxed;
 
   FlagProperty(Environment environment, String key) {

@@ -33,6 +33,8 @@ import org.springframework.core.env.Environment;
  */
 public final class GossipFlagProvider extends EventProvider {
 
+  final FlagReads reads = new FlagReads();
+
   private final Environment environment;
   private Map<String, String> reported;
 
@@ -50,7 +52,7 @@ public final class GossipFlagProvider extends EventProvider {
   @Override
   public ProviderEvaluation<Boolean> getBooleanEvaluation(
       String key, Boolean fallback, @Nullable EvaluationContext context) {
-    String text = text(key);
+    String text = text(key, FlagKind.SWITCH);
     return text != null && text.strip().endsWith("%")
         ? split(key, text.strip(), fallback, context == null ? null : context.getTargetingKey())
         : typed(key, text, fallback, FlagValues::toBoolean, "true, false or a percentage");
@@ -59,25 +61,31 @@ public final class GossipFlagProvider extends EventProvider {
   @Override
   public ProviderEvaluation<String> getStringEvaluation(
       String key, String fallback, @Nullable EvaluationContext context) {
-    return typed(key, text(key), fallback, text -> text, "a text");
+    return typed(key, text(key, FlagKind.TEXT), fallback, text -> text, "a text");
   }
 
   @Override
   public ProviderEvaluation<Integer> getIntegerEvaluation(
       String key, Integer fallback, @Nullable EvaluationContext context) {
-    return typed(key, text(key), fallback, FlagValues::toInteger, "a whole number of 32 bits");
+    return typed(
+        key,
+        text(key, FlagKind.INTEGER),
+        fallback,
+        FlagValues::toInteger,
+        "a whole number of 32 bits");
   }
 
   @Override
   public ProviderEvaluation<Long> getLongEvaluation(
       String key, Long fallback, @Nullable EvaluationContext context) {
-    return typed(key, text(key), fallback, FlagValues::toLong, "a whole number of 64 bits");
+    return typed(
+        key, text(key, FlagKind.LONG), fallback, FlagValues::toLong, "a whole number of 64 bits");
   }
 
   @Override
   public ProviderEvaluation<Double> getDoubleEvaluation(
       String key, Double fallback, @Nullable EvaluationContext context) {
-    return typed(key, text(key), fallback, FlagValues::toDouble, "a number");
+    return typed(key, text(key, FlagKind.NUMBER), fallback, FlagValues::toDouble, "a number");
   }
 
   @Override
@@ -85,7 +93,7 @@ public final class GossipFlagProvider extends EventProvider {
       String key, Value fallback, @Nullable EvaluationContext context) {
     Object structure = property(key).structure();
     return structure == null
-        ? typed(key, text(key), fallback, any -> null, "a list or nested properties")
+        ? typed(key, text(key, FlagKind.TEXT), fallback, any -> null, "a list or nested properties")
         : constant(FlagValues.toValue(structure));
   }
 
@@ -123,7 +131,7 @@ public final class GossipFlagProvider extends EventProvider {
       }
     }
     Map<String, String> texts = new HashMap<>();
-    winners.forEach((name, text) -> texts.put(key(name), text));
+    winners.forEach((name, text) -> texts.put(key(name), resolved(text)));
     return texts;
   }
 
@@ -131,8 +139,19 @@ public final class GossipFlagProvider extends EventProvider {
     return PropertyNames.asWritten(name, 1);
   }
 
-  private @Nullable String text(String key) {
-    return property(key).text();
+  private @Nullable String text(String key, FlagKind kind) {
+    FlagProperty property = property(key);
+    String text = property.text();
+    reads.note(property.name, kind, text);
+    return text;
+  }
+
+  private String resolved(String text) {
+    try {
+      return environment.resolvePlaceholders(text);
+    } catch (IllegalArgumentException circular) {
+      return text;
+    }
   }
 
   private FlagProperty property(String key) {

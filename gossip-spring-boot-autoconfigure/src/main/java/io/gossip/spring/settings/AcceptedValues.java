@@ -1,6 +1,7 @@
 package io.gossip.spring.settings;
 
 import io.gossip.setting.Setting;
+import io.gossip.spring.flag.FlagKind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,9 +73,11 @@ final class AcceptedValues {
     for (BoundContext each : values.isEmpty() ? List.<BoundContext>of() : contexts) {
       KeyReads.ignoring(
           () -> {
+            ConfiguredValues configured = new ConfiguredValues(each.context.getEnvironment(), keys);
             refused.putAll(
-                new ConfiguredValues(each.context.getEnvironment(), keys)
+                new FlagRules(configured, each.context.getBeanFactory(), lastGood)
                     .refusals(accepted, hasFollowedCluster ? this::lastGoodOf : lastGood::find));
+            refused.putAll(configured.refusals(accepted));
             accepted.keySet().removeAll(refused.keySet());
             refused.putAll(each.trial.refusals(accepted));
             accepted.keySet().removeAll(refused.keySet());
@@ -193,7 +196,16 @@ final class AcceptedValues {
   private @Nullable String lastGoodOf(String key) {
     String own = source.valueOf(key);
     String recorded = lastGood.find(key);
-    return own == null || (!hasFollowedCluster && recorded != null) ? recorded : own;
+    return own == null || (recorded != null && (!hasFollowedCluster || isTakenUnread(key, own)))
+        ? recorded
+        : own;
+  }
+
+  /** Returns whether a flag has a number that its readers at other members have refused. */
+  private boolean isTakenUnread(String key, String value) {
+    return ConfiguredValues.isFlag(SettingKeys.parse(key))
+        && FlagKind.of(value) == FlagKind.NUMBER
+        && lastGood.isRefused(key, value);
   }
 
   private boolean forgetLateRefusals(Set<String> written) {

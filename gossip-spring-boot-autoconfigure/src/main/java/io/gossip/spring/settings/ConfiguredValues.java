@@ -1,13 +1,11 @@
 package io.gossip.spring.settings;
 
 import io.gossip.spring.beans.PropertyNames;
-import io.gossip.spring.flag.FlagKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -76,8 +74,7 @@ final class ConfiguredValues {
   }
 
   /** Returns the reasons by key, if these values were all the settings. */
-  Map<String, String> refusals(
-      Map<String, String> values, Function<String, @Nullable String> lastGood) {
+  Map<String, String> refusals(Map<String, String> values) {
     Set<ConfigurationPropertyName> all =
         values.keySet().stream().map(SettingKeys::parse).collect(Collectors.toSet());
     Map<String, String> refusals = new HashMap<>();
@@ -86,27 +83,12 @@ final class ConfiguredValues {
           ConfigurationPropertyName name = SettingKeys.parse(key);
           Stream.of(
                   Spellings.whyConfused(key, spellings.getOrDefault(name, key)),
-                  whyListIsLost(key, name, all),
-                  isFlag(name) ? whyWrongKind(key, value, lastGood.apply(key)) : null)
+                  whyListIsLost(key, name, all))
               .filter(Objects::nonNull)
               .findFirst()
               .ifPresent(reason -> refusals.put(key, reason));
         });
     return refusals;
-  }
-
-  private @Nullable String whyWrongKind(String key, String value, @Nullable String lastGood) {
-    String configured = valueOf(SettingKeys.parse(key));
-    String model = configured == null ? lastGood : configured;
-    FlagKind kind = model == null ? FlagKind.TEXT : FlagKind.of(model);
-    return kind.accepts(value)
-        ? null
-        : key
-            + " needs "
-            + kind.need()
-            + (configured == null
-                ? ", like its last value. For another kind of value, delete it first"
-                : ", like its configured value");
   }
 
   /** Spring Boot takes a list from one source only, so a part of it hides all the rest. */

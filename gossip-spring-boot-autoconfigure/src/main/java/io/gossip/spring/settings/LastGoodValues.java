@@ -23,7 +23,7 @@ final class LastGoodValues {
   private static final Logger log = LoggerFactory.getLogger(LastGoodValues.class);
 
   private volatile Map<String, Setting> held = Map.of();
-  private volatile Set<String> refusedKeys = Set.of();
+  private volatile Map<String, Setting> refusedWrites = Map.of();
   private final Map<String, Setting> handled = new ConcurrentHashMap<>();
 
   static boolean isRecord(String key) {
@@ -42,8 +42,10 @@ final class LastGoodValues {
             .filter(entry -> isRecord(entry.key()))
             .collect(Collectors.toMap(Setting::key, entry -> entry, (one, other) -> other));
     handled.values().retainAll(entries);
-    refusedKeys =
-        entries.stream().filter(this::isRefused).map(Setting::key).collect(Collectors.toSet());
+    refusedWrites =
+        entries.stream()
+            .filter(this::isRefused)
+            .collect(Collectors.toMap(Setting::key, entry -> entry, (one, other) -> other));
     return !held.equals(before);
   }
 
@@ -70,7 +72,7 @@ final class LastGoodValues {
 
   /** Returns the keys whose last write some member has refused. */
   Set<String> refusedKeys() {
-    return refusedKeys;
+    return refusedWrites.keySet();
   }
 
   @Nullable String find(String key) {
@@ -103,6 +105,12 @@ final class LastGoodValues {
         && !refused.equals(handled.put(refused.key(), refused))) {
       write(table, refused.key(), value);
     }
+  }
+
+  /** Returns whether this is the last value of a key, and some member has refused it. */
+  boolean isRefused(String key, String value) {
+    Setting write = refusedWrites.get(key);
+    return write != null && value.equals(write.value());
   }
 
   private boolean isRefused(Setting write) {

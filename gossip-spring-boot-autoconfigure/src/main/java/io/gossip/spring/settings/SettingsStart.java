@@ -34,6 +34,7 @@ public final class SettingsStart
   private final BoundContext context;
   private volatile boolean isDue;
   private volatile boolean hasBeans;
+  private volatile Runnable onFailure = () -> {};
 
   /**
    * Takes the settings of a file.
@@ -103,6 +104,11 @@ public final class SettingsStart
     return bean;
   }
 
+  /** Sets what runs last if the beans cannot be created, and the file has given them values. */
+  public void onFailureWithStoredValues(Runnable action) {
+    onFailure = action;
+  }
+
   /** Puts the settings above the property sources that a refresh has added. */
   public void keepPlace() {
     if (hasKeys()) {
@@ -130,10 +136,10 @@ public final class SettingsStart
     }
     if (!hasBeans && file != null && !binding.source.values().isEmpty()) {
       log.warn(
-          "The start has failed with the settings {} of {}. If one of them is the cause, override"
-              + " it on the command line, and then set it again",
+          "The start has failed with the settings {} of {}. If one of them is the cause, correct it at a running member or in the file, or override it on the command line",
           binding.source.values().keySet(),
           properties.file());
+      onFailure.run();
     }
   }
 

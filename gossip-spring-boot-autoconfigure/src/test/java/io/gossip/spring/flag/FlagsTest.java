@@ -152,6 +152,23 @@ class FlagsTest {
   }
 
   @Test
+  void handlersAreToldOfAFlagThatChangesThroughAPlaceholder() {
+    List<List<String>> told = new CopyOnWriteArrayList<>();
+    runner
+        .withPropertyValues("feature.sale=${shop.sale:off}")
+        .run(
+            context -> {
+              context
+                  .getBean(Client.class)
+                  .onProviderConfigurationChanged(event -> told.add(event.getFlagsChanged()));
+              changed.put("shop.sale", "on");
+              context.publishEvent(new SettingsChangedEvent(Set.of("shop.sale")));
+              await().until(() -> !told.isEmpty());
+            });
+    assertThat(told).containsExactly(List.of("sale"));
+  }
+
+  @Test
   void contextsDisturbNeitherEachOtherNorTheGlobalInstance() {
     withClient(
         flags -> {

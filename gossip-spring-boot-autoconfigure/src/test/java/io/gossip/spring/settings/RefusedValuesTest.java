@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.openfeature.sdk.Client;
 import io.gossip.Settings;
 import io.gossip.spring.Cluster;
 import java.io.IOException;
@@ -183,6 +184,99 @@ class RefusedValuesTest {
           assertThat(settings(context).outcome("shop.limit").refused()).containsKey("shop");
           assertThat(set(context, "shop.limit", "5").applied()).isOne();
         });
+  }
+
+  @Test
+  void memberThatAStoredValueKeepsFromStartingGetsTheCorrection(@TempDir Path folder) {
+    record Beans() {
+      @Bean
+      ZoneId zone(@Value("${shop.zone:UTC}") String zone) {
+        return ZoneId.of(zone);
+      }
+    }
+    member("first")
+        .run(
+            first -> {
+              ApplicationContextRunner stored =
+                  member("second", Beans.class)
+                      .withPropertyValues(
+                          "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                          "gossip.settings.startup-timeout=30s",
+                          "gossip.settings.file=" + folder.resolve("file"));
+              set(first, "shop.zone", "Europe/Berln");
+              stored.run(second -> assertThat(second).hasNotFailed());
+              set(first, "shop.zone", "Europe/Berlin");
+
+              stored.run(second -> assertThat(second).hasFailed());
+
+              stored.run(
+                  second -> assertThat(second.getBean(ZoneId.class)).hasToString("Europe/Berlin"));
+            });
+  }
+
+  @Test
+  void flagAcceptsOnlyWhatTheApplicationCanRead() {
+    Applications.local()
+        .withInitializer(
+            Applications.configured(
+                Map.of("feature.page-size", 5, "feature.ratio", 1, "feature.color", "red")))
+        .run(
+            context -> {
+              Client flags = context.getBean(Client.class);
+              flags.getIntegerValue("pageSize", 0);
+              flags.getDoubleValue("ratio", 0.0);
+              flags.getBooleanValue("unset", false);
+              flags.getBooleanValue("color", false); // a mistake of the caller
+
+              assertThatThrownBy(() -> set(context, "feature.page-size", "2.5"))
+                  .hasMessageContaining("whole number");
+              assertThatThrownBy(() -> set(context, "feature.page-size", "3000000000"))
+                  .hasMessageContaining("32 bits");
+              assertThatThrownBy(() -> set(context, "feature.unset", "0,5%"))
+                  .hasMessageContaining("percentage");
+              assertThat(set(context, "feature.ratio", "2.5").applied()).isOne();
+              assertThat(set(context, "feature.color", "blue").applied()).isOne();
+            });
+  }
+
+  @Test
+  void newcomerThatHasNotReadAFlagKeepsTheLastGoodWholeNumber() {
+    record NoBeans() {}
+    member("first")
+        .run(
+            first -> {
+              set(first, "feature.size", "5");
+              first.getBean(Client.class).getIntegerValue("size", 0);
+              Cluster.node(first).settings().set("feature.size", "2.5");
+
+              newcomer(first, "feature.size", NoBeans.class)
+                  .run(
+                      second ->
+                          assertThat(second.getBean(Client.class).getIntegerValue("size", 0))
+                              .isEqualTo(5));
+            });
+  }
+
+  @Test
+  void writerThatHasNotReadAFlagGoesBackToTheLastGoodWholeNumber() {
+    member("first")
+        .run(
+            first -> {
+              set(first, "feature.size", "5");
+              first.getBean(Client.class).getIntegerValue("size", 0);
+              member("second")
+                  .withPropertyValues(
+                      "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                      "gossip.settings.startup-timeout=30s")
+                  .run(
+                      second -> {
+                        settings(second).set("feature.size", "2.5");
+
+                        await()
+                            .atMost(Cluster.PATIENCE)
+                            .until(() -> "5".equals(settings(second).values().get("feature.size")));
+                      });
+            });
   }
 
   private static ApplicationContextRunner newcomer(

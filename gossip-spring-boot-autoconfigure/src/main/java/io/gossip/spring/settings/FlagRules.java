@@ -1,0 +1,70 @@
+package io.gossip.spring.settings;
+
+import io.gossip.spring.flag.FlagKind;
+import io.gossip.spring.flag.FlagReads;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** Keeps a flag from getting a value that its readers would replace by their defaults. */
+final class FlagRules {
+
+  private final ConfiguredValues configured;
+  private final ConfigurableListableBeanFactory beans;
+  private final LastGoodValues records;
+
+  FlagRules(
+      ConfiguredValues configured, ConfigurableListableBeanFactory beans, LastGoodValues records) {
+    this.configured = configured;
+    this.beans = beans;
+    this.records = records;
+  }
+
+  /** Returns the reasons by key. */
+  Map<String, String> refusals(
+      Map<String, String> values, Function<String, @Nullable String> lastGood) {
+    Map<String, String> refusals = new HashMap<>();
+    values.forEach(
+        (key, value) -> {
+          String need =
+              ConfiguredValues.isFlag(SettingKeys.parse(key))
+                  ? need(key, value, lastGood.apply(key))
+                  : null;
+          if (need != null) {
+            refusals.put(key, key + " needs " + need);
+          }
+        });
+    return refusals;
+  }
+
+  private @Nullable String need(String key, String value, @Nullable String lastGood) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    String inFile = configured.valueOf(name);
+    String model = inFile == null ? lastGood : inFile;
+    FlagKind kind = model == null ? FlagKind.TEXT : FlagKind.of(model);
+    if (!kind.accepts(value)) {
+      return kind.need()
+          + (inFile == null
+              ? ", like its last value. For another kind of value, delete it first"
+              : ", like its configured value");
+    }
+    Set<FlagKind> read = FlagReads.kindsOf(name, beans);
+    if (read.size() > 1 && kind != FlagKind.TEXT) {
+      read.remove(FlagKind.TEXT); // a number may also be shown as a text
+    }
+    if (!read.isEmpty()) {
+      return read.stream().anyMatch(each -> each.accepts(value))
+          ? null
+          : read.iterator().next().need() + ", because the application reads it as that";
+    }
+    // Before its first read, a member relies on those that have read the flag.
+    boolean wasWhole = kind == FlagKind.NUMBER && model != null && FlagKind.INTEGER.accepts(model);
+    return wasWhole && !FlagKind.INTEGER.accepts(value) && records.isRefused(key, value)
+        ? FlagKind.INTEGER.need() + ", because another member has refused this value"
+        : null;
+  }
+}
