@@ -44,6 +44,7 @@ final class BoundContext {
   final TrialBinding trial;
   final PropertiesBeans beans;
   final CreationCalls creationCalls;
+  final CreationCalls launchCalls;
   private final SingletonSupplier<Set<ConfigurationPropertyName>> inConditions;
   volatile @Nullable RefreshedBeans refreshed;
 
@@ -52,7 +53,7 @@ final class BoundContext {
   private final Set<ConfigurationPropertyName> inDefinitions = ConcurrentHashMap.newKeySet();
   private final Map<String, Map<String, String>> atLateCreation = new ConcurrentHashMap<>();
   private volatile Map<String, String> atStart = Map.of();
-  private volatile Map<String, String> atScheduling = Map.of();
+  private volatile Map<String, String> atLaunch = Map.of();
   private Map<String, String> bound = Map.of();
   private volatile Map<String, String> settled = Map.of();
   private volatile Map<String, String> told = Map.of();
@@ -61,8 +62,9 @@ final class BoundContext {
   BoundContext(ConfigurableApplicationContext context, SettingsBinding binding) {
     this.context = context;
     this.trial = new TrialBinding(context);
-    this.creationCalls = new CreationCalls(context.getBeanFactory());
-    this.beans = new PropertiesBeans(context, trial, creationCalls);
+    this.creationCalls = new CreationCalls(context.getBeanFactory(), StartPhase.CREATION);
+    this.launchCalls = new CreationCalls(context.getBeanFactory(), StartPhase.LAUNCH);
+    this.beans = new PropertiesBeans(context, trial);
     this.binding = binding;
     this.inConditions = SingletonSupplier.of(() -> PropertyConditions.of(context.getBeanFactory()));
     this.hasCloud =
@@ -78,7 +80,7 @@ final class BoundContext {
         .values()
         .forEach(found -> inDefinitions.addAll(found.names));
     atStart = values;
-    atScheduling = values;
+    atLaunch = values;
     bound = values;
     settled = values;
     told = values;
@@ -160,9 +162,7 @@ final class BoundContext {
     RefreshedBeans scope = refreshed;
     if (scope != null && isStarted) {
       Set<String> rebuilt = scope.rebuild(isStarting);
-      if (isStarting) {
-        atScheduling = settled;
-      } else {
+      if (!isStarting) {
         attempt(
             "A listener of the refresh scope",
             () -> context.publishEvent(CloudEvents.refreshed(rebuilt)));
@@ -216,7 +216,7 @@ final class BoundContext {
       return false;
     }
     if (SchedulingConfigurer.class.isAssignableFrom(type)) {
-      return !Objects.equals(atScheduling.get(key), settled.get(key));
+      return hasChangedSinceLaunch(key);
     }
     return hasChangedSinceStart(key)
         && ClassUtils.getAllInterfacesForClassAsSet(type).stream()
@@ -234,6 +234,15 @@ final class BoundContext {
 
   boolean hasChangedSinceStart(String key) {
     return !Objects.equals(atStart.get(key), settled.get(key));
+  }
+
+  /** Notes the values with which runners and schedules begin. */
+  void launch() {
+    atLaunch = settled;
+  }
+
+  boolean hasChangedSinceLaunch(String key) {
+    return !Objects.equals(atLaunch.get(key), settled.get(key));
   }
 
   BindTargets targets() {

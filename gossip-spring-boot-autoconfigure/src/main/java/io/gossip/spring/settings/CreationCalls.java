@@ -27,16 +27,15 @@ import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
-import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the beans that call a getter while they are created, and so probably keep its result. It
- * reads the byte code of constructors, factory beans, {@code @Bean} and init methods, and of what
- * these call in their own class. Thread-safe.
+ * Finds the beans that call a getter in one phase of the start, and so probably keep its result. It
+ * reads the byte code of the methods that Spring calls then, and of what these call in their own
+ * class. Thread-safe.
  */
 final class CreationCalls {
   private static final String CONSTRUCTOR = "<init>";
@@ -52,10 +51,12 @@ final class CreationCalls {
   }
 
   private final ConfigurableListableBeanFactory factory;
+  private final StartPhase phase;
   private final Map<String, Set<Call>> byBean = new ConcurrentHashMap<>();
   private final Map<Call, Set<Call>> inProperties = new ConcurrentHashMap<>();
 
-  CreationCalls(ConfigurableListableBeanFactory factory) {
+  CreationCalls(ConfigurableListableBeanFactory factory, StartPhase phase) {
+    this.phase = phase;
     this.factory = factory;
   }
 
@@ -128,21 +129,19 @@ final class CreationCalls {
 
   private Set<Call> callsOf(String bean) {
     Set<Call> calls = new HashSet<>();
-    if (factory.getMergedBeanDefinition(bean) instanceof RootBeanDefinition root
+    if (phase == StartPhase.CREATION
+        && factory.getMergedBeanDefinition(bean) instanceof RootBeanDefinition root
         && root.getResolvedFactoryMethod() != null) {
       Method method = root.getResolvedFactoryMethod();
       calls.addAll(callsFrom(method.getDeclaringClass(), method.getName()));
     }
     Object instance = factory.getSingleton(bean);
     if (instance != null) {
-      calls.addAll(
-          callsFrom(
-              ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance)), CONSTRUCTOR));
-    }
-    if (instance instanceof FactoryBean) {
-      for (String method : List.of("getObject", "createInstance")) {
-        calls.addAll(callsFrom(ClassUtils.getUserClass(instance), method));
+      Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance));
+      if (phase == StartPhase.CREATION) {
+        calls.addAll(callsFrom(type, CONSTRUCTOR));
       }
+      phase.methodsOf(type).forEach(method -> calls.addAll(callsFrom(type, method)));
     }
     return calls;
   }
@@ -179,7 +178,6 @@ final class CreationCalls {
     Methods(String type) {
       super(SpringAsmInfo.ASM_VERSION);
       this.type = type;
-      callsOf(CONSTRUCTOR).add(new Call(type, "afterPropertiesSet"));
     }
 
     Set<Call> callsOf(String method) {

@@ -45,6 +45,10 @@ public final class KeyReads {
     }
   }
 
+  static boolean hasReader() {
+    return READER.get() != null;
+  }
+
   /** Makes this the reader of the current thread, and returns the argument for {@link #leave}. */
   @Nullable KeyReads enter() {
     KeyReads outer = READER.get();

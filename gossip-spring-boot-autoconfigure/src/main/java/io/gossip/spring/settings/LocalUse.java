@@ -105,6 +105,11 @@ final class LocalUse {
               }
               if (!uses.containsKey(key)) {
                 inspectReads(context, key);
+              } else if (binding.isCopiedAtStart(key) && context.hasChangedSinceStart(key)) {
+                add(
+                    key,
+                    restart(
+                        "a bean has taken it from the environment during the start, and may keep the old value"));
               }
             });
   }
@@ -144,7 +149,21 @@ final class LocalUse {
                       + bean.name()
                       + " has no getter for its default: set a value, or restart"));
         }
-        addCopiers(context, key, context.beans.copiers(bean, property));
+        addCopiers(context, key, context.beans.copiers(bean, property, context.creationCalls));
+        if (context.hasChangedSinceLaunch(key)) {
+          context
+              .beans
+              .copiers(bean, property, context.launchCalls)
+              .forEach(
+                  copier ->
+                      add(
+                          key,
+                          new SettingUse(
+                              State.NEEDS_RESTART,
+                              "bean "
+                                  + copier
+                                  + " has read it at the start, and may keep the old value until the next one")));
+        }
       }
     }
     for (String bean : context.targets().injectedBeans.getOrDefault(property, Set.of())) {

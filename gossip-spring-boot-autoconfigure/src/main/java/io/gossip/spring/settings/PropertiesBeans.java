@@ -32,15 +32,13 @@ final class PropertiesBeans {
 
   private final ConfigurableApplicationContext context;
   private final TrialBinding trial;
-  private final CreationCalls creationCalls;
+
   private final Map<String, LiveBean> beans = new ConcurrentHashMap<>();
   private final Set<Change> putOff = ConcurrentHashMap.newKeySet();
 
-  PropertiesBeans(
-      ConfigurableApplicationContext context, TrialBinding trial, CreationCalls creationCalls) {
+  PropertiesBeans(ConfigurableApplicationContext context, TrialBinding trial) {
     this.context = context;
     this.trial = trial;
-    this.creationCalls = creationCalls;
   }
 
   /** Notes a bean before Spring Boot binds it with the settings that have these keys. */
@@ -155,8 +153,9 @@ final class PropertiesBeans {
         .toList();
   }
 
-  /** Returns the beans that have called the getter of a property while they were created. */
-  List<String> copiers(PropertiesBean bean, ConfigurationPropertyName property) {
+  /** Returns the beans that have called the getter of a property during the start. */
+  List<String> copiers(
+      PropertiesBean bean, ConfigurationPropertyName property, CreationCalls calls) {
     LiveBean live = beans.get(bean.name());
     String injected =
         ScopedProxyUtils.isScopedTarget(bean.name())
@@ -167,7 +166,7 @@ final class PropertiesBeans {
     }
     try {
       Method getter = live == null ? bean.getterOf(property) : live.getterOf(property);
-      return getter == null ? List.of() : creationCalls.callers(injected, getter);
+      return getter == null ? List.of() : calls.callers(injected, getter);
     } catch (RuntimeException e) {
       log.debug("The readers of {} are not known", property, e);
       return List.of();

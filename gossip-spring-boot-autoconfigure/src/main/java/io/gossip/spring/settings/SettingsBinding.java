@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
@@ -35,6 +36,7 @@ final class SettingsBinding {
   /** Is run when the refresh scope needs another wave, although no setting has changed. */
   volatile Runnable onUnplannedChange = () -> {};
 
+  private final KeyReads readByCodeAtStart = new KeyReads();
   private final Lock telling = new ReentrantLock();
   final LogLevels logLevels = new LogLevels();
   private volatile Map<String, Long> boundStamps = Map.of();
@@ -118,7 +120,23 @@ final class SettingsBinding {
   void noteRead(ConfigurationPropertyName name) {
     if (keys.concerns(name)) {
       KeyReads.note(name, hasBeans ? readLater : readAtStart);
+      if (!hasBeans && !KeyReads.hasReader() && !isBindingABean()) {
+        KeyReads.note(name, readByCodeAtStart);
+      }
     }
+  }
+
+  /** Returns whether code has looked up a key while the beans were created, and never since. */
+  boolean isCopiedAtStart(String key) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    return readByCodeAtStart.include(name, name.getNumberOfElements())
+        && !readLater.include(name, name.getNumberOfElements());
+  }
+
+  private static boolean isBindingABean() {
+    String binder = ConfigurationPropertiesBindingPostProcessor.class.getName();
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(binder)));
   }
 
   private boolean addLateRefusals(List<LateRefusal> late) {

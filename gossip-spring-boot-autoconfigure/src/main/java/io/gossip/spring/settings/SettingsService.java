@@ -141,6 +141,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
       }
       apply();
       refreshScope(true);
+      binding.contexts.forEach(BoundContext::launch);
       refresh.start();
       records.start();
       changes.start();

@@ -8,24 +8,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.openfeature.sdk.Client;
 import io.gossip.setting.SettingUse;
+import io.gossip.spring.Cluster;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.FilterConfig;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.env.Environment;
 import org.springframework.mock.web.MockFilterConfig;
+import org.springframework.web.servlet.config.annotation.CorsRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Beans that keep an old value in ways that are easy to miss. */
 class KeptValuesTest {
@@ -249,5 +257,71 @@ class KeptValuesTest {
               assertThat(set(context, "feature.once", "on").needRestart()).containsKey("local");
               assertThat(set(context, "feature.other", "on").applied()).isOne();
             });
+  }
+
+  @Test
+  void copyThatSpringAsksForOnceNeedsARestart() {
+    record Cors(Shop shop) implements WebMvcConfigurer {
+      @Override
+      public void addCorsMappings(CorsRegistry registry) {
+        registry.addMapping("/**").maxAge(shop.getLimit());
+      }
+    }
+    record Runner(Shop shop, AtomicInteger copy) implements CommandLineRunner {
+      @Override
+      public void run(String... arguments) {
+        copy.set(shop.getLimit());
+      }
+    }
+    record WhenReady(Shop shop, AtomicInteger copy) {
+      @EventListener(ApplicationReadyEvent.class)
+      void ready() {
+        copy.set(shop.getLimit());
+      }
+    }
+    for (Class<?> copier : List.of(Cors.class, Runner.class, WhenReady.class)) {
+      local(Shop.bean(), AtomicInteger.class, copier)
+          .run(
+              context ->
+                  assertThat(set(context, "shop.limit", "8").needRestart())
+                      .as(copier.getSimpleName())
+                      .containsKey("local"));
+    }
+  }
+
+  @Test
+  void runnerHasTheValueThatItsMemberFetched() {
+    record Runner(Shop shop, AtomicInteger copy) implements CommandLineRunner {
+      @Override
+      public void run(String... arguments) {
+        copy.set(shop.getLimit());
+      }
+    }
+    Applications.member("first")
+        .run(
+            first -> {
+              set(first, "shop.limit", "8");
+              Applications.member("second", Shop.bean(), AtomicInteger.class, Runner.class)
+                  .withPropertyValues(
+                      "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                      "gossip.settings.startup-timeout=30s")
+                  .run(
+                      second ->
+                          assertThat(settings(second).outcome("shop.limit").applied()).isOne());
+            });
+  }
+
+  @Test
+  void copyFromTheEnvironmentNeedsARestartAlthoughAnotherBeanFollows() {
+    record Beans() {
+      @Bean
+      String label(Environment environment) {
+        return environment.getProperty("shop.limit", "");
+      }
+    }
+    local(Shop.bean(), Beans.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local"));
   }
 }
