@@ -2,6 +2,7 @@ package io.gossip.spring.settings;
 
 import io.gossip.setting.Setting;
 import io.gossip.spring.flag.FlagKind;
+import io.gossip.spring.settings.reads.KeyReads;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,6 +2,8 @@ package io.gossip.spring.settings;
 
 import io.gossip.membership.OneLine;
 import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.reads.CreationCalls;
+import io.gossip.spring.settings.reads.StartPhase;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

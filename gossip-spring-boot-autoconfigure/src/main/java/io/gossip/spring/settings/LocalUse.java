@@ -4,6 +4,7 @@ import io.gossip.setting.Setting;
 import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingUse.State;
 import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.reads.KeyReads;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

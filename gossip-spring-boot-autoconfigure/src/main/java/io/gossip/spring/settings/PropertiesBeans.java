@@ -2,6 +2,7 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.settings.BindTargets.PropertiesBean;
 import io.gossip.spring.settings.live.LiveBean;
+import io.gossip.spring.settings.reads.CreationCalls;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,6 +2,10 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.reads.KeyReads;
+import io.gossip.spring.settings.scope.BeanDependencies;
+import io.gossip.spring.settings.scope.ScopedInstances;
+import io.gossip.spring.settings.scope.WatchedScope;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -63,7 +67,7 @@ final class RefreshedBeans {
   /** Returns whether a bean has looked up this very key. */
   boolean hasRead(String bean, String key) {
     ConfigurationPropertyName name = SettingKeys.parse(key);
-    KeyReads reads = watched.reads.get(bean);
+    KeyReads reads = watched.reads().get(bean);
     return reads != null && reads.include(name, name.getNumberOfElements());
   }
 
@@ -110,13 +114,13 @@ final class RefreshedBeans {
   /** Destroys the replaced instances that still wait. */
   void close() {
     jobWatch.stop();
-    instances.replaced.close();
+    instances.close();
   }
 
   /** Returns the keys that each bean uses, of these. */
   Map<String, Set<String>> users(Set<String> keys) {
     Map<String, Set<String>> users = new TreeMap<>();
-    declared.addAll(watched.reads.keySet());
+    declared.addAll(watched.reads().keySet());
     if (declared.isEmpty()) {
       return users;
     }
@@ -158,7 +162,7 @@ final class RefreshedBeans {
     Map<String, String> values = bound.values();
     Map<String, Set<String>> stale = users(BoundContext.differences(builtWith, values));
     if (isStarting) {
-      stale.keySet().retainAll(watched.reads.keySet());
+      stale.keySet().retainAll(watched.reads().keySet());
     }
     postponed.forEach(
         (bean, held) ->
@@ -173,7 +177,7 @@ final class RefreshedBeans {
       Map<String, String> tried = values;
       values = bound.values();
       Set<String> others = users(BoundContext.differences(tried, values)).keySet();
-      others.retainAll(watched.reads.keySet());
+      others.retainAll(watched.reads().keySet());
       replace(others, tried);
     }
     builtWith = values;
@@ -185,7 +189,7 @@ final class RefreshedBeans {
     BeanDependencies dependencies = new BeanDependencies(factory);
     // A new instance would start its job beside the one that runs.
     Set<String> busy =
-        beans.stream().filter(instances.jobs::finishRunning).collect(Collectors.toSet());
+        beans.stream().filter(instances.jobs()::finishRunning).collect(Collectors.toSet());
     List<String> order =
         beans.stream()
             .filter(name -> Collections.disjoint(busy, dependencies.of(name, beans)))
@@ -211,7 +215,7 @@ final class RefreshedBeans {
   }
 
   private void awaitJobs(String bean) {
-    if (instances.jobs.isFinishing(bean)) {
+    if (instances.jobs().isFinishing(bean)) {
       jobWatch.after(() -> awaitJobs(bean), JOB_PAUSE);
     } else {
       awaited.remove(bean);
@@ -234,12 +238,14 @@ final class RefreshedBeans {
         shortestRead.put(bean.name(), bean.prefix().getNumberOfElements() + 1);
       }
     }
-    watched.reads.forEach(
-        (bean, reads) -> {
-          if (reads.include(SettingKeys.parse(key), shortestRead.getOrDefault(bean, 0))) {
-            users.add(bean);
-          }
-        });
+    watched
+        .reads()
+        .forEach(
+            (bean, reads) -> {
+              if (reads.include(SettingKeys.parse(key), shortestRead.getOrDefault(bean, 0))) {
+                users.add(bean);
+              }
+            });
     return users;
   }
 

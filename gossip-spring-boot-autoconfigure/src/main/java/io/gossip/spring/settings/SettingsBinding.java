@@ -2,6 +2,7 @@ package io.gossip.spring.settings;
 
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
+import io.gossip.spring.settings.reads.KeyReads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -275,6 +275,7 @@ class KeptValuesTest {
     }
     record WhenReady(Shop shop, AtomicInteger copy) {
       @EventListener(ApplicationReadyEvent.class)
+      @SuppressWarnings("UnusedMethod") // Spring calls it
       void ready() {
         copy.set(shop.getLimit());
       }

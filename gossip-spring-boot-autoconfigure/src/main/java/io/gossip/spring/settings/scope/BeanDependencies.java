@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.scope;
 
 import java.lang.reflect.Executable;
 import java.lang.reflect.Type;
@@ -19,7 +19,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Which beans a bean may have taken values from. */
-record BeanDependencies(ConfigurableListableBeanFactory factory) {
+public record BeanDependencies(ConfigurableListableBeanFactory factory) {
 
   /**
    * Returns the bean, those that it was given or can look up, and theirs. The way ends at beans of
@@ -27,7 +27,7 @@ record BeanDependencies(ConfigurableListableBeanFactory factory) {
    *
    * @param findable the beans that count for one that can look up any
    */
-  Set<String> of(String bean, Collection<String> findable) {
+  public Set<String> of(String bean, Collection<String> findable) {
     Set<String> found = new HashSet<>(Set.of(bean));
     Deque<String> open = new ArrayDeque<>(found);
     while (!open.isEmpty()) {

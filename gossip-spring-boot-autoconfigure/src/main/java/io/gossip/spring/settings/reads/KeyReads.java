@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.reads;
 
 import java.util.Objects;
 import java.util.Set;
@@ -16,7 +16,7 @@ public final class KeyReads {
 
   private final Set<ConfigurationPropertyName> names = ConcurrentHashMap.newKeySet();
 
-  KeyReads() {}
+  public KeyReads() {}
 
   /** Runs work of the starter that goes through all keys, which is no use of them. */
   public static void ignoring(Runnable work) {
@@ -38,25 +38,25 @@ public final class KeyReads {
   }
 
   /** Notes a look-up for the reader of this thread, or else for the given one. */
-  static void note(ConfigurationPropertyName name, KeyReads otherwise) {
+  public static void note(ConfigurationPropertyName name, KeyReads otherwise) {
     KeyReads reader = Objects.requireNonNullElse(READER.get(), otherwise);
     if (reader != IGNORED && !reader.names.contains(name)) {
       reader.names.add(reader.names.size() < MOST_NAMES ? name : ConfigurationPropertyName.EMPTY);
     }
   }
 
-  static boolean hasReader() {
+  public static boolean hasReader() {
     return READER.get() != null;
   }
 
   /** Makes this the reader of the current thread, and returns the argument for {@link #leave}. */
-  @Nullable KeyReads enter() {
+  public @Nullable KeyReads enter() {
     KeyReads outer = READER.get();
     READER.set(this);
     return outer;
   }
 
-  static void leave(@Nullable KeyReads outer) {
+  public static void leave(@Nullable KeyReads outer) {
     if (outer == null) {
       READER.remove();
     } else {
@@ -69,7 +69,7 @@ public final class KeyReads {
    *
    * @param leastElements the length of the shortest name that counts
    */
-  boolean include(ConfigurationPropertyName property, int leastElements) {
+  public boolean include(ConfigurationPropertyName property, int leastElements) {
     return IntStream.rangeClosed(leastElements, property.getNumberOfElements())
         .anyMatch(size -> names.contains(property.chop(size)));
   }

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.scope;
 
 import io.gossip.spring.settings.live.ConnectionTrial;
 import java.util.Collections;
@@ -21,11 +21,11 @@ import org.springframework.context.Lifecycle;
  * calls until the longest running one has ended. Here new calls get a new instance at once.
  * Thread-safe.
  */
-final class ScopedInstances {
+public final class ScopedInstances {
 
   private record Creation(Thread thread, String name) {}
 
-  final ScheduledJobs jobs;
+  private final ScheduledJobs jobs;
   final ServletCalls servlets = new ServletCalls();
   final InstanceHistory history = new InstanceHistory();
   final ReplacedInstances replaced = new ReplacedInstances();
@@ -40,7 +40,7 @@ final class ScopedInstances {
   private final Map<Object, Runnable> destructions =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
-  ScopedInstances(
+  public ScopedInstances(
       GenericScope scope,
       ConfigurableListableBeanFactory factory,
       Predicate<String> hasUntriedValue) {
@@ -48,6 +48,16 @@ final class ScopedInstances {
     this.scope = scope;
     this.jobs = new ScheduledJobs(factory);
     this.factory = factory;
+  }
+
+  /** Returns the scheduled jobs of the instances. */
+  public ScheduledJobs jobs() {
+    return jobs;
+  }
+
+  /** Destroys the replaced instances that still wait. */
+  public void close() {
+    replaced.close();
   }
 
   OpenWork workOf(String name) {
@@ -99,7 +109,7 @@ final class ScopedInstances {
    * Takes an instance out of the scope and ends its schedules. It is destroyed when its work has
    * ended.
    */
-  void retire(String name) {
+  public void retire(String name) {
     BooleanSupplier jobsHaveEnded = jobs.cancel(name);
     forgetError(name);
     if (isRunningService(history.newest(name))) {

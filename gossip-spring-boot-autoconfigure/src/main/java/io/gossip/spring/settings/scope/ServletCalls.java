@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.scope;
 
 import java.lang.reflect.Method;
 import java.util.Map;

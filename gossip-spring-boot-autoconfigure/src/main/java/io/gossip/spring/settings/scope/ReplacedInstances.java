@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.scope;
 
 import io.gossip.membership.OneLine;
 import io.gossip.spring.batch.Background;

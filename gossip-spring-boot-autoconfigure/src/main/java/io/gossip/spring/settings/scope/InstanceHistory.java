@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.scope;
 
 import java.lang.ref.WeakReference;
 import java.util.List;

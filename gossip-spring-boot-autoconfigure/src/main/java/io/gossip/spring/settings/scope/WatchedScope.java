@@ -1,7 +1,9 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.scope;
 
+import io.gossip.spring.settings.reads.KeyReads;
 import java.net.BindException;
 import java.nio.channels.OverlappingFileLockException;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,11 +20,10 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * The refresh scope, with a note of the properties that each of its beans has read. Thread-safe.
  */
-final class WatchedScope implements Scope {
+public final class WatchedScope implements Scope {
   private static final int MOST_ATTEMPTS = 3;
 
-  /** The beans that have been built. */
-  final Map<String, KeyReads> reads = new ConcurrentHashMap<>();
+  private final Map<String, KeyReads> reads = new ConcurrentHashMap<>();
 
   private final Set<String> withWatchedCalls = ConcurrentHashMap.newKeySet();
   private final Scope scope;
@@ -35,7 +36,7 @@ final class WatchedScope implements Scope {
    *
    * @param recovery is told when a bean cannot be built, and returns whether to try once more
    */
-  WatchedScope(
+  public WatchedScope(
       Scope scope,
       ConfigurableListableBeanFactory beanFactory,
       ScopedInstances instances,
@@ -46,8 +47,13 @@ final class WatchedScope implements Scope {
     this.recovery = recovery;
   }
 
+  /** Returns the beans that have been built, with what they have read. */
+  public Map<String, KeyReads> reads() {
+    return Collections.unmodifiableMap(reads);
+  }
+
   /** Counts the calls of a bean, and notes what it reads in them, because it may keep that. */
-  void watchCalls(String name) {
+  public void watchCalls(String name) {
     String proxyName = ScopedProxyUtils.getOriginalBeanName(name);
     if (beanFactory.containsSingleton(proxyName)
         && withWatchedCalls.add(name)

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.reads;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +37,7 @@ import org.springframework.util.ReflectionUtils;
  * reads the byte code of the methods that Spring calls then, and of what these call in their own
  * class. Thread-safe.
  */
-final class CreationCalls {
+public final class CreationCalls {
   private static final String CONSTRUCTOR = "<init>";
   private static final Set<String> NO_READERS = Set.of(CONSTRUCTOR, "toString");
   private static final Pattern VERB = Pattern.compile("^(get|is)(?=\\p{Lu})");
@@ -55,7 +55,7 @@ final class CreationCalls {
   private final Map<String, Set<Call>> byBean = new ConcurrentHashMap<>();
   private final Map<Call, Set<Call>> inProperties = new ConcurrentHashMap<>();
 
-  CreationCalls(ConfigurableListableBeanFactory factory, StartPhase phase) {
+  public CreationCalls(ConfigurableListableBeanFactory factory, StartPhase phase) {
     this.phase = phase;
     this.factory = factory;
   }
@@ -64,12 +64,12 @@ final class CreationCalls {
    * Returns the callers among the singletons that depend on a bean, or whose configuration class
    * does.
    */
-  List<String> callers(String bean, Method getter) {
+  public List<String> callers(String bean, Method getter) {
     return callers(bean, call -> isOf(call, getter));
   }
 
   /** Returns those that read a field of a scoped bean, or call one of its getters. */
-  List<String> readersOfScoped(String target) {
+  public List<String> readersOfScoped(String target) {
     Class<?> type = factory.getType(target, false);
     if (type == null || !ScopedProxyUtils.isScopedTarget(target)) {
       return List.of();
@@ -103,7 +103,7 @@ final class CreationCalls {
   }
 
   /** Returns the name of the property of a getter or a field, in lower case. */
-  static String propertyOf(String member) {
+  public static String propertyOf(String member) {
     return VERB.matcher(member).replaceFirst("").toLowerCase(Locale.ROOT);
   }
 

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.scope;
 
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** The {@code @Scheduled} methods of the beans in the refresh scope. Thread-safe. */
-final class ScheduledJobs {
+public final class ScheduledJobs {
 
   private final ConfigurableListableBeanFactory factory;
   private final Map<String, List<ScheduledTask>> byBean = new ConcurrentHashMap<>();
@@ -33,14 +33,14 @@ final class ScheduledJobs {
   }
 
   /** Returns whether a job of this bean runs. Such a job is not started again. */
-  boolean finishRunning(String name) {
+  public boolean finishRunning(String name) {
     List<ScheduledTask> running = of(name).filter(ScheduledJobs::isRunning).toList();
     running.forEach(task -> task.cancel(false));
     return !running.isEmpty();
   }
 
   /** Returns whether a job that is not started again still runs. */
-  boolean isFinishing(String name) {
+  public boolean isFinishing(String name) {
     return of(name).anyMatch(task -> isRunning(task) && task.nextExecution() == null);
   }
 

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.settings.reads;
 
 import java.lang.reflect.Method;
 import java.util.HashSet;
@@ -16,7 +16,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** The two parts of a start, with the methods of a bean that Spring calls once in each. */
-enum StartPhase {
+public enum StartPhase {
   /** Beans are created and asked for their configuration, with the values of the file. */
   CREATION(
       "InitializingBean|SmartInitializingSingleton|FactoryBean|ServletContextInitializer|(?!Scheduling)\\w*Configurer|WebServerFactoryCustomizer"),
