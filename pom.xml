@@ -1,6 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project child.project.url.inherit.append.path="false"
-         xmlns="http://maven.apache.org/POM/4.0.0"
+<project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -12,12 +11,9 @@
 
   <name>gossip</name>
   <description>SWIM cluster membership and service discovery for the JVM and Spring Boot.</description>
-  <!-- The domain of the group id, whose owner alone can publish under it at Maven Central. -->
-  <url>https://gossip.io</url>
   <inceptionYear>2026</inceptionYear>
   <organization>
     <name>gossip</name>
-    <url>https://gossip.io</url>
   </organization>
   <licenses>
     <license>
@@ -29,13 +25,8 @@
   <developers>
     <developer>
       <organization>gossip</organization>
-      <organizationUrl>https://gossip.io</organizationUrl>
     </developer>
   </developers>
-  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
-    <connection>scm:git:https://gossip.io/gossip.git</connection>
-    <url>https://gossip.io/gossip.git</url>
-  </scm>
 
   <modules>
     <module>gossip-core</module>

@@ -32,7 +32,7 @@ groups:
           summary: '{{ $labels.member }} at {{ $labels.instance }} is isolated from the cluster'
           description: >-
             It hears no other member. Its log (ISOLATED) says whether their processes have ended. If they run, restore the network of its host.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipisolated
+          runbook_url: docs/observability/ALERTS.md#gossipisolated
       - alert: GossipNotJoined
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="not-joined"}) == 1
         for: 1m
@@ -42,7 +42,7 @@ groups:
           summary: '{{ $labels.member }} at {{ $labels.instance }} cannot join the cluster'
           description: >-
             None of its seeds has accepted it since its start. Its log (NOT_JOINED) gives the reason for each seed.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnotjoined
+          runbook_url: docs/observability/ALERTS.md#gossipnotjoined
       - alert: GossipNameConflict
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="id-conflict"}) == 1
         for: 30s
@@ -53,7 +53,7 @@ groups:
           description: >-
             The silent one is not called. Its log (ID_CONFLICT) has the address of the other. Stop one of the two, and give it a gossip.node-id of its
             own.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnameconflict
+          runbook_url: docs/observability/ALERTS.md#gossipnameconflict
       - alert: GossipAddressUnreachable
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="address-unreachable"}) == 1
         for: 1m
@@ -63,7 +63,7 @@ groups:
           summary: '{{ $labels.member }} at {{ $labels.instance }} cannot be reached at the address that it announces'
           description: >-
             The other members have declared it dead. Its log (ADDRESS_UNREACHABLE) has the address, which they must reach over UDP and TCP.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipaddressunreachable
+          runbook_url: docs/observability/ALERTS.md#gossipaddressunreachable
       - alert: GossipNoSeedReachable
         expr: >-
           sum by (gossip_cluster, application) (
@@ -79,7 +79,7 @@ groups:
           summary: 'No seed of {{ $labels.application }} answers'
           description: >-
             The cluster still works, but new instances cannot join through these seeds. Set gossip.seeds to members that run.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnoseedreachable
+          runbook_url: docs/observability/ALERTS.md#gossipnoseedreachable
       - alert: GossipMembersSuspectForLong
         expr: >-
           max by (gossip_cluster) (min_over_time(gossip_members{state="suspect"}[1m])) > 0
@@ -96,7 +96,7 @@ groups:
           description: >-
             A suspicion normally ends within a minute. /actuator/gossip?state=suspect (management.endpoints.web.exposure.include=gossip) lists the
             members and their accusers.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipmemberssuspectforlong
+          runbook_url: docs/observability/ALERTS.md#gossipmemberssuspectforlong
       - alert: GossipMembersLost
         expr: >-
           max by (gossip_cluster) (
@@ -114,7 +114,7 @@ groups:
           description: >-
             More than a quarter of the members failed within 15 minutes, and were not replaced. The log of each remaining member names them, with the
             evidence.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipmemberslost
+          runbook_url: docs/observability/ALERTS.md#gossipmemberslost
       - alert: GossipServiceWithoutInstances
         # A service whose instances have left on purpose causes no alert. ALERTS keeps the alert when the failure is no longer recent.
         expr: >-
@@ -138,7 +138,7 @@ groups:
           description: >-
             Its instances have failed, are DOWN or are out of service. /actuator/gossip (management.endpoints.web.exposure.include=gossip) of any
             member gives the reason for each under notCalled.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipservicewithoutinstances
+          runbook_url: docs/observability/ALERTS.md#gossipservicewithoutinstances
 
   - name: gossip-network
     rules:
@@ -157,7 +157,7 @@ groups:
           description: >-
             {{ $value }} members report that many others went silent at the same time. Their logs (NETWORK_CUT) name these. Restore the network to
             their hosts, and they return by themselves.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnetworkcut
+          runbook_url: docs/observability/ALERTS.md#gossipnetworkcut
       - alert: GossipZoneUnreachable
         expr: >-
           max by (gossip_cluster)
@@ -172,7 +172,7 @@ groups:
             | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
             The log of that instance names the zone. Restore the network between the zones, and the members return by themselves.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipzoneunreachable
+          runbook_url: docs/observability/ALERTS.md#gossipzoneunreachable
       - alert: GossipUdpBlocked
         expr: sum by (gossip_cluster) (gossip_problems{kind="udp-blocked"}) > 0
         for: 1m
@@ -186,7 +186,7 @@ groups:
           description: >-
             These members are alive, but datagrams to or from them do not arrive. The log (UDP_BLOCKED) has the addresses. Allow UDP between them in
             both directions.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipudpblocked
+          runbook_url: docs/observability/ALERTS.md#gossipudpblocked
       - alert: GossipTcpBlocked
         expr: sum by (gossip_cluster) (gossip_problems{kind="tcp-blocked"}) > 0
         for: 1m
@@ -201,7 +201,7 @@ groups:
             | query | sortByLabel "member" }} {{ .Labels.member }}{{ end }}
           description: >-
             UDP works, but a killed process is noticed later. The log (TCP_BLOCKED) has the addresses. Allow TCP between them.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiptcpblocked
+          runbook_url: docs/observability/ALERTS.md#gossiptcpblocked
       - alert: GossipLargeDatagramsLost
         expr: sum by (gossip_cluster) (gossip_problems{kind="large-datagrams-lost"}) > 0
         for: 1m
@@ -215,7 +215,7 @@ groups:
           description: >-
             {{ $value }} members reach others with small datagrams only. Their logs (LARGE_DATAGRAMS_LOST) name these. Set the MTU of their network
             interfaces to that of the path.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplargedatagramslost
+          runbook_url: docs/observability/ALERTS.md#gossiplargedatagramslost
       - alert: GossipServiceMesh
         expr: sum by (gossip_cluster) (gossip_problems{kind="service-mesh"}) > 0
         for: 1m
@@ -228,7 +228,7 @@ groups:
             | query | sortByLabel "member" }} {{ .Labels.member }}{{ end }}
           description: >-
             A killed process is noticed after seconds instead of at once. Exclude the gossip port from the mesh, as the log (SERVICE_MESH) says.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipservicemesh
+          runbook_url: docs/observability/ALERTS.md#gossipservicemesh
       - alert: GossipKeptApart
         expr: sum by (gossip_cluster) (gossip_problems{kind="kept-apart"}) > 0
         for: 5m
@@ -238,7 +238,7 @@ groups:
           summary: '{{ $value }} members stay apart from a process that has their cluster name'
           description: >-
             They met it at a reused address, which their logs (KEPT_APART) name. Give each environment a gossip.cluster-name of its own.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipkeptapart
+          runbook_url: docs/observability/ALERTS.md#gossipkeptapart
 
   - name: gossip-detection
     rules:
@@ -250,7 +250,7 @@ groups:
           summary: '{{ $labels.member }} at {{ $labels.instance }} was declared dead although it runs'
           description: >-
             It was not called meanwhile, and has returned by itself. Its log (DECLARED_DEAD) says whether it stood still or its answers were lost.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipfalsedeaths
+          runbook_url: docs/observability/ALERTS.md#gossipfalsedeaths
       - alert: GossipProcessPauses
         expr: >-
           max by (gossip_cluster, application, instance, member) (gossip_problems{kind="paused"}) == 1
@@ -262,7 +262,7 @@ groups:
           summary: 'The process of {{ $labels.member }} at {{ $labels.instance }} stood still'
           description: >-
             The pause was at least gossip.swim.pause-warning (2 s). Its log (PAUSED) says how long. It runs again, and needs no restart.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipprocesspauses
+          runbook_url: docs/observability/ALERTS.md#gossipprocesspauses
       - alert: GossipNodeFailed
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="node-failed"}) == 1
         for: 15s
@@ -272,7 +272,7 @@ groups:
           summary: 'An error has stopped the gossip node {{ $labels.member }} at {{ $labels.instance }}'
           description: >-
             It starts again by itself. Its log (NODE_FAILED) names the error. After an OutOfMemoryError, find what has used up the memory.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnodefailed
+          runbook_url: docs/observability/ALERTS.md#gossipnodefailed
       - alert: GossipNoSockets
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="no-sockets"}) == 1
         for: 15s
@@ -282,7 +282,7 @@ groups:
           summary: 'The process of {{ $labels.member }} at {{ $labels.instance }} cannot create sockets'
           description: >-
             Its log (NO_SOCKETS) has the error. If it has no free file descriptor, find what keeps files open, or raise its limit.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnosockets
+          runbook_url: docs/observability/ALERTS.md#gossipnosockets
       - alert: GossipFlapping
         # The problem is absent while the member is dead.
         expr: max by (gossip_cluster, member) (max_over_time(gossip_problems{kind="flapping"}[1m])) == 1
@@ -292,7 +292,7 @@ groups:
           summary: '{{ $labels.member }} fails and returns again and again'
           description: >-
             Callers avoid it, and their logs list its failures. Keep it running; it is then called again by itself within 20 minutes.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipflapping
+          runbook_url: docs/observability/ALERTS.md#gossipflapping
       - alert: GossipFalseSuspicions
         expr: >-
           60 * max by (gossip_cluster) (cluster_application_kind:gossip_false_positives:rate10m{kind="suspicion"}) > 1
@@ -307,7 +307,7 @@ groups:
             | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
             {{ $value | humanize }} suspicions a minute are refuted. Callers avoid a member while it is suspected.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipfalsesuspicions
+          runbook_url: docs/observability/ALERTS.md#gossipfalsesuspicions
       - alert: GossipLocalHealthDegraded
         expr: >-
           max by (gossip_cluster, application, instance) (gossip_local_health) >= 4
@@ -320,7 +320,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} misses answers that others get'
           description: >-
             Its local health score is {{ $value }}; 0 is healthy, 7 is the worst. It detects failures later than others.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplocalhealthdegraded
+          runbook_url: docs/observability/ALERTS.md#gossiplocalhealthdegraded
 
   - name: gossip-convergence
     rules:
@@ -336,7 +336,7 @@ groups:
           description: >-
             On average, only {{ $value | humanizePercentage }} of the recently heard members have the same view. This is normal only if members change
             all the time.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipviewsdiverge
+          runbook_url: docs/observability/ALERTS.md#gossipviewsdiverge
       - alert: GossipConvergenceSlow
         # The meter keeps its value while nothing changes.
         expr: >-
@@ -353,7 +353,7 @@ groups:
             | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
             They take {{ $value | humanizeDuration }} to reach 99 of 100 members. One or two seconds are normal.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipconvergenceslow
+          runbook_url: docs/observability/ALERTS.md#gossipconvergenceslow
       - alert: GossipUpdateNotEverywhere
         expr: >-
           min by (gossip_cluster, application, instance) (gossip_convergence_holding) < 0.9
@@ -365,7 +365,7 @@ groups:
           summary: 'Some members lack the last change of {{ $labels.instance }} of {{ $labels.application }}'
           description: >-
             Only {{ $value | humanizePercentage }} of the sampled members have it. The others still use its old status, weight or port.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipupdatenoteverywhere
+          runbook_url: docs/observability/ALERTS.md#gossipupdatenoteverywhere
       - alert: GossipBandwidthTooSmall
         expr: >-
           (sum by (gossip_cluster, application, instance) (rate(gossip_rounds_capped_total[5m])) > 1)
@@ -377,7 +377,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} has more news than it may send'
           description: >-
             For ten minutes it has skipped gossip rounds because of gossip.swim.bandwidth, or dropped rumors. Repair brings these changes later.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipbandwidthtoosmall
+          runbook_url: docs/observability/ALERTS.md#gossipbandwidthtoosmall
 
   - name: gossip-security
     rules:
@@ -390,7 +390,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} has a problem with its settings file'
           description: >-
             An edit is not used, or settings may be lost when all members stop. The log and the endpoint gossipsettings have the reason.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipsettingsfile
+          runbook_url: docs/observability/ALERTS.md#gossipsettingsfile
       - alert: GossipSettingRefused
         expr: gossip_settings_keys{state="refused"} > 0
         for: 5m
@@ -400,7 +400,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} refuses the value of a setting'
           description: >-
             It uses its configured value instead. The endpoint gossipsettings has the key and the reason: set a valid value, or delete the key.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipsettingrefused
+          runbook_url: docs/observability/ALERTS.md#gossipsettingrefused
       - alert: GossipRevocationStale
         expr: gossip_revocation_stale > 0
         for: 1m
@@ -410,7 +410,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} has a stale revocation list'
           description: >-
             It may call members that are revoked, or refuse traffic itself. Check the issuer, the member that signs the list, and the clocks.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiprevocationstale
+          runbook_url: docs/observability/ALERTS.md#gossiprevocationstale
       - alert: GossipRevocationFails
         expr: increase(gossip_revocation_failures_total[2m]) > 0
         for: 5m
@@ -420,7 +420,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} cannot use its revocation {{ $labels.part }}'
           description: >-
             The source or the file has failed for five minutes; the log has the error. New revocations may be missed, or lost at a restart.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiprevocationfails
+          runbook_url: docs/observability/ALERTS.md#gossiprevocationfails
       - alert: GossipKeysRefused
         expr: >-
           sum by (gossip_cluster, reason) (increase(gossip_refused_total{reason=~"unknown-key|no-keys|plain|handshake|tls"}[2m])) > 0
@@ -436,7 +436,7 @@ groups:
           description: >-
             {{ $value | humanize }} refusals within two minutes, reason {{ $labels.reason }}. The log of that instance has the source. Give both ends
             the same keys, or certificates that both trust.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipkeysrefused
+          runbook_url: docs/observability/ALERTS.md#gossipkeysrefused
       - alert: GossipForged
         expr: >-
           sum by (gossip_cluster, application, instance, reason)
@@ -447,7 +447,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} refuses packets that are not genuine'
           description: >-
             {{ $value | humanize }} refusals within ten minutes, reason {{ $labels.reason }}. Its log has the source.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipforged
+          runbook_url: docs/observability/ALERTS.md#gossipforged
       - alert: GossipFlooded
         expr: >-
           sum by (gossip_cluster, application, instance)
@@ -459,7 +459,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} refuses {{ $value | humanize }} packets a second'
           description: >-
             A process that is not a member sends to the gossip port, or a source sends more than a member would. The log has the source.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipflooded
+          runbook_url: docs/observability/ALERTS.md#gossipflooded
 
   - name: gossip-application
     rules:
@@ -476,7 +476,7 @@ groups:
             | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
             The log of that caller has the error. Make the web server of {{ $labels.member }} answer; it is then called again by itself.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipcallsfail
+          runbook_url: docs/observability/ALERTS.md#gossipcallsfail
       - alert: GossipNotReady
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="not-ready"}) == 1
         for: 1m
@@ -486,7 +486,7 @@ groups:
           summary: '{{ $labels.member }} at {{ $labels.instance }} does not become ready'
           description: >-
             It is still STARTING and gets no calls. Its log (NOT_READY) says what the start waits for.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipnotready
+          runbook_url: docs/observability/ALERTS.md#gossipnotready
       - alert: GossipInstancesDown
         expr: >-
           max by (gossip_cluster, service) (gossip_service_instances{status="down"}) > 0
@@ -499,7 +499,7 @@ groups:
           description: >-
             They get no calls. /actuator/gossip (management.endpoints.web.exposure.include=gossip) of any member names them under notCalled, and says
             who has set the status.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipinstancesdown
+          runbook_url: docs/observability/ALERTS.md#gossipinstancesdown
       - alert: GossipListenerBlocked
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="listener-blocked"}) == 1
         for: 30s
@@ -509,7 +509,7 @@ groups:
           summary: 'A listener of {{ $labels.member }} at {{ $labels.instance }} does not return'
           description: >-
             Further events wait for it. The log (LISTENER_BLOCKED) names its method. Let it return, and do slow work on another thread.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplistenerblocked
+          runbook_url: docs/observability/ALERTS.md#gossiplistenerblocked
       - alert: GossipEventsDropped
         expr: >-
           sum by (gossip_cluster, application, instance) (increase(gossip_events_dropped_total[10m])) > 0
@@ -520,7 +520,7 @@ groups:
           summary: 'A listener of {{ $labels.instance }} of {{ $labels.application }} is too slow for its events'
           description: >-
             {{ $value | humanize }} events were dropped within ten minutes and replaced by a GossipResyncEvent.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipeventsdropped
+          runbook_url: docs/observability/ALERTS.md#gossipeventsdropped
       - alert: GossipListenersFail
         expr: >-
           sum by (gossip_cluster, application, instance) (increase(gossip_listeners_failed_total[15m]))
@@ -533,7 +533,7 @@ groups:
           description: >-
             {{ $value | humanize }} exceptions within 15 minutes. The log has the stack trace. Other listeners of the same event may not have been
             called.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiplistenersfail
+          runbook_url: docs/observability/ALERTS.md#gossiplistenersfail
       - alert: GossipMessagesMissed
         expr: sum by (gossip_cluster, application, instance) (increase(gossip_cluster_messages_total{event=~"missed|unreadable"}[10m])) > 0
         labels:
@@ -542,7 +542,7 @@ groups:
           summary: '{{ $labels.instance }} of {{ $labels.application }} has missed messages'
           description: >-
             Its log says why. Data that it keeps up to date by messages is stale, unless it loads the data again on a MessagesMissedEvent.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipmessagesmissed
+          runbook_url: docs/observability/ALERTS.md#gossipmessagesmissed
       - alert: GossipEngineFault
         expr: increase(gossip_engine_faults_total[15m]) > 0
         labels:
@@ -551,4 +551,4 @@ groups:
           summary: 'The gossip node of {{ $labels.instance }} of {{ $labels.application }} has a bug'
           description: >-
             Its state machine threw an exception. The node goes on. Please report the stack trace in the log.
-          runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossipenginefault
+          runbook_url: docs/observability/ALERTS.md#gossipenginefault

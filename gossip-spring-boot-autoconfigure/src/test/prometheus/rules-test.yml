@@ -383,4 +383,4 @@ tests:
             exp_annotations:
               summary: TCP is blocked from a b to c
               description: UDP works, but a killed process is noticed later. The log (TCP_BLOCKED) has the addresses. Allow TCP between them.
-              runbook_url: https://gossip.io/docs/observability/ALERTS.md#gossiptcpblocked
+              runbook_url: docs/observability/ALERTS.md#gossiptcpblocked

@@ -56,7 +56,7 @@ class AlertRulesTest {
     for (JsonNode alert : alerts()) {
       String anchor = alert.path("alert").asString().toLowerCase(Locale.ROOT);
       assertThat(alert.at("/annotations/runbook_url").asString())
-          .isEqualTo("https://gossip.io/docs/observability/ALERTS.md#" + anchor);
+          .isEqualTo("docs/observability/ALERTS.md#" + anchor);
     }
   }
 
