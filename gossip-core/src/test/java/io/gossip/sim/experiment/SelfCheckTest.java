@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that the simulated world agrees with SWIM's formulas (goal G4). */
+/** Tests that the simulated world agrees with SWIM's formulas. */
 @Tag("slow")
 @Tag("once") // runs on the first of two JDKs only
 class SelfCheckTest {
