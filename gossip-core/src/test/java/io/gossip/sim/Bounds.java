@@ -14,11 +14,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits of what a process may send and hold. B1: no datagram or frame is larger than the budget, and
- * the datagrams of any ten seconds have no more bytes than guaranteed (50,000 a second; scenarios do not check this rate). B2: what a process keeps is
- * in proportion to the number of members. B5: a sender that is not a member gets no answer longer
- * than its question, and a packet of another cluster gets no answer at all. M6: the table entries,
- * numbers and published messages that a process sends in one second are within its bandwidth.
+ * The limits of what a process may send and hold. B1: no datagram or frame is larger than the
+ * budget, and the datagrams of any ten seconds have no more bytes than guaranteed (50,000 a second;
+ * scenarios do not check this rate). B2: what a process keeps is in proportion to the number of
+ * members. B5: a sender that is not a member gets no answer longer than its question, and a packet
+ * of another cluster gets no answer at all. M6: the table entries, numbers and published messages
+ * that a process sends in one second are within its bandwidth.
  */
 final class Bounds {
   private static final int WINDOW_SECONDS = 10;

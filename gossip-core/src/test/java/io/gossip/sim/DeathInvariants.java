@@ -25,10 +25,11 @@ import java.util.function.ToLongFunction;
 /**
  * Checks from outside how a process declares members dead. S4: it declares no member dead before
  * the shortest suspicion ends, without a final probe, faster than the rate limit allows, while it
- * is isolated, or right after a pause, which it must notice. Evidence of a crash needs no waiting and no final probe. If it alone found that a host refuses
- * connections, this does not suffice for a death among more than three members; and it reports a refusal only after a ping had
- * time to be answered. S9: it does not answer a ping that is meant for another process. S10: it
- * accepts no answer that it did not ask for.
+ * is isolated, or right after a pause, which it must notice. Evidence of a crash needs no waiting
+ * and no final probe. If it alone found that a host refuses connections, this does not suffice for
+ * a death among more than three members; and it reports a refusal only after a ping had time to be
+ * answered. S9: it does not answer a ping that is meant for another process. S10: it accepts no
+ * answer that it did not ask for.
  */
 final class DeathInvariants {
   private static final int MAX_QUESTIONS = 4_096;

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>S1: no record is replaced by one of lower precedence, except that a packet from a member
  * itself ends its suspicion. S2: no node knows something about a member that the member never said
- * ({@link MemberHistory}), and a member is named as an accuser only if its probe failed. S3: a member that was DEAD or LEFT is ALIVE again only with a higher
- * incarnation or generation, also after it was forgotten, as long as its tombstone is kept. S5: a member that has left is never
+ * ({@link MemberHistory}), and a member is named as an accuser only if its probe failed. S3: a
+ * member that was DEAD or LEFT is ALIVE again only with a higher incarnation or generation, also
+ * after it was forgotten, as long as its tombstone is kept. S5: a member that has left is never
  * declared dead. S6: a running process sees itself as ALIVE, and refutes an accusation in the turn
  * in which it receives it ({@link ReceivedDatagram}). S7: no member of another cluster is in the
  * view. S8: the events, applied in order, give the view. S9: a process whose id another process
