@@ -48,6 +48,16 @@ record Application(String mainClass, Path classes, ClassPath classPath, List<Str
     }
   }
 
+  /** Compiles the text of one source file. */
+  static Application compileText(String mainClass, String source, ClassPath classPath)
+      throws IOException {
+    Path sources = Build.newFolder("sources");
+    Path file = sources.resolve(mainClass.replace('.', '/') + ".java");
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, source);
+    return compile(mainClass, sources, classPath);
+  }
+
   Application withJvmOptions(String... more) {
     List<String> options = Stream.concat(jvmOptions.stream(), Stream.of(more)).toList();
     return new Application(mainClass, classes, classPath, options);

@@ -44,11 +44,11 @@ class EurekaTest {
   private static ApplicationProcess eureka;
   private static Path keys;
 
-  /** Has taken step 1. */
+  /** Has taken step 1, with the first example of the page and the seed of this test. */
   private static ApplicationProcess desk;
 
   @BeforeAll
-  static void start(@TempDir Path folder) {
+  static void start(@TempDir Path folder) throws IOException {
     eureka =
         movers.start(
             Application.compile(
@@ -66,7 +66,14 @@ class EurekaTest {
     Application configServer =
         Application.compile("configserver.ConfigServer", Movers.pom(CLIENT, Movers.CONFIG_SERVER));
     eureka.awaitStarted();
-    desk = movers.start(trusting, "desk", movers.seed);
+    Path example = folder.resolve("example.yml");
+    Files.writeString(example, ManualPage.read("docs/EUREKA.md").firstExample("yaml"));
+    desk =
+        movers.start(
+            trusting,
+            "desk",
+            movers.seed,
+            "--spring.config.additional-location=" + example.toUri());
     movers.startConfigServer(configServer, "config-in-eureka", "--gossip.enabled=false");
     movers.startConfigServer(configServer, "config-in-cluster", WITHOUT_EUREKA);
     desk.awaitStarted();

@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
 /** A page of the manual, from which tests take the examples as they are written. */
 record ManualPage(String path, String text) {
 
+  /** A field of JSON with a text or a number as its value. */
+  private static final Pattern FIELD = Pattern.compile("\"\\w+\": (\"[^\"]*\"|\\d+)");
+
   /** Reads the page with this path in the repository. */
   static ManualPage read(String path) {
     try {
@@ -40,5 +43,14 @@ record ManualPage(String path, String text) {
 
   String firstExample(String language) {
     return examples(language).get(0);
+  }
+
+  /** Returns the fields of the first example in JSON, as an application writes them. */
+  List<String> jsonFields() {
+    return FIELD
+        .matcher(firstExample("json"))
+        .results()
+        .map(field -> field.group().replace("\": ", "\":"))
+        .toList();
   }
 }

@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -29,9 +25,6 @@ class ReadmeTest {
         <artifactId>spring-boot-starter-webclient</artifactId>
       </dependency>
       """;
-
-  /** A field of JSON with a text or a number as its value. */
-  private static final Pattern FIELD = Pattern.compile("\"\\w+\": (\"[^\"]*\"|\\d+)");
 
   @Test
   void applicationForGettingStartedCallsItsTwinByName() throws IOException {
@@ -59,7 +52,7 @@ class ReadmeTest {
       shop.awaitThat(() -> assertThat(shop.get("/apples")).isEqualTo("[\"42\",\"42\",\"42\"]"));
       assertThat(shop.get("/stocks")).isEqualTo("[\"" + stock.url("") + "\"]");
       shop.awaitThat(() -> assertThat(shop.output().lines()).contains("stock-0 joined"));
-      shop.awaitThat(() -> assertThat(shop.get("/actuator/health")).contains(healthFields()));
+      shop.awaitThat(() -> assertThat(shop.get("/actuator/health")).contains(README.jsonFields()));
       assertThat(shop.warnings()).isEmpty();
 
       stock.close();
@@ -91,7 +84,8 @@ class ReadmeTest {
     Files.writeString(gateway.classes().resolve("application.yml"), page.firstExample("yaml"));
     try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
         ApplicationProcess shop =
-            compile("calls.Shop", source, pom.classPath()).start("shop", stock.asSeed());
+            Application.compileText("calls.Shop", source, pom.classPath())
+                .start("shop", stock.asSeed());
         ApplicationProcess edge = gateway.start("edge", stock.asSeed())) {
       shop.awaitThat(() -> assertThat(shop.get("/all")).isEqualTo("42 42 42 42 42"));
       edge.awaitThat(() -> assertThat(edge.get("/apples")).isEqualTo("42"));
@@ -99,7 +93,8 @@ class ReadmeTest {
   }
 
   private static Application gettingStarted() throws IOException {
-    return compile("shop.Application", GETTING_STARTED.firstExample("java"), ClassPath.of(POM));
+    return Application.compileText(
+        "shop.Application", GETTING_STARTED.firstExample("java"), ClassPath.of(POM));
   }
 
   private static Application readme() throws IOException {
@@ -108,28 +103,9 @@ class ReadmeTest {
             .formatted(String.join("\n", README.examples("java")));
     int end = POM.lastIndexOf("</dependencies>");
     String pom = POM.substring(0, end) + WEB_CLIENT + POM.substring(end);
-    Application application = compile("readme.Shop", source, ClassPath.of(pom));
+    Application application = Application.compileText("readme.Shop", source, ClassPath.of(pom));
     Files.writeString(
         application.classes().resolve("application.yml"), README.firstExample("yaml"));
     return application;
-  }
-
-  private static Application compile(String mainClass, String source, ClassPath classPath)
-      throws IOException {
-    Path sources = Build.newFolder("sources");
-    Path file = sources.resolve(mainClass.replace('.', '/') + ".java");
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, source);
-    return Application.compile(mainClass, sources, classPath);
-  }
-
-  /** Returns the fields of the README's health answer, as an application writes them. */
-  private static List<String> healthFields() {
-    return FIELD
-        .matcher(README.firstExample("json"))
-        .results()
-        .map(MatchResult::group)
-        .map(field -> field.replace("\": ", "\":"))
-        .toList();
   }
 }

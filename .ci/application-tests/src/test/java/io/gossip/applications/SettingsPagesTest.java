@@ -1,14 +1,13 @@
 package io.gossip.applications;
 
+import static io.gossip.applications.Commands.curl;
+import static io.gossip.applications.Commands.shell;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,12 +39,7 @@ class SettingsPagesTest {
 
   @BeforeAll
   static void needTools() {
-    for (String tool : List.of("sh", "curl", "openssl")) {
-      assumeTrue(
-          Stream.of(System.getenv("PATH").split(File.pathSeparator))
-              .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool))),
-          tool + " is not installed");
-    }
+    Commands.assumeInstalled("sh", "curl", "openssl");
   }
 
   /** The tests start every application on loopback, which would hide that an example does not. */
@@ -114,23 +108,5 @@ class SettingsPagesTest {
         application.classes().resolve("application.properties"),
         signer.replace("=file:", "=file:" + keys + "/") + properties);
     return application;
-  }
-
-  /** Runs commands against this application, and returns each answer with its status behind it. */
-  private static String curl(ApplicationProcess shop, String options, String commands) {
-    assertThat(commands).contains("localhost:8080");
-    return shell(
-        "curl() { command curl -sS --noproxy '*' -w '<%{http_code}>' "
-            + options
-            + " \"$@\"; }\n"
-            + commands.replace("localhost:8080", shop.url("")));
-  }
-
-  private static String shell(String script) {
-    try (ApplicationProcess shell =
-        ApplicationProcess.start("sh", Ports.free(), List.of("sh", "-ec", script))) {
-      assertThat(shell.awaitExit()).as(shell::output).isZero();
-      return shell.output();
-    }
   }
 }
