@@ -181,6 +181,34 @@ class EveryClientTest {
     }
   }
 
+  @Test
+  void norIsOneThatAnInstanceHasAnsweredBeforeItStopped() {
+    for (Service service : services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "far")) {
+      service.calls(1);
+      service.first().mode = Mode.STOP;
+
+      String result = service.call().join();
+
+      assertThat(service.servers.get(1).received).as("%s: %s", service.name, result).isEmpty();
+    }
+  }
+
+  @Test
+  void anInstanceThatFailsTheHandshakesOfWebSocketsLosesThem() {
+    Service service =
+        services(Set.of(Client.GATEWAY), Source.OTHER_REGISTRY, "near", "near").get(0);
+    service.first().mode = Mode.ERROR;
+    URI uri = URI.create(gateway.url("/gateway/" + service.name).replace("http", "ws"));
+
+    gateway.awaitThat(
+        () -> {
+          HTTP.newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
+          assertThat(gateway.output())
+              .contains(
+                  "(" + service.name + ") is not called because a call to it failed: status 500");
+        });
+  }
+
   @ParameterizedTest
   @EnumSource
   void anInstanceThatAnswersOnlyErrorsLosesItsCalls(Source source) {

@@ -27,6 +27,8 @@ final class StockServer implements AutoCloseable {
     SLOW,
     ERROR,
     NOT_FOUND,
+    /** Closes its port, and answers 503. */
+    STOP,
     /** Closes the connection without an answer. */
     BREAK,
     /** Closes the connection after the first chunk of the body. */
@@ -130,6 +132,9 @@ final class StockServer implements AutoCloseable {
       String body = readBody(in);
       Mode now = mode;
       received.add(body);
+      if (now == Mode.STOP) {
+        closePort();
+      }
       if (now == Mode.SLOW) {
         new CompletableFuture<>().completeOnTimeout(true, 1, TimeUnit.SECONDS).join();
       }
@@ -159,6 +164,7 @@ final class StockServer implements AutoCloseable {
 
   private static String status(Mode mode) {
     return switch (mode) {
+      case STOP -> "503 Unavailable";
       case ERROR -> "500 Error";
       case NOT_FOUND -> "404 Not Found";
       case REDIRECT -> "303 See Other\r\nLocation: http://" + Ports.HOST + ":" + Ports.next() + "/";

@@ -21,6 +21,16 @@ public final class Call {
     /** The caller stopped waiting. */
     CANCELLED;
 
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    /** Returns the meaning of an HTTP status. */
+    public static End ofStatus(int status) {
+      if (status / 100 == 5 || status == TOO_MANY_REQUESTS) {
+        return FAILED;
+      }
+      return status / 100 == 4 ? REJECTED : ANSWERED;
+    }
+
     boolean hasAnswer() {
       return this == ANSWERED || this == REJECTED || this == FAILED;
     }

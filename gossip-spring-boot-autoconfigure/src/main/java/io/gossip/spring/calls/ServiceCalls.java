@@ -208,6 +208,14 @@ public final class ServiceCalls {
     return call.instance.hasAnsweredLaterCall(call);
   }
 
+  /**
+   * Returns whether a call has lasted this long. The first ones do not count, because they load
+   * classes.
+   */
+  public boolean hasLasted(Call call, Duration time) {
+    return call.answersBefore > 0 && now() - call.since >= time.toNanos();
+  }
+
   /** Returns whether errors count against an instance. */
   public boolean countsErrors() {
     return rules.errors();

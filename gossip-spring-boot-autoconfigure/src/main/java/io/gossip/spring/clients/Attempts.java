@@ -20,6 +20,7 @@ public abstract class Attempts {
   private final List<Identity> refused = new ArrayList<>(0);
   private @Nullable Attempt last;
   private int count;
+  private volatile boolean isWebSocket;
 
   Attempts() {}
 
@@ -34,12 +35,25 @@ public abstract class Attempts {
   public final synchronized void began(Attempt attempt) {
     last = attempt;
     count++;
+    isWebSocket = false;
     stopWatching();
     watch(attempt);
   }
 
   /** Notes that the last attempt has its answer, or has failed. */
   public abstract void stopWatching();
+
+  /**
+   * Returns whether the last attempt ends with a handshake that the load balancer does not wait
+   * for.
+   */
+  public final boolean isWebSocket() {
+    return isWebSocket;
+  }
+
+  final void becomeWebSocket() {
+    isWebSocket = true;
+  }
 
   abstract void watch(Attempt attempt);
 

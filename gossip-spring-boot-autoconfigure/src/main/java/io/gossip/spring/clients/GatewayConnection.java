@@ -31,7 +31,9 @@ public final class GatewayConnection {
                 Mono.deferContextual(
                     context -> {
                       of(context).ask();
-                      return connecting;
+                      return context.hasKey(WebSocketHandshake.class)
+                          ? context.get(WebSocketHandshake.class).watch(connecting)
+                          : connecting;
                     }))
         .doOnRequest((request, connection) -> of(request.currentContextView()).use())
         .doOnResponseError(

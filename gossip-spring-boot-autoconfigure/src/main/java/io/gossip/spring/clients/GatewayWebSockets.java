@@ -13,9 +13,9 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Tries the port of the instance that was chosen for a WebSocket. The reactive Spring Cloud Gateway
- * accepts the browser's handshake before it connects, so a refusal would come too late for a
- * repeat.
+ * Tries the port of the instance that was chosen for a WebSocket, and has its handshake watched.
+ * The reactive Spring Cloud Gateway accepts the browser's handshake before it connects, so a
+ * refusal would come too late for a repeat.
  */
 public final class GatewayWebSockets implements GlobalFilter, Ordered {
 
@@ -37,8 +37,17 @@ public final class GatewayWebSockets implements GlobalFilter, Ordered {
     }
     Attempt attempt = attempts.last();
     URI url = exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR);
-    if (attempt == null || !attempt.rules().repeatsUnsent() || !attempt.goesTo(url)) {
+    if (attempt == null || !attempt.goesTo(url)) {
       return chain.filter(exchange);
+    }
+    Mono<Void> sending =
+        Mono.defer(() -> chain.filter(exchange))
+            .contextWrite(
+                context ->
+                    context.put(
+                        WebSocketHandshake.class, new WebSocketHandshake(attempts, attempt)));
+    if (!attempt.rules().repeatsUnsent()) {
+      return sending;
     }
     return Mono.fromCallable(() -> PortProbe.isRefused(attempt.call().callee()))
         .subscribeOn(Schedulers.boundedElastic())
@@ -50,7 +59,7 @@ public final class GatewayWebSockets implements GlobalFilter, Ordered {
               // The last attempt goes on in any case: a proxy may reach the instance.
               return isRefused && attempts.repeats()
                   ? Mono.error(new ReactiveAttempts.GrantedRepeat(REFUSED))
-                  : chain.filter(exchange);
+                  : sending;
             });
   }
 }

@@ -96,7 +96,7 @@ final class ReactiveAttempts extends Attempts {
   private synchronized void close() {
     isOver = true;
     Attempt attempt = last();
-    if (attempt != null) {
+    if (attempt != null && !isWebSocket()) {
       attempt.abandon();
     }
   }

@@ -17,8 +17,6 @@ final class AnswerStatus {
   /** The status of an answer that the client could not read. */
   private static final int UNREADABLE = 0;
 
-  private static final int TOO_MANY_REQUESTS = 429;
-
   private static final boolean WEB = isPresent("org.springframework.http.HttpStatusCode");
   private static final boolean WEB_MVC =
       isPresent("org.springframework.web.servlet.function.ServerResponse");
@@ -30,13 +28,7 @@ final class AnswerStatus {
   }
 
   static Call.End end(int status) {
-    if (status == UNREADABLE) {
-      return Call.End.BROKEN;
-    }
-    if (status / 100 == 5 || status == TOO_MANY_REQUESTS) {
-      return Call.End.FAILED;
-    }
-    return status / 100 == 4 ? Call.End.REJECTED : Call.End.ANSWERED;
+    return status == UNREADABLE ? Call.End.BROKEN : Call.End.ofStatus(status);
   }
 
   static String describe(int status) {

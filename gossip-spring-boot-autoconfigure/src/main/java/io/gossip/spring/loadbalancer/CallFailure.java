@@ -88,14 +88,28 @@ enum CallFailure {
    */
   static boolean mayBeSecondTry(@Nullable Throwable thrown, @Nullable HttpMethod method) {
     Throwable refusal = causes(thrown).filter(CallFailure::isUnreachable).findFirst().orElse(null);
-    if (!(refusal instanceof ConnectException)
-        || HttpMethod.POST.equals(method)
-        || HttpMethod.PATCH.equals(method)) {
+    if (!(refusal instanceof ConnectException) || !isIdempotent(method)) {
       return false;
     }
-    return refusal.getClass().getSimpleName().equals("HttpHostConnectException")
+    return isApachesRefusal(refusal)
         || Stream.of(refusal.getStackTrace())
             .anyMatch(frame -> frame.getClassName().startsWith("jdk.internal.net.http."));
+  }
+
+  /**
+   * Returns whether a refusal may follow a status 503 or 429, after which Apache's client pauses
+   * and sends even a POST again.
+   */
+  static boolean mayFollowAnAnswer(@Nullable Throwable thrown, @Nullable HttpMethod method) {
+    return !isIdempotent(method) && causes(thrown).anyMatch(CallFailure::isApachesRefusal);
+  }
+
+  private static boolean isIdempotent(@Nullable HttpMethod method) {
+    return !HttpMethod.POST.equals(method) && !HttpMethod.PATCH.equals(method);
+  }
+
+  private static boolean isApachesRefusal(Throwable cause) {
+    return cause.getClass().getSimpleName().equals("HttpHostConnectException");
   }
 
   /** Returns what went wrong. It leaves out outer messages, which contain the URL. */

@@ -8,6 +8,7 @@ import io.gossip.spring.clients.Attempt;
 import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.clients.Attempts;
 import io.gossip.spring.clients.RoutedCall;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,8 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
   /** Attribute in which Spring Cloud Gateway keeps the instance's answer, once it has begun. */
   static final String ANSWER =
       "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayClientResponse";
+
+  private static final Duration APACHES_PAUSE = Duration.ofSeconds(1);
 
   private final String service;
   private final ServiceCalls calls;
@@ -82,7 +85,7 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
       attempts.stopWatching();
     }
     Call call = calls.find(request);
-    if (call == null) {
+    if (call == null || (attempts != null && attempts.isWebSocket())) {
       return;
     }
     if (completion.status() == CompletionContext.Status.SUCCESS) {
@@ -94,15 +97,18 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     } else {
       Throwable thrown = completion.getThrowable();
       RequestData data = data(request);
-      boolean mayHaveArrived =
-          data != null
-              && CallFailure.mayBeSecondTry(thrown, data.getHttpMethod())
-              && calls.wasOvertaken(call);
+      boolean mayHaveArrived = data != null && mayHaveArrived(call, thrown, data);
       calls.end(
           call,
           mayHaveArrived ? Call.End.BROKEN : end(thrown, call.callee()),
           CallFailure.describe(thrown));
     }
+  }
+
+  private boolean mayHaveArrived(Call call, @Nullable Throwable thrown, RequestData request) {
+    return (CallFailure.mayBeSecondTry(thrown, request.getHttpMethod()) && calls.wasOvertaken(call))
+        || (CallFailure.mayFollowAnAnswer(thrown, request.getHttpMethod())
+            && calls.hasLasted(call, APACHES_PAUSE));
   }
 
   private void bodyFailed(Call call, Throwable thrown) {
