@@ -76,7 +76,7 @@ final class AcceptedValues {
           () -> {
             ConfiguredValues configured = new ConfiguredValues(each.context.getEnvironment(), keys);
             refused.putAll(
-                new FlagRules(configured, each.context.getBeanFactory(), lastGood)
+                new FlagRules(configured, each, lastGood)
                     .refusals(accepted, hasFollowedCluster ? this::lastGoodOf : lastGood::find));
             refused.putAll(configured.refusals(accepted));
             accepted.keySet().removeAll(refused.keySet());

@@ -6,21 +6,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Keeps a flag from getting a value that its readers would replace by their defaults. */
 final class FlagRules {
 
   private final ConfiguredValues configured;
-  private final ConfigurableListableBeanFactory beans;
+  private final BoundContext context;
   private final LastGoodValues records;
 
-  FlagRules(
-      ConfiguredValues configured, ConfigurableListableBeanFactory beans, LastGoodValues records) {
+  FlagRules(ConfiguredValues configured, BoundContext context, LastGoodValues records) {
     this.configured = configured;
-    this.beans = beans;
+    this.context = context;
     this.records = records;
   }
 
@@ -38,7 +41,29 @@ final class FlagRules {
             refusals.put(key, key + " needs " + need);
           }
         });
+    refuseThroughPlaceholders(values, refusals);
     return refusals;
+  }
+
+  private void refuseThroughPlaceholders(Map<String, String> values, Map<String, String> refusals) {
+    Supplier<Binder> tried = SingletonSupplier.of(() -> context.trial.binderWith(values));
+    Set<ConfigurationPropertyName> set =
+        values.keySet().stream().map(SettingKeys::parse).collect(Collectors.toSet());
+    context
+        .affectedBy(values.keySet())
+        .forEach(
+            (key, properties) -> {
+              for (ConfigurationPropertyName flag : properties) {
+                String value =
+                    ConfiguredValues.isFlag(flag) && !set.contains(flag)
+                        ? tried.get().bind(flag, Bindable.of(String.class)).orElse(null)
+                        : null;
+                String need = value == null ? null : need(flag.toString(), value, null);
+                if (need != null) {
+                  refusals.putIfAbsent(key, key + " is used by " + flag + ", which needs " + need);
+                }
+              }
+            });
   }
 
   private @Nullable String need(String key, String value, @Nullable String lastGood) {
@@ -52,7 +77,7 @@ final class FlagRules {
               ? ", like its last value. For another kind of value, delete it first"
               : ", like its configured value");
     }
-    Set<FlagKind> read = FlagReads.kindsOf(name, beans);
+    Set<FlagKind> read = FlagReads.kindsOf(name, context.context.getBeanFactory());
     if (read.size() > 1 && kind != FlagKind.TEXT) {
       read.remove(FlagKind.TEXT); // a number may also be shown as a text
     }

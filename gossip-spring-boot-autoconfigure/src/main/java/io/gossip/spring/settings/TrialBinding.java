@@ -157,6 +157,11 @@ public final class TrialBinding {
         null);
   }
 
+  /** Returns a binder as if these values were all the settings. */
+  Binder binderWith(Map<String, String> values) {
+    return binder(sourcesWith(values, false));
+  }
+
   private void checkInjections(Map<String, String> values, Map<String, String> refusals) {
     if (values.isEmpty()) {
       return;

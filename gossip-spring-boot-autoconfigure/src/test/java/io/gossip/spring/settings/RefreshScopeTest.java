@@ -5,16 +5,19 @@ import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
@@ -226,5 +229,53 @@ class RefreshScopeTest {
         .filter(AopUtils::isAopProxy)
         .map(IntSupplier::getAsInt)
         .toList();
+  }
+
+  @Configuration
+  static class CallsBetweenMethods {
+    @Bean
+    @ConfigurationProperties("pool")
+    Shop.Server server() {
+      return new Shop.Server();
+    }
+
+    @Bean
+    @RefreshScope
+    IntSupplier port() {
+      int port = server().getPort();
+      return () -> port;
+    }
+  }
+
+  @Test
+  void beanFollowsPropertiesThatItGotFromAnotherBeanMethod() {
+    local(CallsBetweenMethods.class)
+        .run(
+            context -> {
+              assertThat(set(context, "pool.port", "8").applied()).isOne();
+              assertThat(context.getBean(IntSupplier.class).getAsInt()).isEqualTo(8);
+            });
+  }
+
+  @Test
+  void lookOfATransactionAtThePoolDoesNotKeepItOpen() {
+    record Beans() {
+      @Bean
+      @RefreshScope
+      @ConfigurationProperties("pool")
+      HikariDataSource pool() {
+        return new HikariDataSource();
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              HikariDataSource old =
+                  (HikariDataSource) context.getBean("pool", ScopedObject.class).getTargetObject();
+
+              set(context, "pool.jdbc-url", "jdbc:h2:mem:");
+
+              assertThat(old.isClosed()).isTrue();
+            });
   }
 }

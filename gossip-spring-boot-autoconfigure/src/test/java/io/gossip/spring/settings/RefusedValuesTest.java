@@ -240,6 +240,24 @@ class RefusedValuesTest {
   }
 
   @Test
+  void flagKeepsItsKindThroughAPlaceholder() {
+    Applications.local()
+        .withInitializer(
+            Applications.configured(
+                Map.of("feature.sale", "${shop.sale:off}", "feature.gift", "${shop.share:5}%")))
+        .run(
+            context -> {
+              assertThat(set(context, "shop.sale", "on").applied()).isOne();
+              assertThat(set(context, "shop.share", "50").applied()).isOne();
+
+              assertThatThrownBy(() -> set(context, "shop.sale", "flase"))
+                  .hasMessageContaining("feature.sale");
+              assertThatThrownBy(() -> set(context, "shop.share", "150"))
+                  .hasMessageContaining("feature.gift");
+            });
+  }
+
+  @Test
   void newcomerThatHasNotReadAFlagKeepsTheLastGoodWholeNumber() {
     record NoBeans() {}
     member("first")

@@ -52,6 +52,7 @@ public final class LiveBean {
   private volatile Object bean;
   private volatile @Nullable InitMethods init;
   private volatile boolean hasCollaborators;
+  private volatile boolean keepsOldState;
 
   /** Takes a bean that Spring Boot has not yet bound. */
   public LiveBean(
@@ -148,7 +149,7 @@ public final class LiveBean {
         && !hasCollaborators
         && !(bean instanceof FactoryBean)
         && methods.canBeRepeated()) {
-      methods.repeat();
+      keepsOldState = !methods.repeat();
     }
   }
 
@@ -160,6 +161,9 @@ public final class LiveBean {
     Boolean isFollowed = KnownPools.follows(bean, property);
     if (isFollowed != null) {
       return isFollowed ? null : "reads it only when the pool starts";
+    }
+    if (keepsOldState) {
+      return "has the value, but its init method is not repeated, because generated or collected state would be lost";
     }
     InitMethods methods = init;
     return methods != null && methods.exist() && (hasCollaborators || !methods.canBeRepeated())

@@ -34,6 +34,11 @@ public record BeanDependencies(ConfigurableListableBeanFactory factory) {
       String next = open.remove();
       List<String> others = new ArrayList<>(List.of(factory.getDependenciesForBean(next)));
       others.add(ScopedProxyUtils.getTargetBeanName(next));
+      if (ScopedProxyUtils.isScopedTarget(next)) {
+        // Spring notes the call of another @Bean method under the name of the proxy.
+        others.addAll(
+            List.of(factory.getDependenciesForBean(ScopedProxyUtils.getOriginalBeanName(next))));
+      }
       if (next.equals(bean) && !isOfFramework(bean)) {
         others.addAll(lookedUp(bean, findable));
       }

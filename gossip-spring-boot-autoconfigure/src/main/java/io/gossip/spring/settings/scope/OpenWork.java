@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedObject;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.ClassUtils;
 
@@ -50,7 +51,8 @@ final class OpenWork {
       Object result = call.proceed();
       if (result instanceof Future || (HAS_JDBC && result instanceof Connection)) {
         results.add(result);
-      } else if (isUsedLater(result)) {
+      } else if (isUsedLater(result)
+          && call.getMethod().getDeclaringClass() != ScopedObject.class) {
         usedUntil = System.nanoTime() + UNKNOWN_USE_NANOS;
       }
       return result;
