@@ -120,6 +120,23 @@ final class AcceptedValues {
     }
   }
 
+  /**
+   * Accepts the last good values of refused writes that are new here, and returns whether there are
+   * any. Other values may be good only beside them.
+   */
+  boolean offerLastGood(List<Setting> entries, Set<String> rewritten) {
+    LastGoodValues records = new LastGoodValues();
+    records.read(entries);
+    List<Setting> earlier =
+        records.withoutRefused(
+            entries, key -> !rewritten.contains(key) || source.valueOf(key) != null);
+    if (earlier.equals(entries)) {
+      return false;
+    }
+    accept(keys.allowed(earlier));
+    return true;
+  }
+
   /** Notes that the values in force come from the cluster, and no longer from a file. */
   void haveFollowedCluster() {
     hasFollowedCluster = true;

@@ -27,6 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -217,7 +218,8 @@ final class BoundContext {
     if (type == null || !ScopedProxyUtils.isScopedTarget(bean)) {
       return false;
     }
-    if (SchedulingConfigurer.class.isAssignableFrom(type)) {
+    if (SchedulingConfigurer.class.isAssignableFrom(type)
+        || MergedAnnotations.from(type).isPresent("org.aspectj.lang.annotation.Aspect")) {
       return hasChangedSinceLaunch(key);
     }
     return hasChangedSinceStart(key)

@@ -53,13 +53,13 @@ final class LastGoodValues {
    * Returns stored writes with the last good values in place of refused ones, which could fail a
    * start.
    *
-   * @param isDecidedByTrial keys whose values need no such care
+   * @param isExempt keys whose values need no such care
    */
-  List<Setting> withoutRefused(List<Setting> writes, Predicate<String> isDecidedByTrial) {
+  List<Setting> withoutRefused(List<Setting> writes, Predicate<String> isExempt) {
     return writes.stream()
         .map(
             write ->
-                isRefused(write) && !isDecidedByTrial.test(write.key())
+                isRefused(write) && !isExempt.test(write.key())
                     ? new Setting(
                         write.key(),
                         find(write.key()),

@@ -188,7 +188,7 @@ final class PropertiesBeans {
               || (failure instanceof IllegalStateException
                   && live.whyOnlyAtStart(change.property) != null)) {
             putOff.add(change);
-          } else if (!bean.annotation().ignoreInvalidFields()) {
+          } else {
             refusals.addAll(
                 LateRefusal.of(List.of(change.key), true, bean.name(), failure, before));
           }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -85,8 +86,10 @@ final class SettingsBinding {
       List<Setting> entries = table.entries();
       Map<String, Long> stamps =
           entries.stream().collect(Collectors.toMap(Setting::key, Setting::stamp));
-      accepted.offer(entries, BoundContext.differences(boundStamps, stamps));
-      hasChanged = follow();
+      Set<String> rewritten = BoundContext.differences(boundStamps, stamps);
+      hasChanged = accepted.offerLastGood(entries, rewritten) && follow();
+      accepted.offer(entries, rewritten);
+      hasChanged |= follow();
       accepted.haveFollowedCluster();
       boundStamps = stamps;
     }

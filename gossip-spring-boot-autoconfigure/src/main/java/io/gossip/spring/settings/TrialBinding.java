@@ -82,8 +82,11 @@ public final class TrialBinding {
     keysByBean(values.keySet())
         .forEach(
             (bean, keys) -> {
-              if (!bean.annotation().ignoreInvalidFields()) {
-                new Trial(bean, values, refusals).run(keys);
+              Trial trial = new Trial(bean, values, refusals);
+              // A lenient bean may have wrong values in its configuration, which are no fault of a
+              // setting.
+              if (!bean.annotation().ignoreInvalidFields() || trial.bind(List.of()) == null) {
+                trial.run(keys);
               }
             });
     return refusals;

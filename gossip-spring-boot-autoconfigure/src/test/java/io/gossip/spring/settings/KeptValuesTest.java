@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.annotation.Value;
@@ -324,5 +325,20 @@ class KeptValuesTest {
         .run(
             context ->
                 assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local"));
+  }
+
+  @Aspect
+  @RefreshScope
+  static class Audit {
+    @Value("${shop.audit:true}")
+    boolean isOn;
+  }
+
+  @Test
+  void aspectNeedsARestartBecauseSpringKeepsItsFirstInstance() {
+    local(Audit.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.audit", "false").needRestart()).containsKey("local"));
   }
 }

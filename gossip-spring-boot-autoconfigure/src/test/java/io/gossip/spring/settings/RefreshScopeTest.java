@@ -245,6 +245,11 @@ class RefreshScopeTest {
       int port = server().getPort();
       return () -> port;
     }
+
+    @Bean
+    List<Object> holderOfTheProxy() {
+      return List.of(port());
+    }
   }
 
   @Test

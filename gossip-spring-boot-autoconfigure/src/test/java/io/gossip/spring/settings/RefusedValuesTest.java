@@ -20,6 +20,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -27,6 +29,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.Assert;
 
 /** What members do while the cluster holds a value that they refuse. */
@@ -254,6 +257,58 @@ class RefusedValuesTest {
                   .hasMessageContaining("feature.sale");
               assertThatThrownBy(() -> set(context, "shop.share", "150"))
                   .hasMessageContaining("feature.gift");
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2", "5"})
+  void newcomerKeepsAGoodValueThatNeedsTheLastGoodOneOfAnotherKey(String tooSmall) {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("pool")
+      ThreadPoolTaskExecutor pool() {
+        ThreadPoolTaskExecutor pool = new ThreadPoolTaskExecutor();
+        pool.setCorePoolSize(4);
+        pool.setMaxPoolSize(8);
+        return pool;
+      }
+    }
+    member("first", Beans.class)
+        .run(
+            first -> {
+              set(first, "pool.max-pool-size", "32");
+              set(first, "pool.core-pool-size", "16");
+              set(first, "pool.max-pool-size", tooSmall);
+
+              newcomer(first, "pool.max-pool-size", Beans.class)
+                  .run(
+                      second ->
+                          assertThat(second.getBean(ThreadPoolTaskExecutor.class))
+                              .extracting("corePoolSize", "maxPoolSize")
+                              .containsExactly(16, 32));
+            });
+  }
+
+  @Test
+  void valueThatABeanWouldIgnoreIsRefused() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties(prefix = "pool", ignoreInvalidFields = true)
+      Shop.Server server() {
+        return new Shop.Server();
+      }
+    }
+    Applications.local(Beans.class)
+        .run(
+            context ->
+                assertThatThrownBy(() -> set(context, "pool.port", "6OO"))
+                    .hasMessageContaining("type int"));
+    Applications.local(Beans.class)
+        .withInitializer(Applications.configured(Map.of("pool.port", "wrong")))
+        .run(
+            context -> {
+              assertThat(set(context, "pool.host", "a").applied()).isOne();
+              assertThat(set(context, "pool.port", "6OO").refused()).containsKey("local");
             });
   }
 

@@ -159,7 +159,10 @@ public final class CreationCalls {
     Deque<String> open = new ArrayDeque<>(List.of(first));
     while (!open.isEmpty()) {
       for (Call call : methods.callsOf(open.remove())) {
-        if (found.add(call) && !call.isField && call.owner.equals(type.getName())) {
+        if (found.add(call)
+            && !call.isField
+            && call.owner.equals(type.getName())
+            && !methods.returningProxy.contains(call.method)) {
           open.add(call.method);
         }
       }
@@ -173,6 +176,7 @@ public final class CreationCalls {
    */
   private static final class Methods extends ClassVisitor {
     private final String type;
+    private final Set<String> returningProxy = new HashSet<>();
     private final Map<String, Set<Call>> calls = new HashMap<>();
 
     Methods(String type) {
@@ -196,6 +200,8 @@ public final class CreationCalls {
         public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean isVisible) {
           if (annotation.endsWith("/PostConstruct;") || annotation.endsWith("/Autowired;")) {
             callsOf(CONSTRUCTOR).add(new Call(type, name));
+          } else if (annotation.endsWith("/RefreshScope;")) {
+            returningProxy.add(name);
           }
           return null;
         }
