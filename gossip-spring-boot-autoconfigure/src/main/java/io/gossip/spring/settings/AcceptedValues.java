@@ -138,8 +138,12 @@ final class AcceptedValues {
   }
 
   /** Notes that the values in force come from the cluster, and no longer from a file. */
-  void haveFollowedCluster() {
+  void noteFollowedCluster() {
     hasFollowedCluster = true;
+  }
+
+  boolean hasFollowedCluster() {
+    return hasFollowedCluster;
   }
 
   /** Goes back to the last good values, and returns whether any refusal is new. */

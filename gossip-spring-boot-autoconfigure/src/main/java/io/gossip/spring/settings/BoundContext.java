@@ -61,6 +61,7 @@ final class BoundContext {
   private volatile Map<String, String> settled = Map.of();
   private volatile Map<String, String> told = Map.of();
   private volatile boolean isStarted;
+  private volatile boolean hasToldStored;
 
   BoundContext(ConfigurableApplicationContext context, SettingsBinding binding) {
     this.context = context;
@@ -83,6 +84,8 @@ final class BoundContext {
         .values()
         .forEach(found -> inDefinitions.addAll(found.names));
     atStart = values;
+    hasToldStored = binding.accepted.hasFollowedCluster(); // then they are those of a parent
+
     atLaunch = values;
     bound = values;
     settled = values;
@@ -156,7 +159,14 @@ final class BoundContext {
     told = values;
     if (!keys.isEmpty()) {
       announce(keys);
-      publish(new SettingsChangedEvent(keys));
+    }
+    if (isStarted && !hasToldStored && binding.accepted.hasFollowedCluster()) {
+      hasToldStored = true; // a start looks the same to a listener, with and without a file
+      keys = new TreeSet<>(keys);
+      keys.addAll(atStart.keySet());
+    }
+    if (!keys.isEmpty()) {
+      publish(new SettingsChangedEvent(Collections.unmodifiableSet(keys)));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.gossip.spring.settings;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -8,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
@@ -50,6 +52,20 @@ record Injection(String text, String need, Consumer<String> reader) {
         .matcher(text)
         .results()
         .map(used -> SettingKeys.parse(used.group(1)));
+  }
+
+  /**
+   * Returns whether Spring resolves the text without this value, although the environment has it.
+   */
+  boolean misses(String value, ConfigurableApplicationContext context) {
+    try {
+      String actual =
+          Objects.toString(context.getBeanFactory().resolveEmbeddedValue(text), "").strip();
+      return !actual.equals(context.getEnvironment().resolvePlaceholders(text).strip())
+          && (properties().count() == 1 || !actual.contains(value.strip()));
+    } catch (IllegalArgumentException unresolved) {
+      return false; // such a bean cannot be built at all
+    }
   }
 
   /** Returns whether a placeholder for this property is left unresolved. */

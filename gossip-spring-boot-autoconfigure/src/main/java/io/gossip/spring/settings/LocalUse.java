@@ -79,14 +79,7 @@ final class LocalUse {
         .affectedBy(keys)
         .forEach(
             (key, properties) -> {
-              String source = SettingsSource.overriddenBy(context.context.getEnvironment(), key);
-              if (source != null && context.values().containsKey(key)) {
-                add(
-                    key,
-                    new SettingUse(
-                        State.REFUSED,
-                        "the property source " + source + " overrides it: remove it there"));
-              }
+              inspectOverrides(context, key);
               for (ConfigurationPropertyName property : properties) {
                 inspectBeans(context, key, property, inScope.contains(key));
                 String value = context.values().get(key);
@@ -113,6 +106,27 @@ final class LocalUse {
                         "a bean has taken it from the environment during the start, and may keep the old value"));
               }
             });
+  }
+
+  private void inspectOverrides(BoundContext context, String key) {
+    String value = context.values().get(key);
+    if (value == null) {
+      return;
+    }
+    String source = SettingsSource.overriddenBy(context.context.getEnvironment(), key);
+    if (source != null) {
+      add(
+          key,
+          new SettingUse(
+              State.REFUSED, "the property source " + source + " overrides it: remove it there"));
+    } else if (context.targets().injections.getOrDefault(SettingKeys.parse(key), List.of()).stream()
+        .anyMatch(each -> each.misses(value, context.context))) {
+      add(
+          key,
+          new SettingUse(
+              State.REFUSED,
+              "a placeholder configurer of the application overrides it: load its file with spring.config.import instead"));
+    }
   }
 
   /** Finds what keeps the old value although this bean is built again. */

@@ -90,7 +90,7 @@ final class SettingsBinding {
       hasChanged = accepted.offerLastGood(entries, rewritten) && follow();
       accepted.offer(entries, rewritten);
       hasChanged |= follow();
-      accepted.haveFollowedCluster();
+      accepted.noteFollowedCluster();
       boundStamps = stamps;
     }
     tell();

@@ -14,19 +14,26 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.FilterConfig;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.aspectj.lang.annotation.Aspect;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.web.servlet.ServletContextInitializer;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
@@ -340,5 +347,55 @@ class KeptValuesTest {
         .run(
             context ->
                 assertThat(set(context, "shop.audit", "false").needRestart()).containsKey("local"));
+  }
+
+  @Test
+  void valueThatAPlaceholderConfigurerOverridesIsNotCountedAsApplied() {
+    record Beans() {
+      @Bean
+      static PropertySourcesPlaceholderConfigurer own() {
+        Properties values = new Properties();
+        values.setProperty("shop.own", "10");
+        PropertySourcesPlaceholderConfigurer own = new PropertySourcesPlaceholderConfigurer();
+        own.setProperties(values);
+        own.setLocalOverride(true);
+        return own;
+      }
+
+      @Bean
+      @RefreshScope
+      Supplier<String> text(
+          @Value("${shop.own}") String own, @Value("${shop.own}/${shop.free:}") String both) {
+        return () -> own + both;
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.own", "1").refused().get("local"))
+                  .contains("placeholder configurer");
+              assertThat(set(context, "shop.free", "a").applied()).isOne();
+            });
+  }
+
+  @Test
+  void listenerIsToldOfStoredValuesAtAStartAsOfFetchedOnes(@TempDir Path folder) {
+    List<Set<String>> told = new CopyOnWriteArrayList<>();
+    ApplicationContextRunner stored =
+        Applications.member("shop")
+            .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(context -> set(context, "shop.limit", "8"));
+
+    stored
+        .withInitializer(
+            context ->
+                context.addApplicationListener(
+                    event -> {
+                      if (event instanceof PayloadApplicationEvent<?> any
+                          && any.getPayload() instanceof SettingsChangedEvent changed) {
+                        told.add(changed.keys());
+                      }
+                    }))
+        .run(context -> assertThat(told).containsExactly(Set.of("shop.limit")));
   }
 }
