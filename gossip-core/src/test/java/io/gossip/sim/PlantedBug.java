@@ -1,10 +1,14 @@
 package io.gossip.sim;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import javax.tools.ToolProvider;
 
 /**
  * A mistake that a developer could make in the engine, as a change of one source file.
@@ -15,6 +19,8 @@ import java.util.List;
  * @param planted the text that replaces it
  */
 record PlantedBug(String name, String file, String old, String planted) {
+  static final Path SOURCES = Path.of("src", "main", "java", "io", "gossip");
+
   private static final String RESOURCE = "/planted-bugs.txt";
   private static final String HEADING = "== ";
 
@@ -70,5 +76,38 @@ record PlantedBug(String name, String file, String old, String planted) {
   /** Returns the source with the bug in it. */
   String plantIn(String source) {
     return source.replace(old, planted);
+  }
+
+  /** Compiles the file with the bug. The folder then goes before the engine on a class path. */
+  void compileInto(Path folder) throws IOException {
+    Path original = SOURCES.resolve(file);
+    String source = Files.readString(original);
+    if (occurrences(source) != 1) {
+      throw new IllegalStateException(
+          "'" + name + "' cannot be planted, because " + file + " has changed");
+    }
+    Path copy =
+        Files.writeString(
+            Files.createDirectories(folder).resolve(original.getFileName()), plantIn(source));
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    int code =
+        ToolProvider.getSystemJavaCompiler()
+            .run(
+                null,
+                errors,
+                errors,
+                "-nowarn",
+                "-proc:none",
+                "-encoding",
+                "UTF-8",
+                "-d",
+                folder.toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                copy.toString());
+    if (code != 0) {
+      throw new IllegalStateException(
+          "'" + name + "' does not compile: " + errors.toString(StandardCharsets.UTF_8));
+    }
   }
 }

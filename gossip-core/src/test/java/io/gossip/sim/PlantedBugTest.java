@@ -6,10 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PlantedBugTest {
-  private static final Path SOURCES = Path.of("src", "main", "java", "io", "gossip");
 
   @Test
   void thereAreAtLeastTwentyFiveBugsWithDifferentNames() throws IOException {
@@ -20,11 +25,25 @@ class PlantedBugTest {
   @Test
   void everyBugCanStillBePlanted() throws IOException {
     for (PlantedBug bug : PlantedBug.all()) {
-      String source = Files.readString(SOURCES.resolve(bug.file()));
+      String source = Files.readString(PlantedBug.SOURCES.resolve(bug.file()));
       assertThat(bug.occurrences(source))
           .as("'%s': its old text in %s; the source has changed", bug.name(), bug.file())
           .isEqualTo(1);
       assertThat(bug.plantIn(source)).isNotEqualTo(source);
     }
+  }
+
+  @Tag("once")
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void bugCompiles(PlantedBug bug, @TempDir Path folder) throws IOException {
+    bug.compileInto(folder);
+
+    assertThat(folder.resolve("io/gossip/" + bug.file().replace(".java", ".class"))).exists();
+  }
+
+  static Stream<Named<PlantedBug>> bugs() throws IOException {
+    return PlantedBug.all().stream().map(bug -> Named.of(bug.name(), bug));
   }
 }

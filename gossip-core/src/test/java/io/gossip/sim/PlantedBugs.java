@@ -7,15 +7,10 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 
 /**
  * Tests whether the simulator finds bugs. It plants one bug after the other in a copy of the
@@ -28,13 +23,10 @@ import javax.tools.ToolProvider;
 public final class PlantedBugs {
   private static final int SEEDS = 200;
   private static final long MOST_MINUTES = 5;
-  private static final List<String> PACKAGES = List.of("membership", "wire", "swim", "addon");
 
-  private final Path sources;
   private final Path work;
 
-  private PlantedBugs(Path sources, Path work) {
-    this.sources = sources;
+  private PlantedBugs(Path work) {
     this.work = work;
   }
 
@@ -46,7 +38,7 @@ public final class PlantedBugs {
   public static void main(String[] args) throws IOException, InterruptedException {
     Path work = Files.createTempDirectory("planted");
     try {
-      PlantedBugs program = new PlantedBugs(Path.of("src", "main", "java"), work);
+      PlantedBugs program = new PlantedBugs(work);
       System.exit(program.run(args.length == 0 ? "" : args[0]) ? 0 : 1);
     } finally {
       delete(work);
@@ -73,58 +65,13 @@ public final class PlantedBugs {
   }
 
   private String hunt(PlantedBug bug) throws IOException, InterruptedException {
-    Path copy = work.resolve("src");
-    Path classes = work.resolve("classes");
-    delete(copy);
-    delete(classes);
-    Files.createDirectories(classes);
-    List<File> files = new ArrayList<>();
-    for (String name : PACKAGES) {
-      copy(sources.resolve("io/gossip").resolve(name), copy.resolve("io/gossip").resolve(name));
-    }
-    Path victim = copy.resolve("io/gossip").resolve(bug.file());
-    String source = Files.readString(victim);
-    if (bug.occurrences(source) != 1) {
-      throw new IllegalStateException(bug.name() + " cannot be planted any more");
-    }
-    Files.writeString(victim, bug.plantIn(source));
-    try (Stream<Path> all = Files.walk(copy)) {
-      all.filter(path -> path.toString().endsWith(".java")).forEach(p -> files.add(p.toFile()));
-    }
-    compile(bug, files, classes);
-    return play(classes);
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.createDirectories(to.resolve(from.relativize(file)).getParent());
-        Files.copy(file, to.resolve(from.relativize(file)));
-      }
-    }
-  }
-
-  private static void compile(PlantedBug bug, List<File> files, Path classes) throws IOException {
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
-      List<String> options =
-          List.of(
-              "-nowarn",
-              "-proc:none",
-              "-d",
-              classes.toString(),
-              "-cp",
-              System.getProperty("java.class.path"));
-      if (!compiler
-          .getTask(null, manager, null, options, null, manager.getJavaFileObjectsFromFiles(files))
-          .call()) {
-        throw new IllegalStateException(bug.name() + " does not compile");
-      }
-    }
+    delete(work);
+    bug.compileInto(work);
+    return play(work);
   }
 
   /** Returns the last line of the hunt: seed, rule and message. */
-  private static String play(Path classes) throws IOException, InterruptedException {
+  static String play(Path classes) throws IOException, InterruptedException {
     String classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
     Process process =
         new ProcessBuilder(
