@@ -79,6 +79,7 @@ final class AcceptedValues {
                 new FlagRules(configured, each, lastGood)
                     .refusals(accepted, hasFollowedCluster ? this::lastGoodOf : lastGood::find));
             refused.putAll(configured.refusals(accepted));
+            refused.putAll(each.trial.encrypted(accepted));
             accepted.keySet().removeAll(refused.keySet());
             refused.putAll(each.trial.refusals(accepted));
             accepted.keySet().removeAll(refused.keySet());

@@ -36,7 +36,7 @@ final class ConfiguredValues {
     this.environment = environment;
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names
-          && !(source.getUnderlyingSource() instanceof SettingsSource)) {
+          && !SettingsSource.is(source.getUnderlyingSource())) {
         for (ConfigurationPropertyName name : names) {
           ConfigurationProperty property =
               keys.concerns(name) ? source.getConfigurationProperty(name) : null;

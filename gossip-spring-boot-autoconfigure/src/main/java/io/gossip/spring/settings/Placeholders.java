@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -21,11 +22,10 @@ final class Placeholders {
 
   Placeholders(ConfigurableEnvironment environment) {
     for (PropertySource<?> source : environment.getPropertySources()) {
-      if (source instanceof EnumerablePropertySource<?> listed
-          && !(source instanceof SettingsSource)) {
+      if (source instanceof EnumerablePropertySource<?> listed && !SettingsSource.is(source)) {
         char separator = source instanceof SystemEnvironmentPropertySource ? '_' : '.';
         for (String key : listed.getPropertyNames()) {
-          if (source.getProperty(key) instanceof String value) {
+          if (read(source, key) instanceof String value) {
             REFERENCE
                 .matcher(value)
                 .results()
@@ -50,5 +50,17 @@ final class Placeholders {
           .forEach(all::add);
     }
     return all;
+  }
+
+  /**
+   * A source may fail for a property that the application never asks for, such as a secret of
+   * another stage.
+   */
+  private static @Nullable Object read(PropertySource<?> source, String key) {
+    try {
+      return source.getProperty(key);
+    } catch (RuntimeException unreadable) {
+      return null;
+    }
   }
 }

@@ -75,13 +75,21 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
     }
   }
 
+  /**
+   * Returns whether a source has the settings. Libraries such as Jasypt wrap it under the same
+   * name.
+   */
+  static boolean is(@Nullable Object source) {
+    return source instanceof PropertySource<?> named && named.getName().equals(NAME);
+  }
+
   /** Returns the name of a source above this one that has the key. */
   static @Nullable String overriddenBy(Environment environment, String key) {
     ConfigurationPropertyName property = SettingKeys.parse(key);
     for (ConfigurationPropertySource each : ConfigurationPropertySources.get(environment)) {
       if (each.getUnderlyingSource() instanceof PropertySource<?> found
           && each.getConfigurationProperty(property) != null) {
-        return found instanceof SettingsSource ? null : found.getName();
+        return is(found) ? null : found.getName();
       }
     }
     return null;

@@ -165,6 +165,31 @@ public final class TrialBinding {
     return binder(sourcesWith(values, false));
   }
 
+  /**
+   * Returns the values that Jasypt would decrypt. It does so only for some readers of a source that
+   * changes.
+   */
+  Map<String, String> encrypted(Map<String, String> values) {
+    Map<String, String> refusals = new TreeMap<>();
+    if (context.containsBean("lazyEncryptablePropertyDetector")) {
+      String mark =
+          context.getEnvironment().getProperty("jasypt.encryptor.property.prefix", "ENC(");
+      values.forEach(
+          (key, value) -> {
+            if (value.strip().startsWith(mark)) {
+              refusals.put(
+                  key,
+                  "the value of "
+                      + key
+                      + " begins with "
+                      + mark
+                      + ", which Jasypt would decrypt: keep secrets in the configuration");
+            }
+          });
+    }
+    return refusals;
+  }
+
   private void checkInjections(Map<String, String> values, Map<String, String> refusals) {
     if (values.isEmpty()) {
       return;
