@@ -8,6 +8,8 @@ import io.gossip.wire.Message;
 import io.gossip.wire.Message.DigestEntry;
 import io.gossip.wire.Update;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +33,7 @@ class AmplificationTest {
           for (int i = 0; i < 20; i++) {
             stranger.send(node, Stranger.packet(sender, question));
           }
+          awaitHandled(node);
           long back = stranger.bytesBack();
           assertThat(back).as("to %s", question).isLessThanOrEqualTo(stranger.bytesOut());
           answers += back;
@@ -38,6 +41,23 @@ class AmplificationTest {
       }
       assertThat(answers).as("pings are answered").isPositive();
       assertThat(names(node)).containsExactly("node", "other");
+    }
+  }
+
+  /**
+   * A node handles datagrams in order. Without this wait, late answers would count for a later
+   * question.
+   */
+  private static void awaitHandled(GossipNode node) throws IOException {
+    try (Stranger last = new Stranger()) {
+      await()
+          .pollDelay(Duration.ZERO)
+          .ignoreException(SocketTimeoutException.class)
+          .until(
+              () -> {
+                last.send(node, Stranger.ping());
+                return last.receive().hasRemaining();
+              });
     }
   }
 
