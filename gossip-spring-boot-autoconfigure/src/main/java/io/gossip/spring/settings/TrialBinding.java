@@ -343,14 +343,17 @@ public final class TrialBinding {
           binder.bind(
               bean.prefix(),
               withoutConstructor(bean.type()),
-              new SingleValues(
-                  bean.type(),
-                  bean.isValidated() ? beanValidation.obtain() : List.of(),
-                  !bean.hasStaticState()));
+              new EmptyValues(
+                  new SingleValues(
+                      bean.type(),
+                      bean.isValidated() ? beanValidation.obtain() : List.of(),
+                      !bean.hasStaticState())));
           return null;
         }
         Object copy =
-            binder.bind(bean.prefix(), Bindable.of(bean.type()), handler(null)).orElse(null);
+            binder
+                .bind(bean.prefix(), Bindable.of(bean.type()), new EmptyValues(handler(null)))
+                .orElse(null);
         if (copy instanceof Validator own) {
           binder.bind(bean.prefix(), Bindable.of(bean.type()), handler(own));
         }

@@ -14,7 +14,9 @@ import io.gossip.spring.Cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -309,6 +311,24 @@ class RefusedValuesTest {
             context -> {
               assertThat(set(context, "pool.host", "a").applied()).isOne();
               assertThat(set(context, "pool.port", "6OO").refused()).containsKey("local");
+            });
+  }
+
+  @Test
+  void emptyValueIsRefusedWhereItWouldBeNoValue() {
+    @ConfigurationProperties("shop")
+    record Order(Duration timeout, Integer limit, String note, List<String> tags) {}
+    @EnableConfigurationProperties(Order.class)
+    record Beans() {}
+    Applications.local(Beans.class)
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.timeout", ""))
+                  .hasMessageContaining("type Duration");
+              assertThatThrownBy(() -> set(context, "shop.limit", ""))
+                  .hasMessageContaining("type Integer");
+              assertThat(set(context, "shop.note", "").refused()).isEmpty();
+              assertThat(set(context, "shop.tags", "").refused()).isEmpty();
             });
   }
 
