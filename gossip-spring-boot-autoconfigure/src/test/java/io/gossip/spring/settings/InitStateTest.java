@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
 
 /** What an init method has created, but not derived from a property. */
 class InitStateTest {
 
-  @ConfigurationProperties("shop")
   static class Tokens implements InitializingBean {
     private final Consumer<Tokens> init;
     String secret = "";
@@ -80,6 +80,14 @@ class InitStateTest {
   }
 
   private static ApplicationContextRunner with(Consumer<Tokens> init) {
-    return local().withBean(Tokens.class, () -> new Tokens(init));
+    // Local, because the metadata of a member class would hide that of the starter.
+    record Beans(Consumer<Tokens> init) {
+      @Bean
+      @ConfigurationProperties("shop")
+      Tokens tokens() {
+        return new Tokens(init);
+      }
+    }
+    return local().withBean(Beans.class, () -> new Beans(init));
   }
 }

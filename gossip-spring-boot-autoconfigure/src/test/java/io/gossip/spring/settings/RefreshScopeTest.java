@@ -231,30 +231,34 @@ class RefreshScopeTest {
         .toList();
   }
 
-  @Configuration
-  static class CallsBetweenMethods {
-    @Bean
-    @ConfigurationProperties("pool")
-    Shop.Server server() {
-      return new Shop.Server();
-    }
+  /** The class is local, because the metadata of a member class would hide that of the starter. */
+  private static Class<?> callsBetweenMethods() {
+    @Configuration
+    class Beans {
+      @Bean
+      @ConfigurationProperties("pool")
+      Shop.Server server() {
+        return new Shop.Server();
+      }
 
-    @Bean
-    @RefreshScope
-    IntSupplier port() {
-      int port = server().getPort();
-      return () -> port;
-    }
+      @Bean
+      @RefreshScope
+      IntSupplier port() {
+        int port = server().getPort();
+        return () -> port;
+      }
 
-    @Bean
-    List<Object> holderOfTheProxy() {
-      return List.of(port());
+      @Bean
+      List<Object> holderOfTheProxy() {
+        return List.of(port());
+      }
     }
+    return Beans.class;
   }
 
   @Test
   void beanFollowsPropertiesThatItGotFromAnotherBeanMethod() {
-    local(CallsBetweenMethods.class)
+    local(callsBetweenMethods())
         .run(
             context -> {
               assertThat(set(context, "pool.port", "8").applied()).isOne();
