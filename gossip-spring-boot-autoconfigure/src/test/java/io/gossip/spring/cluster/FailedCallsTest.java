@@ -108,7 +108,9 @@ class FailedCallsTest {
     int port = first.port();
     Servers.stop(first);
     servers.start("broken", port, 500);
-    assertThat(new Calls(call("RestClient")).failed).isPositive();
+    // It misses up to three turns after a failure, so the evidence may take more than one series.
+    assertThat(new Calls(call("RestClient")).failed + new Calls(call("RestClient")).failed)
+        .isBetween(1, CALLS / 2);
     assertThat(new Calls(call("RestClient")).failed).isZero();
     assertThat(table().avoided()).isOne();
   }
