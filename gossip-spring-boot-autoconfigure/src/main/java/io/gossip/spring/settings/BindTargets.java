@@ -11,9 +11,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +29,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.core.env.PropertyResolver;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -55,16 +55,6 @@ final class BindTargets {
           && !Modifier.isAbstract(type.getModifiers())
           && Arrays.stream(type.getDeclaredConstructors())
               .allMatch(each -> each.getParameterCount() > 0);
-    }
-
-    /** Returns whether the setters of a copy could change what the application reads. */
-    boolean hasStaticState() {
-      return Arrays.stream(type.getDeclaredFields())
-          .anyMatch(
-              field ->
-                  Modifier.isStatic(field.getModifiers())
-                      && ClassUtils.hasAtLeastOneMethodWithName(
-                          type, "set" + StringUtils.capitalize(field.getName())));
     }
 
     /** Returns the last getter on the way to a property, by the declared types. */
@@ -117,18 +107,23 @@ final class BindTargets {
     }
   }
 
+  private record Use(String bean, Injection injection) {}
+
   private static final Logger log = LoggerFactory.getLogger(BindTargets.class);
 
   final List<PropertiesBean> beans = new ArrayList<>();
-  final Map<ConfigurationPropertyName, List<Injection>> injections = new HashMap<>();
+  private final Map<ConfigurationPropertyName, List<Use>> uses = new HashMap<>();
 
-  /** The beans whose annotations refer to each property. */
-  final Map<ConfigurationPropertyName, Set<String>> injectedBeans = new HashMap<>();
+  /** Those whose properties depend on the values of others. */
+  private final List<Use> nested = new ArrayList<>();
+
+  private final PropertyResolver environment;
 
   private final List<Injection> ofCurrentBean = new ArrayList<>();
   private final ConfigurableListableBeanFactory factory;
 
-  BindTargets(ConfigurableListableBeanFactory factory) {
+  BindTargets(ConfigurableListableBeanFactory factory, PropertyResolver environment) {
+    this.environment = environment;
     this.factory = factory;
     for (String name : factory.getBeanDefinitionNames()) {
       try {
@@ -136,13 +131,19 @@ final class BindTargets {
       } catch (RuntimeException | LinkageError e) {
         log.debug("Settings are not checked against bean {}", name, e);
       }
-      ofCurrentBean.stream()
-          .flatMap(Injection::properties)
-          .forEach(
-              property ->
-                  injectedBeans.computeIfAbsent(property, any -> new TreeSet<>()).add(name));
+      ofCurrentBean.forEach(injection -> index(new Use(name, injection)));
       ofCurrentBean.clear();
     }
+  }
+
+  /** Returns the texts of annotations that refer to a property. */
+  List<Injection> injectionsOf(ConfigurationPropertyName property) {
+    return usesOf(property).map(Use::injection).toList();
+  }
+
+  /** Returns the beans with such texts. */
+  List<String> injectedBeans(ConfigurationPropertyName property) {
+    return usesOf(property).map(Use::bean).distinct().sorted().toList();
   }
 
   /** As in Spring Boot, the annotation of a {@code @Bean} method wins against that of the class. */
@@ -166,7 +167,24 @@ final class BindTargets {
     List<PropertiesBean> bound = beans.stream().filter(bean -> bean.declares(property)).toList();
     return !bound.isEmpty()
         && bound.stream().allMatch(PropertiesBean::isImmutable)
-        && !injections.containsKey(property);
+        && injectionsOf(property).isEmpty();
+  }
+
+  private Stream<Use> usesOf(ConfigurationPropertyName property) {
+    return Stream.concat(
+        uses.getOrDefault(property, List.of()).stream(),
+        nested.stream()
+            .map(use -> new Use(use.bean, use.injection.withWholeNames(environment)))
+            .filter(use -> use.injection.properties().anyMatch(property::equals)));
+  }
+
+  private void index(Use use) {
+    use.injection
+        .properties()
+        .forEach(property -> uses.computeIfAbsent(property, any -> new ArrayList<>()).add(use));
+    if (Placeholders.isNested(use.injection.text())) {
+      nested.add(use);
+    }
   }
 
   private void inspect(String name) {
@@ -207,7 +225,7 @@ final class BindTargets {
       add(method, () -> new TypeDescriptor(new MethodParameter(method, 0)));
     }
     for (Scheduled task : method.getAnnotationsByType(Scheduled.class)) {
-      Injection.of(task).forEach(this::add);
+      ofCurrentBean.addAll(Injection.of(task));
     }
   }
 
@@ -221,19 +239,12 @@ final class BindTargets {
     Value value = element.getAnnotation(Value.class);
     if (value != null) {
       TypeDescriptor target = type.get();
-      add(
+      ofCurrentBean.add(
           new Injection(
               value.value(),
               "a value of type " + target.getType().getSimpleName(),
               text ->
                   factory.getTypeConverter().convertIfNecessary(text, target.getType(), target)));
     }
-  }
-
-  private void add(Injection injection) {
-    ofCurrentBean.add(injection);
-    injection
-        .properties()
-        .forEach(name -> injections.computeIfAbsent(name, any -> new ArrayList<>()).add(injection));
   }
 }

@@ -55,6 +55,7 @@ final class BoundContext {
   private final boolean hasCloud;
   private final Set<ConfigurationPropertyName> inDefinitions = ConcurrentHashMap.newKeySet();
   private final Map<String, Map<String, String>> atLateCreation = new ConcurrentHashMap<>();
+  private volatile Map<ConfigurationPropertyName, String> configuredAtStart = Map.of();
   private volatile Map<String, String> atStart = Map.of();
   private volatile Map<String, String> atLaunch = Map.of();
   private Map<String, String> bound = Map.of();
@@ -83,6 +84,7 @@ final class BoundContext {
         .getBeansOfType(DefinitionPlaceholders.class, false, false)
         .values()
         .forEach(found -> inDefinitions.addAll(found.names));
+    configuredAtStart = new ConfiguredValues(context.getEnvironment(), binding.keys).texts();
     atStart = values;
     hasToldStored = binding.accepted.hasFollowedCluster(); // then they are those of a parent
 
@@ -216,7 +218,14 @@ final class BoundContext {
 
   private boolean isOlderSingleton(String bean, String key) {
     return context.getBeanFactory().containsSingleton(bean)
-        && !Objects.equals(atLateCreation.getOrDefault(bean, atStart).get(key), settled.get(key));
+        && hasChangedSince(atLateCreation.getOrDefault(bean, atStart), key);
+  }
+
+  /** A setting that repeats the value with which the application was started changes nothing. */
+  private boolean hasChangedSince(Map<String, String> values, String key) {
+    String configured = configuredAtStart.get(SettingKeys.parse(key));
+    return !Objects.equals(
+        values.getOrDefault(key, configured), settled.getOrDefault(key, configured));
   }
 
   /**
@@ -247,7 +256,7 @@ final class BoundContext {
   }
 
   boolean hasChangedSinceStart(String key) {
-    return !Objects.equals(atStart.get(key), settled.get(key));
+    return hasChangedSince(atStart, key);
   }
 
   /** Notes the values with which runners and schedules begin. */
@@ -256,7 +265,7 @@ final class BoundContext {
   }
 
   boolean hasChangedSinceLaunch(String key) {
-    return !Objects.equals(atLaunch.get(key), settled.get(key));
+    return hasChangedSince(atLaunch, key);
   }
 
   BindTargets targets() {

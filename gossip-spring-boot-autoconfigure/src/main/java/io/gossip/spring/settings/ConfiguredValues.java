@@ -60,6 +60,13 @@ final class ConfiguredValues {
         : environment.resolvePlaceholders(configured.getValue().toString());
   }
 
+  /** Returns the values as they are written, with their placeholders. */
+  Map<ConfigurationPropertyName, String> texts() {
+    return byName.entrySet().stream()
+        .collect(
+            Collectors.toMap(Map.Entry::getKey, each -> each.getValue().getValue().toString()));
+  }
+
   /** Returns the key of a flag as a file spells it, and any other key as it is. */
   String flagAsConfigured(String key) {
     ConfigurationPropertyName name = SettingKeys.parse(key);

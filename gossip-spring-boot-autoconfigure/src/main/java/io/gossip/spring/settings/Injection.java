@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.PropertyResolver;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
@@ -46,12 +47,14 @@ record Injection(String text, String need, Consumer<String> reader) {
         new Injection(task.fixedRateString(), pause, positive));
   }
 
+  /** Returns this with the placeholders resolved that are parts of names. */
+  Injection withWholeNames(PropertyResolver environment) {
+    return new Injection(Placeholders.withWholeNames(text, environment), need, reader);
+  }
+
   /** Returns the properties that the text refers to. */
   Stream<ConfigurationPropertyName> properties() {
-    return Placeholders.REFERENCE
-        .matcher(text)
-        .results()
-        .map(used -> SettingKeys.parse(used.group(1)));
+    return Placeholders.namesIn(text);
   }
 
   /**

@@ -119,7 +119,7 @@ final class LocalUse {
           key,
           new SettingUse(
               State.REFUSED, "the property source " + source + " overrides it: remove it there"));
-    } else if (context.targets().injections.getOrDefault(SettingKeys.parse(key), List.of()).stream()
+    } else if (context.targets().injectionsOf(SettingKeys.parse(key)).stream()
         .anyMatch(each -> each.misses(value, context.context))) {
       add(
           key,
@@ -181,7 +181,7 @@ final class LocalUse {
         }
       }
     }
-    for (String bean : context.targets().injectedBeans.getOrDefault(property, Set.of())) {
+    for (String bean : context.targets().injectedBeans(property)) {
       add(
           key,
           context.isOlderThan(bean, key)

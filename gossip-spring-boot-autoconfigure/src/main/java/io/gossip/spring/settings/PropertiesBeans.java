@@ -61,7 +61,8 @@ final class PropertiesBeans {
               bean,
               ConfigurationPropertyName.of(annotation.prefix()),
               definition,
-              trial::conversion);
+              trial::conversion,
+              point -> factory.resolveDependency(point, name));
       beans.put(name, live);
       for (String key : keys) {
         try {

@@ -225,8 +225,7 @@ final class RefreshedBeans {
 
   private Set<String> directUsers(String key, List<ConfigurationPropertyName> properties) {
     Set<String> users = new HashSet<>();
-    properties.forEach(
-        property -> users.addAll(bound.targets().injectedBeans.getOrDefault(property, Set.of())));
+    properties.forEach(property -> users.addAll(bound.targets().injectedBeans(property)));
     users.retainAll(declared);
     Map<String, Integer> shortestRead = new HashMap<>();
     for (PropertiesBean bean : bound.targets().beans) {

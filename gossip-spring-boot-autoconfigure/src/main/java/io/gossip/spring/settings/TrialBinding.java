@@ -2,11 +2,13 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.settings.BindTargets.PropertiesBean;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,6 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindin
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
-import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
@@ -35,9 +36,10 @@ import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.core.env.PropertySourcesPropertyResolver;
-import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
 import org.springframework.validation.Validator;
 
 /**
@@ -53,6 +55,7 @@ public final class TrialBinding {
 
   private final ConfigurableApplicationContext context;
   private final SingletonSupplier<BindTargets> targets;
+  private final Map<String, TrialCopies> copiesByBean = new ConcurrentHashMap<>();
   private final SingletonSupplier<ApplicationConversionService> conversion =
       SingletonSupplier.of(this::createConversion);
   private final SingletonSupplier<List<Validator>> beanValidation =
@@ -61,7 +64,9 @@ public final class TrialBinding {
   /** Creates a trial for the beans of this context. */
   public TrialBinding(ConfigurableApplicationContext context) {
     this.context = context;
-    this.targets = SingletonSupplier.of(() -> new BindTargets(context.getBeanFactory()));
+    this.targets =
+        SingletonSupplier.of(
+            () -> new BindTargets(context.getBeanFactory(), context.getEnvironment()));
   }
 
   /**
@@ -106,8 +111,7 @@ public final class TrialBinding {
         .filter(
             key ->
                 placeholders.affectedBy(key).stream()
-                    .flatMap(
-                        name -> targets.obtain().injections.getOrDefault(name, List.of()).stream())
+                    .flatMap(name -> targets.obtain().injectionsOf(name).stream())
                     .anyMatch(
                         injection ->
                             injection.lacks(SettingKeys.parse(key), resolver::resolvePlaceholders)))
@@ -199,7 +203,7 @@ public final class TrialBinding {
     values.forEach(
         (key, value) -> {
           for (ConfigurationPropertyName name : placeholders.affectedBy(key)) {
-            for (Injection injection : targets.obtain().injections.getOrDefault(name, List.of())) {
+            for (Injection injection : targets.obtain().injectionsOf(name)) {
               String need = injection.check(name, value, resolver::resolvePlaceholders);
               if (need != null) {
                 refusals.put(key, key + " needs " + need);
@@ -246,10 +250,25 @@ public final class TrialBinding {
                 .createBean(ClassUtils.resolveClassName(VALIDATOR, context.getClassLoader())));
   }
 
-  private static <T> Bindable<T> withoutConstructor(Class<T> type) {
-    return Bindable.of(type)
-        .withSuppliedValue(SingletonSupplier.of(() -> new SpringObjenesis().newInstance(type)))
-        .withBindMethod(BindMethod.JAVA_BEAN);
+  /** Returns the rules that a failure has found broken, each with its place and value. */
+  private static List<BrokenRule> brokenRules(@Nullable BindException failure) {
+    return failure != null && failure.getCause() instanceof BindValidationException invalid
+        ? invalid.getValidationErrors().getAllErrors().stream().map(BrokenRule::of).toList()
+        : List.of();
+  }
+
+  private record BrokenRule(@Nullable String code, String place, @Nullable Object value) {
+    static BrokenRule of(ObjectError error) {
+      if (error instanceof FieldError field) {
+        Object value = field.getRejectedValue();
+        boolean isComparable = value instanceof Comparable || value instanceof Collection;
+        return new BrokenRule(
+            error.getCode(),
+            error.getObjectName() + "." + field.getField(),
+            isComparable ? value : null);
+      }
+      return new BrokenRule(error.getCode(), error.getObjectName(), null);
+    }
   }
 
   /** Finds the values that one bean does not take. */
@@ -310,17 +329,22 @@ public final class TrialBinding {
           && !failure.getName().equals(bean.prefix())) {
         return " is one element of a list: set the whole list, with commas between the elements";
       }
-      // Other failures prove nothing if a copy cannot be made without settings either, or
-      // lacks a converter that the bean has.
-      if (bind(List.of()) != null
+      // Other failures prove nothing if a copy has them without settings too, because the bean gets
+      // values from code, or if it lacks a converter that the bean has.
+      BindException usual = bind(List.of());
+      List<BrokenRule> broken = new ArrayList<>(brokenRules(failure));
+      boolean isInvalid = !broken.isEmpty();
+      broken.removeAll(brokenRules(usual));
+      if ((isInvalid && broken.isEmpty())
+          || (usual != null && brokenRules(usual).isEmpty())
           || (failure.getCause() instanceof ConverterNotFoundException
               && context.containsBean(
                   ConfigurableApplicationContext.CONVERSION_SERVICE_BEAN_NAME))) {
         return null;
       }
       String rule =
-          failure.getCause() instanceof BindValidationException invalid
-              ? invalid.getValidationErrors().getAllErrors().get(0).getCode()
+          isInvalid
+              ? broken.get(0).code
               : NestedExceptionUtils.getMostSpecificCause(failure).getClass().getSimpleName();
       return " is refused by "
           + bean.type().getSimpleName()
@@ -338,24 +362,26 @@ public final class TrialBinding {
 
     private @Nullable BindException bind(MutablePropertySources sources) {
       Binder binder = binder(sources);
+      TrialCopies copies =
+          copiesByBean.computeIfAbsent(
+              bean.name(), any -> new TrialCopies(bean, context.getBeanFactory()));
       try {
-        if (bean.needsArguments() || bean.hasStaticState()) {
+        if (!copies.areComplete) {
           binder.bind(
               bean.prefix(),
-              withoutConstructor(bean.type()),
+              copies.create(sources),
               new EmptyValues(
                   new SingleValues(
                       bean.type(),
                       bean.isValidated() ? beanValidation.obtain() : List.of(),
-                      !bean.hasStaticState())));
+                      copies.haveSafeSetters)));
           return null;
         }
         Object copy =
-            binder
-                .bind(bean.prefix(), Bindable.of(bean.type()), new EmptyValues(handler(null)))
-                .orElse(null);
+            binder.bindOrCreate(
+                bean.prefix(), copies.create(sources), new EmptyValues(handler(null)));
         if (copy instanceof Validator own) {
-          binder.bind(bean.prefix(), Bindable.of(bean.type()), handler(own));
+          binder.bind(bean.prefix(), copies.create(sources), handler(own));
         }
         return null;
       } catch (BindException e) {

@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 
@@ -94,6 +97,18 @@ record BeanProperty(
     } else {
       throw new UnsupportedOperationException(name + " has no setter");
     }
+  }
+
+  /** Returns the field or the setter's parameter that Spring fills for {@code @Value}. */
+  @Nullable DependencyDescriptor injectionPoint() {
+    if (setter != null && setter.isAnnotationPresent(Value.class)) {
+      return new DependencyDescriptor(new MethodParameter(setter, 0), true);
+    }
+    return field != null
+            && field.isAnnotationPresent(Value.class)
+            && !Modifier.isStatic(field.getModifiers())
+        ? new DependencyDescriptor(field, true)
+        : null;
   }
 
   private @Nullable Object call(Method method, @Nullable Object... arguments) {

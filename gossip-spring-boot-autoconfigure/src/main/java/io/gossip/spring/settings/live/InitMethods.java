@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.live;
 
+import io.gossip.spring.settings.reads.SideEffects;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -54,6 +55,7 @@ final class InitMethods {
   private Object bean;
   private final Set<Method> methods = new LinkedHashSet<>();
   private final boolean hasDestroyMethod;
+  private final boolean startsSomething;
   private Map<Field, @Nullable Object> before = new HashMap<>();
   private Map<Field, @Nullable Object> after = new HashMap<>();
 
@@ -74,6 +76,8 @@ final class InitMethods {
             && (!annotated("PreDestroy").isEmpty()
                 || Stream.of(String.valueOf(destroy), "close", "shutdown")
                     .anyMatch(name -> ReflectionUtils.findMethod(bean.getClass(), name) != null));
+    startsSomething =
+        methods.stream().anyMatch(method -> SideEffects.inInitMethod(bean.getClass(), method));
     if (canBeRepeated()) {
       before = Fields.snapshot(bean);
     }
@@ -98,6 +102,7 @@ final class InitMethods {
   boolean canBeRepeated() {
     return exist()
         && !hasDestroyMethod
+        && !startsSomething
         && !isResource(bean)
         && Fields.of(bean.getClass()).stream()
             .noneMatch(field -> isResource(ReflectionUtils.getField(field, bean)));
@@ -137,9 +142,15 @@ final class InitMethods {
   private Object runOnCopy(Map<Field, @Nullable Object> input) {
     Object copy = new SpringObjenesis().newInstance(bean.getClass());
     input.forEach((field, value) -> ReflectionUtils.setField(field, copy, Fields.copyOf(value)));
-    for (Method method : methods) {
-      ReflectionUtils.makeAccessible(method);
-      ReflectionUtils.invokeMethod(method, copy);
+    try {
+      for (Method method : methods) {
+        ReflectionUtils.makeAccessible(method);
+        ReflectionUtils.invokeMethod(method, copy);
+      }
+    } finally { // undoes "INSTANCE = this"
+      Fields.staticOf(bean.getClass())
+          .filter(field -> ReflectionUtils.getField(field, null) == copy)
+          .forEach(field -> ReflectionUtils.setField(field, null, bean));
     }
     return copy;
   }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
@@ -14,6 +15,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -43,6 +45,7 @@ public final class LiveBean {
   private final ConfigurationPropertyName prefix;
   private final BeanDefinition definition;
   private final Supplier<ConversionService> conversion;
+  private final Function<DependencyDescriptor, @Nullable Object> injection;
 
   /** What places held before a setting replaced it. They get that back when it is deleted. */
   private final Map<ConfigurationPropertyName, Optional<Object>> replaced =
@@ -59,11 +62,13 @@ public final class LiveBean {
       Object bean,
       ConfigurationPropertyName prefix,
       BeanDefinition definition,
-      Supplier<ConversionService> conversion) {
+      Supplier<ConversionService> conversion,
+      Function<DependencyDescriptor, @Nullable Object> injection) {
     this.bean = bean;
     this.prefix = prefix;
     this.definition = definition;
     this.conversion = conversion;
+    this.injection = injection;
   }
 
   /** Notes the value from code of a property that a setting is about to replace. */
@@ -127,10 +132,14 @@ public final class LiveBean {
       return;
     }
     Object value = binder.bind(place.name(), place.type()).orElse(null);
+    DependencyDescriptor injected = injectionPointOf(place);
     if (value != null) {
       remember(property);
       place.set(value);
       withoutDefault.remove(property);
+    } else if (injected != null) {
+      place.set(injection.apply(injected));
+      replaced.remove(place.name());
     } else if (replaced.containsKey(place.name())) {
       place.set(replaced.get(place.name()).orElse(null));
       replaced.remove(place.name());
@@ -193,6 +202,12 @@ public final class LiveBean {
       place = entry.parent();
     }
     return place instanceof BeanProperty found ? found.getter() : null;
+  }
+
+  private @Nullable DependencyDescriptor injectionPointOf(Place place) {
+    return place instanceof BeanProperty property && property.owner() == bean
+        ? property.injectionPoint()
+        : null;
   }
 
   /** Returns the deepest place on the way to a property that can be replaced by itself. */

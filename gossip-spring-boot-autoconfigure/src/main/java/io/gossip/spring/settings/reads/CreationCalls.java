@@ -1,11 +1,7 @@
 package io.gossip.spring.settings.reads;
 
-import java.io.IOException;
-import java.io.InputStream;
+import io.gossip.spring.settings.reads.MethodCalls.Call;
 import java.lang.reflect.Method;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,17 +12,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.asm.AnnotationVisitor;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.util.ClassUtils;
@@ -38,17 +25,9 @@ import org.springframework.util.ReflectionUtils;
  * class. Thread-safe.
  */
 public final class CreationCalls {
-  private static final String CONSTRUCTOR = "<init>";
-  private static final Set<String> NO_READERS = Set.of(CONSTRUCTOR, "toString");
-  private static final Pattern VERB = Pattern.compile("^(get|is)(?=\\p{Lu})");
-  private static final Logger log = LoggerFactory.getLogger(CreationCalls.class);
 
-  /** The call of a method, or the read of a field. */
-  private record Call(String owner, String method, boolean isField) {
-    Call(String owner, String method) {
-      this(owner, method, false);
-    }
-  }
+  private static final Set<String> NO_READERS = Set.of(MethodCalls.CONSTRUCTOR, "toString");
+  private static final Pattern VERB = Pattern.compile("^(get|is)(?=\\p{Lu})");
 
   private final ConfigurableListableBeanFactory factory;
   private final StartPhase phase;
@@ -83,10 +62,10 @@ public final class CreationCalls {
             .collect(Collectors.toSet());
     Predicate<Call> isRead =
         call ->
-            call.owner.equals(owner)
-                && (call.isField
-                    || getters.contains(call.method)
-                    || VERB.matcher(call.method).find());
+            call.owner().equals(owner)
+                && (call.isField()
+                    || getters.contains(call.method())
+                    || VERB.matcher(call.method()).find());
     return Stream.of(target, ScopedProxyUtils.getOriginalBeanName(target))
         .flatMap(name -> callers(name, isRead).stream())
         .filter(name -> !name.equals(ScopedProxyUtils.getOriginalBeanName(target)))
@@ -111,20 +90,21 @@ public final class CreationCalls {
   private boolean isOf(Call call, Method getter) {
     ClassLoader loader = factory.getBeanClassLoader();
     Class<?> owner = getter.getDeclaringClass();
-    if (!ClassUtils.isPresent(call.owner, loader)
-        || !owner.isAssignableFrom(ClassUtils.resolveClassName(call.owner, loader))
-        || NO_READERS.contains(call.method)) {
+    if (!ClassUtils.isPresent(call.owner(), loader)
+        || !owner.isAssignableFrom(ClassUtils.resolveClassName(call.owner(), loader))
+        || NO_READERS.contains(call.method())) {
       return false;
     }
-    return call.method.equals(getter.getName())
+    return call.method().equals(getter.getName())
         || inProperties
             .computeIfAbsent(
-                new Call(owner.getName(), call.method), any -> callsFrom(owner, call.method))
+                new Call(owner.getName(), call.method()),
+                any -> MethodCalls.from(owner, call.method()))
             .stream()
             .anyMatch(
                 inner ->
-                    inner.owner.equals(owner.getName())
-                        && propertyOf(inner.method).equals(propertyOf(getter.getName())));
+                    inner.owner().equals(owner.getName())
+                        && propertyOf(inner.method()).equals(propertyOf(getter.getName())));
   }
 
   private Set<Call> callsOf(String bean) {
@@ -133,92 +113,16 @@ public final class CreationCalls {
         && factory.getMergedBeanDefinition(bean) instanceof RootBeanDefinition root
         && root.getResolvedFactoryMethod() != null) {
       Method method = root.getResolvedFactoryMethod();
-      calls.addAll(callsFrom(method.getDeclaringClass(), method.getName()));
+      calls.addAll(MethodCalls.from(method.getDeclaringClass(), method.getName()));
     }
     Object instance = factory.getSingleton(bean);
     if (instance != null) {
       Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance));
       if (phase == StartPhase.CREATION) {
-        calls.addAll(callsFrom(type, CONSTRUCTOR));
+        calls.addAll(MethodCalls.from(type, MethodCalls.CREATION));
       }
-      phase.methodsOf(type).forEach(method -> calls.addAll(callsFrom(type, method)));
+      phase.methodsOf(type).forEach(method -> calls.addAll(MethodCalls.from(type, method)));
     }
     return calls;
-  }
-
-  private static Set<Call> callsFrom(Class<?> type, String first) {
-    Methods methods = new Methods(type.getName());
-    try (InputStream code = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
-      if (code != null) {
-        new ClassReader(code).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-      }
-    } catch (IOException e) {
-      log.debug("The code of {} cannot be read", type, e);
-    }
-    Set<Call> found = new HashSet<>();
-    Deque<String> open = new ArrayDeque<>(List.of(first));
-    while (!open.isEmpty()) {
-      for (Call call : methods.callsOf(open.remove())) {
-        if (found.add(call)
-            && !call.isField
-            && call.owner.equals(type.getName())
-            && !methods.returningProxy.contains(call.method)) {
-          open.add(call.method);
-        }
-      }
-    }
-    return found;
-  }
-
-  /**
-   * The calls in each method of a class. What Spring calls for a new bean counts as called by the
-   * constructor.
-   */
-  private static final class Methods extends ClassVisitor {
-    private final String type;
-    private final Set<String> returningProxy = new HashSet<>();
-    private final Map<String, Set<Call>> calls = new HashMap<>();
-
-    Methods(String type) {
-      super(SpringAsmInfo.ASM_VERSION);
-      this.type = type;
-    }
-
-    Set<Call> callsOf(String method) {
-      return calls.computeIfAbsent(method, any -> new HashSet<>());
-    }
-
-    @Override
-    public MethodVisitor visitMethod(
-        int access,
-        String name,
-        String descriptor,
-        @Nullable String signature,
-        String @Nullable [] exceptions) {
-      return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-        @Override
-        public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean isVisible) {
-          if (annotation.endsWith("/PostConstruct;") || annotation.endsWith("/Autowired;")) {
-            callsOf(CONSTRUCTOR).add(new Call(type, name));
-          } else if (annotation.endsWith("/RefreshScope;")) {
-            returningProxy.add(name);
-          }
-          return null;
-        }
-
-        @Override
-        public void visitFieldInsn(int opcode, String owner, String field, String fieldType) {
-          if (opcode == Opcodes.GETFIELD) {
-            callsOf(name).add(new Call(owner.replace('/', '.'), field, true));
-          }
-        }
-
-        @Override
-        public void visitMethodInsn(
-            int opcode, String owner, String method, String types, boolean isInterface) {
-          callsOf(name).add(new Call(owner.replace('/', '.'), method));
-        }
-      };
-    }
   }
 }

@@ -1,0 +1,120 @@
+package io.gossip.spring.settings.reads;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.asm.AnnotationVisitor;
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.Opcodes;
+import org.springframework.asm.SpringAsmInfo;
+import org.springframework.util.ClassUtils;
+
+/** Reads from byte code what a method calls, itself or through other methods of its class. */
+final class MethodCalls {
+
+  static final String CONSTRUCTOR = "<init>";
+
+  /** Stands for the constructors and the annotated methods that Spring calls for a new bean. */
+  static final String CREATION = "<creation>";
+
+  /** Stands for an assignment to a static field. */
+  static final String STATIC_WRITE = "<static write>";
+
+  private static final Logger log = LoggerFactory.getLogger(MethodCalls.class);
+
+  /** The call of a method, or the read of a field. */
+  record Call(String owner, String method, boolean isField) {
+    Call(String owner, String method) {
+      this(owner, method, false);
+    }
+  }
+
+  private MethodCalls() {}
+
+  static Set<Call> from(Class<?> type, String... first) {
+    Methods methods = new Methods(type.getName());
+    try (InputStream code = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
+      if (code != null) {
+        new ClassReader(code).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+      }
+    } catch (IOException e) {
+      log.debug("The code of {} cannot be read", type, e);
+    }
+    Set<Call> found = new HashSet<>();
+    Deque<String> open = new ArrayDeque<>(List.of(first));
+    while (!open.isEmpty()) {
+      for (Call call : methods.callsOf(open.remove())) {
+        if (found.add(call)
+            && !call.isField
+            && call.owner.equals(type.getName())
+            && !methods.returningProxy.contains(call.method)) {
+          open.add(call.method);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** The calls in each method of a class. */
+  private static final class Methods extends ClassVisitor {
+    private final String type;
+    private final Set<String> returningProxy = new HashSet<>();
+    private final Map<String, Set<Call>> calls = new HashMap<>();
+
+    Methods(String type) {
+      super(SpringAsmInfo.ASM_VERSION);
+      this.type = type;
+      callsOf(CREATION).add(new Call(type, CONSTRUCTOR));
+    }
+
+    Set<Call> callsOf(String method) {
+      return calls.computeIfAbsent(method, any -> new HashSet<>());
+    }
+
+    @Override
+    public MethodVisitor visitMethod(
+        int access,
+        String name,
+        String descriptor,
+        @Nullable String signature,
+        String @Nullable [] exceptions) {
+      return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+        @Override
+        public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean isVisible) {
+          if (annotation.endsWith("/PostConstruct;") || annotation.endsWith("/Autowired;")) {
+            callsOf(CREATION).add(new Call(type, name));
+          } else if (annotation.endsWith("/RefreshScope;")) {
+            returningProxy.add(name);
+          }
+          return null;
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String field, String fieldType) {
+          if (opcode == Opcodes.GETFIELD) {
+            callsOf(name).add(new Call(owner.replace('/', '.'), field, true));
+          } else if (opcode == Opcodes.PUTSTATIC) {
+            callsOf(name).add(new Call(type, STATIC_WRITE));
+          }
+        }
+
+        @Override
+        public void visitMethodInsn(
+            int opcode, String owner, String method, String types, boolean isInterface) {
+          callsOf(name).add(new Call(owner.replace('/', '.'), method));
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package io.gossip.spring.settings.reads;
+
+import io.gossip.spring.settings.reads.MethodCalls.Call;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.Timer;
+import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.context.Lifecycle;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/** Finds code that must not run on a copy of a bean, because its effect would outlast the copy. */
+public final class SideEffects {
+
+  private static final Pattern STARTS =
+      Pattern.compile("start.*|prestart.*|execute|submit|schedule.*|initialize");
+  private static final Pattern OF_THE_JDK =
+      Pattern.compile(
+          "java\\..*(Timer\\.<init>|Socket\\.<init>|File(OutputStream|Writer)\\.<init>|addShutdownHook|newWatchService|runAsync)");
+
+  private SideEffects() {}
+
+  /** Returns whether a constructor starts or opens something, or writes a static field. */
+  public static boolean inConstructor(Class<?> type) {
+    return isLasting(type, callsOf(type, MethodCalls.CONSTRUCTOR));
+  }
+
+  /**
+   * Returns the same for the setters. A pool is exempt: it starts with its first use, not with its
+   * usual setters.
+   */
+  public static boolean inSetters(Class<?> type) {
+    String[] setters =
+        Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+            .map(Method::getName)
+            .filter(name -> name.startsWith("set"))
+            .toArray(String[]::new);
+    return setsStaticField(type)
+        || (!AutoCloseable.class.isAssignableFrom(type) && isLasting(type, callsOf(type, setters)));
+  }
+
+  /**
+   * Returns whether a method starts or opens something. It may publish what it derives in static
+   * fields.
+   */
+  public static boolean inInitMethod(Class<?> type, Method method) {
+    return startsSomething(type, callsOf(type, method.getName()));
+  }
+
+  /** This also finds a static collection that is filled, and needs no byte code. */
+  private static boolean setsStaticField(Class<?> type) {
+    return Stream.of(type.getDeclaredFields())
+        .anyMatch(
+            field ->
+                Modifier.isStatic(field.getModifiers())
+                    && ClassUtils.hasAtLeastOneMethodWithName(
+                        type, "set" + StringUtils.capitalize(field.getName())));
+  }
+
+  private static Set<Call> callsOf(Class<?> type, String... methods) {
+    Set<Call> calls = new HashSet<>();
+    for (Class<?> each = ClassUtils.getUserClass(type);
+        each != null && each.getClassLoader() != null;
+        each = each.getSuperclass()) {
+      calls.addAll(MethodCalls.from(each, methods));
+    }
+    return calls;
+  }
+
+  private static boolean isLasting(Class<?> type, Set<Call> calls) {
+    return calls.stream().anyMatch(call -> call.method().equals(MethodCalls.STATIC_WRITE))
+        || startsSomething(type, calls);
+  }
+
+  private static boolean startsSomething(Class<?> type, Set<Call> calls) {
+    return calls.stream().anyMatch(call -> !call.isField() && starts(type, call));
+  }
+
+  private static boolean starts(Class<?> type, Call call) {
+    if (OF_THE_JDK.matcher(call.owner() + "." + call.method()).matches()) {
+      return true;
+    }
+    boolean isConstructor = call.method().equals(MethodCalls.CONSTRUCTOR);
+    if (!(isConstructor || STARTS.matcher(call.method()).matches())
+        || !ClassUtils.isPresent(call.owner(), type.getClassLoader())) {
+      return false;
+    }
+    Class<?> owner = ClassUtils.resolveClassName(call.owner(), type.getClassLoader());
+    if (isConstructor) { // such as that of a client or a pool
+      return AutoCloseable.class.isAssignableFrom(owner)
+          && !call.owner().startsWith("java.")
+          && !AutoCloseable.class.isAssignableFrom(type);
+    }
+    return Stream.of(
+            Thread.class, Timer.class, Executor.class, TaskScheduler.class, Lifecycle.class)
+        .anyMatch(each -> each.isAssignableFrom(owner));
+  }
+}

@@ -1,0 +1,108 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.configured;
+import static io.gossip.spring.settings.Applications.local;
+import static io.gossip.spring.settings.Applications.member;
+import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+
+/** Values that reach a bean through placeholders. */
+class InjectedValuesTest {
+
+  static class Mail {
+    @Value("${shop.limit:30}")
+    int limit;
+
+    @Value("${spring.application.name}")
+    String sender = "";
+
+    public void setLimit(int limit) {
+      this.limit = limit;
+    }
+
+    public void setSender(String sender) {
+      this.sender = sender;
+    }
+  }
+
+  static class Regional {
+    @Value("${shop.${shop.region}.limit:1}")
+    int limit;
+  }
+
+  @Test
+  void deletionAfterAStartFromTheFileBringsBackTheValueOfTheAnnotation(@TempDir Path folder) {
+    ApplicationContextRunner stored =
+        member("post", mail()).withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(
+        context -> settings(context).update(Map.of("shop.limit", "5", "shop.sender", "sale")));
+    stored.run(
+        context -> {
+          Mail mail = context.getBean(Mail.class);
+          assertThat(mail.sender + mail.limit).isEqualTo("sale5");
+          settings(context).remove("shop.limit");
+          settings(context).remove("shop.sender");
+          assertThat(mail.sender + mail.limit).isEqualTo("post30");
+        });
+  }
+
+  @Test
+  void propertyFollowsAKeyWhoseNameHasAPlaceholder() {
+    local(mail())
+        .withInitializer(
+            configured(Map.of("shop.region", "eu", "shop.sender", "${shop.${shop.region}:none}")))
+        .run(
+            context -> {
+              set(context, "shop.eu", "Paris");
+              assertThat(context.getBean(Mail.class).sender).isEqualTo("Paris");
+              set(context, "shop.region", "us");
+              set(context, "shop.us", "Boston");
+              assertThat(context.getBean(Mail.class).sender).isEqualTo("Boston");
+            });
+  }
+
+  @Test
+  void suchAKeyOfAnAnnotationIsCheckedToo() {
+    local(Regional.class)
+        .withInitializer(configured(Map.of("shop.region", "eu")))
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.eu.limit", "x"))
+                  .hasMessageContaining("int");
+              assertThat(set(context, "shop.eu.limit", "2").needRestart()).containsKey("local");
+            });
+  }
+
+  @Test
+  void valueThatTheBeanWasCreatedWithNeedsNoRestart() {
+    local(Regional.class)
+        .withInitializer(configured(Map.of("shop.region", "eu")))
+        .run(
+            context -> {
+              assertThat(set(context, "shop.region", "us").needRestart()).containsKey("local");
+              assertThat(set(context, "shop.region", "eu").applied()).isOne();
+            });
+  }
+
+  private static Class<?> mail() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Mail mail() {
+        return new Mail();
+      }
+    }
+    return Beans.class;
+  }
+}
