@@ -7,14 +7,14 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.util.MimeType;
 
 /** Responses of endpoints that are plain text. Spring Boot would label them as JSON. */
-final class PlainText {
+public final class PlainText {
 
   private static final MimeType PLAIN = new MimeType("text", "plain", StandardCharsets.UTF_8);
 
   private PlainText() {}
 
   /** Answers a request that makes no sense with 400 and the reason. */
-  static WebEndpointResponse<String> refuse(@Nullable String why) {
+  public static WebEndpointResponse<String> refuse(@Nullable String why) {
     return new WebEndpointResponse<>(
         OneLine.of(why), WebEndpointResponse.STATUS_BAD_REQUEST, PLAIN);
   }

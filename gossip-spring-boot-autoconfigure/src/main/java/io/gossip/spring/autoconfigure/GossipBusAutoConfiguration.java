@@ -1,6 +1,8 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.bus.BusCodec;
 import io.gossip.spring.bus.BusCounts;
 import io.gossip.spring.bus.BusHints;
@@ -14,8 +16,6 @@ import io.gossip.spring.bus.LocalBus;
 import io.gossip.spring.bus.RefreshWaves;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.settings.GossipSettingsProperties;
-import io.gossip.spring.settings.SettingKeys;
-import io.gossip.spring.settings.TrialBinding;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Locale;

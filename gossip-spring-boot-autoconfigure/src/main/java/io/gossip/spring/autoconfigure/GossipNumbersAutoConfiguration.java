@@ -1,10 +1,10 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.actuate.GossipNumbersEndpoint;
-import io.gossip.spring.actuate.NumberMeters;
 import io.gossip.spring.number.ClusterNumbers;
 import io.gossip.spring.number.ConfiguredNumbers;
+import io.gossip.spring.number.GossipNumbersEndpoint;
+import io.gossip.spring.number.NumberMeters;
 import io.gossip.spring.number.SharedNumbers;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,8 +1,8 @@
 package io.gossip.spring.bus;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.settings.SettingKeys;
-import io.gossip.spring.settings.TrialBinding;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.TrialBinding;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;

@@ -1,8 +1,10 @@
 package io.gossip.spring.settings;
 
 import io.gossip.setting.Setting;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.SettingsSource;
+import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.flag.FlagKind;
-import io.gossip.spring.settings.reads.KeyReads;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

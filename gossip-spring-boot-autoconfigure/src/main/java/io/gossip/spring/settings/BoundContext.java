@@ -1,9 +1,14 @@
 package io.gossip.spring.settings;
 
 import io.gossip.membership.OneLine;
-import io.gossip.spring.settings.BindTargets.PropertiesBean;
-import io.gossip.spring.settings.reads.CreationCalls;
-import io.gossip.spring.settings.reads.StartPhase;
+import io.gossip.spring.binding.BindTargets;
+import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.LogLevels;
+import io.gossip.spring.binding.Placeholders;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.binding.reads.CreationCalls;
+import io.gossip.spring.binding.reads.StartPhase;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,8 @@
 package io.gossip.spring.settings;
 
 import io.gossip.spring.beans.PropertyNames;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.SettingsSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.Placeholders;
+import io.gossip.spring.binding.SettingKeys;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.config.BeanDefinitionVisitor;

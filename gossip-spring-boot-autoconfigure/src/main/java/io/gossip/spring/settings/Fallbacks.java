@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.settings.AcceptedValues.Choice;
 import java.util.List;
 import java.util.Map;

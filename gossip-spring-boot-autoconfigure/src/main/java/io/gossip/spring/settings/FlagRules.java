@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.flag.FlagKind;
 import io.gossip.spring.flag.FlagReads;
 import java.util.HashMap;

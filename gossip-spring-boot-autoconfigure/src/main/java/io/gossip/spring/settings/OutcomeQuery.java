@@ -7,6 +7,7 @@ import io.gossip.setting.Setting;
 import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingUse.State;
 import io.gossip.spring.batch.Timeouts;
+import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.service.ServiceRecord;
 import java.time.Duration;
 import java.util.Collections;

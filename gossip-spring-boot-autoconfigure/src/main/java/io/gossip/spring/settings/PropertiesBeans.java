@@ -1,8 +1,11 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.BindTargets;
+import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.binding.reads.CreationCalls;
 import io.gossip.spring.settings.live.LiveBean;
-import io.gossip.spring.settings.reads.CreationCalls;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.SettingKeys;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;

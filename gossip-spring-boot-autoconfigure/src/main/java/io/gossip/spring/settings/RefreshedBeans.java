@@ -1,8 +1,9 @@
 package io.gossip.spring.settings;
 
 import io.gossip.spring.batch.Background;
-import io.gossip.spring.settings.BindTargets.PropertiesBean;
-import io.gossip.spring.settings.reads.KeyReads;
+import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.settings.scope.BeanDependencies;
 import io.gossip.spring.settings.scope.ScopedInstances;
 import io.gossip.spring.settings.scope.WatchedScope;

@@ -2,7 +2,10 @@ package io.gossip.spring.settings;
 
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
-import io.gossip.spring.settings.reads.KeyReads;
+import io.gossip.spring.binding.LogLevels;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.SettingsSource;
+import io.gossip.spring.binding.reads.KeyReads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

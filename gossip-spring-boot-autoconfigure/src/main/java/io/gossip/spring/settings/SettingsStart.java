@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.settings.store.SettingsFile;
 import java.util.LinkedHashMap;
 import java.util.Map;

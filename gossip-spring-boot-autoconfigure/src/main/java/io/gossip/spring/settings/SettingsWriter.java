@@ -4,6 +4,7 @@ import io.gossip.Settings;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingRefusedException.Reason;
+import io.gossip.spring.binding.SettingKeys;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,8 @@ package io.gossip.spring.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.number.GossipNumbersDescriptor;
+import io.gossip.spring.number.GossipNumbersEndpoint;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aot.hint.RuntimeHints;

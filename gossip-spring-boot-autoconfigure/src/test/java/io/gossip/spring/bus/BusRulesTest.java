@@ -3,8 +3,8 @@ package io.gossip.spring.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.settings.SettingKeys;
-import io.gossip.spring.settings.TrialBinding;
+import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.TrialBinding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

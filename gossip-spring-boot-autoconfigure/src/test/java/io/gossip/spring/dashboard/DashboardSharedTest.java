@@ -2,10 +2,10 @@ package io.gossip.spring.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.actuate.GossipNumbersDescriptor;
-import io.gossip.spring.actuate.GossipNumbersDescriptor.Summary;
-import io.gossip.spring.actuate.GossipNumbersDescriptor.Value;
 import io.gossip.spring.calls.CalledInstance;
+import io.gossip.spring.number.GossipNumbersDescriptor;
+import io.gossip.spring.number.GossipNumbersDescriptor.Summary;
+import io.gossip.spring.number.GossipNumbersDescriptor.Value;
 import io.gossip.spring.number.NumberStatus;
 import io.gossip.spring.revocation.RevocationsDescriptor;
 import io.gossip.spring.settings.SettingsDescriptor;

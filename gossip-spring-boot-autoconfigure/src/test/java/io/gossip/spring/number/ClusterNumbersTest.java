@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.Cluster;
-import io.gossip.spring.actuate.GossipNumbersEndpoint;
-import io.gossip.spring.actuate.NumberMeters;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipNumbersAutoConfiguration;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;

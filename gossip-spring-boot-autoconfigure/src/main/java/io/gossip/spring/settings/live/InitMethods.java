@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.settings.reads.SideEffects;
+import io.gossip.spring.binding.reads.SideEffects;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.scope;
 
-import io.gossip.spring.settings.reads.KeyReads;
+import io.gossip.spring.binding.reads.KeyReads;
 import java.net.BindException;
 import java.nio.channels.OverlappingFileLockException;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings.reads;
+package io.gossip.spring.binding.reads;
 
 import java.io.IOException;
 import java.io.InputStream;

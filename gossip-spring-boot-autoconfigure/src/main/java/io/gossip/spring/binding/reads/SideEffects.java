@@ -1,6 +1,6 @@
-package io.gossip.spring.settings.reads;
+package io.gossip.spring.binding.reads;
 
-import io.gossip.spring.settings.reads.MethodCalls.Call;
+import io.gossip.spring.binding.reads.MethodCalls.Call;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;

@@ -1,5 +1,5 @@
 /** Finds out which code of the application reads a key, and when. Not for applications. */
 @NullMarked
-package io.gossip.spring.settings.reads;
+package io.gossip.spring.binding.reads;
 
 import org.jspecify.annotations.NullMarked;

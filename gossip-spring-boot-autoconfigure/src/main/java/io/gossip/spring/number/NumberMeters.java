@@ -1,4 +1,4 @@
-package io.gossip.spring.actuate;
+package io.gossip.spring.number;
 
 import io.gossip.GossipNode;
 import io.gossip.MembershipListener;
@@ -6,7 +6,6 @@ import io.gossip.Subscription;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.number.NumberSummary;
-import io.gossip.spring.number.SharedNumbers;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,6 +1,5 @@
-package io.gossip.spring.actuate;
+package io.gossip.spring.message;
 
-import io.gossip.spring.message.MessageCounts;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;

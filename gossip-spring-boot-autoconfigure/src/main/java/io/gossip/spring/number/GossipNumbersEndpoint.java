@@ -1,8 +1,7 @@
-package io.gossip.spring.actuate;
+package io.gossip.spring.number;
 
-import io.gossip.spring.actuate.GossipNumbersDescriptor.Summary;
-import io.gossip.spring.number.ClusterNumbers;
-import io.gossip.spring.number.SharedNumbers;
+import io.gossip.spring.actuate.PlainText;
+import io.gossip.spring.number.GossipNumbersDescriptor.Summary;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
 import io.gossip.spring.beans.PropertyNames;
 import java.util.Arrays;
@@ -17,9 +17,10 @@ import org.springframework.boot.logging.LoggerGroups;
 import org.springframework.boot.logging.LoggingSystem;
 
 /** The log levels that settings change. Other loggers keep theirs. Not thread-safe. */
-final class LogLevels {
+public final class LogLevels {
 
-  static final ConfigurationPropertyName LEVELS = ConfigurationPropertyName.of("logging.level");
+  public static final ConfigurationPropertyName LEVELS =
+      ConfigurationPropertyName.of("logging.level");
 
   private final Map<String, Optional<LogLevel>> replaced = new HashMap<>();
 
@@ -37,7 +38,8 @@ final class LogLevels {
   }
 
   /** Sets the level of a logger or a group, or puts back the one from before the setting. */
-  void follow(ConfigurationPropertyName property, Binder binder, @Nullable LoggerGroups groups) {
+  public void follow(
+      ConfigurationPropertyName property, Binder binder, @Nullable LoggerGroups groups) {
     String name = PropertyNames.asWritten(property, LEVELS.getNumberOfElements());
     LogLevel level = binder.bind(property, Bindable.of(LogLevel.class)).orElse(null);
     LoggerGroup group = groups == null ? null : groups.get(name);

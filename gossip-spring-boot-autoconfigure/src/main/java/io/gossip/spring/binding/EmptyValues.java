@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
 import java.util.Collection;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
@@ -103,7 +103,7 @@ public final class SettingKeys {
   }
 
   /** Returns the values of the allowed keys. Of two spellings, the newer one counts. */
-  Map<String, String> allowed(List<Setting> entries) {
+  public Map<String, String> allowed(List<Setting> entries) {
     Map<ConfigurationPropertyName, Setting> newest = new HashMap<>();
     Set<ConfigurationPropertyName> deleted =
         entries.stream()
@@ -124,12 +124,12 @@ public final class SettingKeys {
     return values;
   }
 
-  boolean isAllowed(String key) {
+  public boolean isAllowed(String key) {
     return whyRefused(key, "") == null;
   }
 
   /** Returns whether a name is allowed, or has allowed ones below it. */
-  boolean concerns(ConfigurationPropertyName name) {
+  public boolean concerns(ConfigurationPropertyName name) {
     for (ConfigurationPropertyName prefix : prefixes) {
       if (prefix.isAncestorOf(name) || prefix.equals(name) || name.isAncestorOf(prefix)) {
         return true;
@@ -150,7 +150,7 @@ public final class SettingKeys {
   }
 
   /** Returns a name that is equal for all spellings of a key. */
-  static ConfigurationPropertyName parse(String name) {
+  public static ConfigurationPropertyName parse(String name) {
     return ConfigurationPropertyName.adapt(name, '.');
   }
 }

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,9 +19,9 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /** The accepted settings as properties. It changes in place, because child contexts share it. */
-final class SettingsSource extends EnumerablePropertySource<Object> {
+public final class SettingsSource extends EnumerablePropertySource<Object> {
 
-  static final String NAME = "gossipSettings";
+  public static final String NAME = "gossipSettings";
 
   private record Content(
       Map<String, String> values, Map<ConfigurationPropertyName, String> byName) {}
@@ -30,7 +30,7 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
 
   private final Consumer<ConfigurationPropertyName> onRead;
 
-  SettingsSource(Consumer<ConfigurationPropertyName> onRead) {
+  public SettingsSource(Consumer<ConfigurationPropertyName> onRead) {
     this(new AtomicReference<>(new Content(Map.of(), Map.of())), onRead);
   }
 
@@ -42,22 +42,22 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
   }
 
   /** Returns the value of a key in any spelling. */
-  @Nullable String valueOf(String key) {
+  public @Nullable String valueOf(String key) {
     return content().byName.get(SettingKeys.parse(key));
   }
 
-  Map<String, String> values() {
+  public Map<String, String> values() {
     return content().values;
   }
 
-  void set(Map<String, String> accepted) {
+  public void set(Map<String, String> accepted) {
     Map<ConfigurationPropertyName, String> named = new HashMap<>();
     accepted.forEach((key, value) -> named.put(SettingKeys.parse(key), value));
     content.set(new Content(Collections.unmodifiableMap(new TreeMap<>(accepted)), named));
   }
 
   /** Puts this source directly below the environment variables. */
-  void placeIn(ConfigurableEnvironment environment) {
+  public void placeIn(ConfigurableEnvironment environment) {
     // After two threads have used a Binder at once, Spring Boot keeps the names of a source for
     // good. It reads those of a new object.
     new SettingsSource(content, onRead).placeIn(environment.getPropertySources());
@@ -79,12 +79,12 @@ final class SettingsSource extends EnumerablePropertySource<Object> {
    * Returns whether a source has the settings. Libraries such as Jasypt wrap it under the same
    * name.
    */
-  static boolean is(@Nullable Object source) {
+  public static boolean is(@Nullable Object source) {
     return source instanceof PropertySource<?> named && named.getName().equals(NAME);
   }
 
   /** Returns the name of a source above this one that has the key. */
-  static @Nullable String overriddenBy(Environment environment, String key) {
+  public static @Nullable String overriddenBy(Environment environment, String key) {
     ConfigurationPropertyName property = SettingKeys.parse(key);
     for (ConfigurationPropertySource each : ConfigurationPropertySources.get(environment)) {
       if (each.getUnderlyingSource() instanceof PropertySource<?> found

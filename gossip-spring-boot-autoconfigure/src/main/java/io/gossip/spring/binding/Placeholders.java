@@ -1,6 +1,6 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
-import io.gossip.spring.settings.reads.KeyReads;
+import io.gossip.spring.binding.reads.KeyReads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,9 +17,9 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** Which configured properties refer to others, as in {@code cart.size=${shop.limit}}. */
-final class Placeholders {
+public final class Placeholders {
 
-  static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:${}]+)");
+  public static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:${}]+)");
 
   private static final Pattern NESTED = Pattern.compile("(\\$\\{[^:${}]*)(\\$\\{[^${}]*})");
   private static final int MOST_NESTED = 8;
@@ -27,7 +27,7 @@ final class Placeholders {
   private final Map<ConfigurationPropertyName, List<ConfigurationPropertyName>> users =
       new HashMap<>();
 
-  Placeholders(ConfigurableEnvironment environment) {
+  public Placeholders(ConfigurableEnvironment environment) {
     for (PropertySource<?> source : environment.getPropertySources()) {
       if (source instanceof EnumerablePropertySource<?> listed && !SettingsSource.is(source)) {
         char separator = source instanceof SystemEnvironmentPropertySource ? '_' : '.';
@@ -71,7 +71,7 @@ final class Placeholders {
   }
 
   /** Returns the property of a key, and all that change with it. */
-  List<ConfigurationPropertyName> affectedBy(String key) {
+  public List<ConfigurationPropertyName> affectedBy(String key) {
     List<ConfigurationPropertyName> all = new ArrayList<>(List.of(SettingKeys.parse(key)));
     for (int i = 0; i < all.size(); i++) {
       users.getOrDefault(all.get(i), List.of()).stream()

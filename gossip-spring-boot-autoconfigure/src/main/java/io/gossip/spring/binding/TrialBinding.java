@@ -1,6 +1,6 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
-import io.gossip.spring.settings.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -79,7 +79,7 @@ public final class TrialBinding {
   }
 
   /** Returns the reasons by key, if these values were all the settings. */
-  Map<String, String> refusals(Map<String, String> values) {
+  public Map<String, String> refusals(Map<String, String> values) {
     Map<String, String> refusals = new TreeMap<>();
     values.forEach(
         (key, value) -> refusals.compute(key, (same, none) -> LogLevels.whyRefused(key, value)));
@@ -101,7 +101,7 @@ public final class TrialBinding {
    * Returns the deleted keys without which an annotation cannot be resolved, if these values
    * remain.
    */
-  List<String> needed(Set<String> deleted, Map<String, String> values) {
+  public List<String> needed(Set<String> deleted, Map<String, String> values) {
     Placeholders placeholders = new Placeholders(context.getEnvironment());
     MutablePropertySources sources = sourcesWith(values, false);
     PropertyResolver resolver = new PropertySourcesPropertyResolver(sources);
@@ -136,16 +136,16 @@ public final class TrialBinding {
     return found;
   }
 
-  BindTargets targets() {
+  public BindTargets targets() {
     return targets.obtain();
   }
 
-  ConversionService conversion() {
+  public ConversionService conversion() {
     return conversion.obtain();
   }
 
   /** Returns a binder for the present properties. */
-  Binder binder() {
+  public Binder binder() {
     return binder(context.getEnvironment().getPropertySources());
   }
 
@@ -165,7 +165,7 @@ public final class TrialBinding {
   }
 
   /** Returns a binder as if these values were all the settings. */
-  Binder binderWith(Map<String, String> values) {
+  public Binder binderWith(Map<String, String> values) {
     return binder(sourcesWith(values, false));
   }
 
@@ -173,7 +173,7 @@ public final class TrialBinding {
    * Returns the values that Jasypt would decrypt. It does so only for some readers of a source that
    * changes.
    */
-  Map<String, String> encrypted(Map<String, String> values) {
+  public Map<String, String> encrypted(Map<String, String> values) {
     Map<String, String> refusals = new TreeMap<>();
     if (context.containsBean("lazyEncryptablePropertyDetector")) {
       String mark =

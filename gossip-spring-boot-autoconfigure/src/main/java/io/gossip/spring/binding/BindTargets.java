@@ -1,6 +1,6 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
-import io.gossip.spring.settings.reads.CreationCalls;
+import io.gossip.spring.binding.reads.CreationCalls;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -37,10 +37,10 @@ import org.springframework.util.StringUtils;
 import org.springframework.validation.annotation.Validated;
 
 /** The beans of a context that properties are bound to. They are found without creating any. */
-final class BindTargets {
+public final class BindTargets {
 
   /** A bean with {@code @ConfigurationProperties}. */
-  record PropertiesBean(
+  public record PropertiesBean(
       String name,
       ConfigurationPropertyName prefix,
       Class<?> type,
@@ -58,7 +58,7 @@ final class BindTargets {
     }
 
     /** Returns the last getter on the way to a property, by the declared types. */
-    @Nullable Method getterOf(ConfigurationPropertyName property) {
+    public @Nullable Method getterOf(ConfigurationPropertyName property) {
       Method getter = null;
       for (int i = prefix.getNumberOfElements(); i < property.getNumberOfElements(); i++) {
         String element = property.getElement(i, ConfigurationPropertyName.Form.UNIFORM);
@@ -78,12 +78,12 @@ final class BindTargets {
       return getter;
     }
 
-    boolean binds(ConfigurationPropertyName property) {
+    public boolean binds(ConfigurationPropertyName property) {
       return prefix.isAncestorOf(property);
     }
 
     /** Returns whether the class has a field or a setter for the first element after the prefix. */
-    boolean declares(ConfigurationPropertyName property) {
+    public boolean declares(ConfigurationPropertyName property) {
       if (!binds(property)) {
         return false;
       }
@@ -111,7 +111,7 @@ final class BindTargets {
 
   private static final Logger log = LoggerFactory.getLogger(BindTargets.class);
 
-  final List<PropertiesBean> beans = new ArrayList<>();
+  public final List<PropertiesBean> beans = new ArrayList<>();
   private final Map<ConfigurationPropertyName, List<Use>> uses = new HashMap<>();
 
   /** Those whose properties depend on the values of others. */
@@ -137,17 +137,17 @@ final class BindTargets {
   }
 
   /** Returns the texts of annotations that refer to a property. */
-  List<Injection> injectionsOf(ConfigurationPropertyName property) {
+  public List<Injection> injectionsOf(ConfigurationPropertyName property) {
     return usesOf(property).map(Use::injection).toList();
   }
 
   /** Returns the beans with such texts. */
-  List<String> injectedBeans(ConfigurationPropertyName property) {
+  public List<String> injectedBeans(ConfigurationPropertyName property) {
     return usesOf(property).map(Use::bean).distinct().sorted().toList();
   }
 
   /** As in Spring Boot, the annotation of a {@code @Bean} method wins against that of the class. */
-  static @Nullable ConfigurationProperties annotationOf(
+  public static @Nullable ConfigurationProperties annotationOf(
       ConfigurableListableBeanFactory factory, String name) {
     Method method =
         factory.getMergedBeanDefinition(name) instanceof RootBeanDefinition root
@@ -163,7 +163,7 @@ final class BindTargets {
   }
 
   /** Returns whether a trial runs all the code that gets this property. */
-  boolean isOnlyInImmutableBeans(ConfigurationPropertyName property) {
+  public boolean isOnlyInImmutableBeans(ConfigurationPropertyName property) {
     List<PropertiesBean> bound = beans.stream().filter(bean -> bean.declares(property)).toList();
     return !bound.isEmpty()
         && bound.stream().allMatch(PropertiesBean::isImmutable)

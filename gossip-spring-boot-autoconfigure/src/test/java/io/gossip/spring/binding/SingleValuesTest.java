@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -38,6 +38,18 @@ class SingleValuesTest {
       if ("limit".equals(field) && value instanceof Integer limit && limit < 1) {
         errors.reject("Min");
       }
+    }
+  }
+
+  static class Shop {
+    private int limit;
+
+    public int getLimit() {
+      return limit;
+    }
+
+    public void setLimit(int limit) {
+      this.limit = limit;
     }
   }
 

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

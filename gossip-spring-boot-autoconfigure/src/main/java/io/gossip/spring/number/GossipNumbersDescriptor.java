@@ -1,8 +1,7 @@
-package io.gossip.spring.actuate;
+package io.gossip.spring.number;
 
 import io.gossip.number.MemberNumber;
 import io.gossip.number.NumberSummary;
-import io.gossip.spring.number.NumberStatus;
 import io.gossip.spring.service.ServiceRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +23,7 @@ import org.springframework.util.StringUtils;
  * @param need what the resolved text has to be
  * @param reader throws if Spring could not use the resolved text
  */
-record Injection(String text, String need, Consumer<String> reader) {
+public record Injection(String text, String need, Consumer<String> reader) {
 
   private static final Pattern LITERAL = Pattern.compile("-?\\d+(\\.\\d+)?|true|false");
 
@@ -60,7 +60,7 @@ record Injection(String text, String need, Consumer<String> reader) {
   /**
    * Returns whether Spring resolves the text without this value, although the environment has it.
    */
-  boolean misses(String value, ConfigurableApplicationContext context) {
+  public boolean misses(String value, ConfigurableApplicationContext context) {
     try {
       String actual =
           Objects.toString(context.getBeanFactory().resolveEmbeddedValue(text), "").strip();

@@ -1,4 +1,4 @@
-package io.gossip.spring.settings.reads;
+package io.gossip.spring.binding.reads;
 
 import java.lang.reflect.Method;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.binding;
 
-import io.gossip.spring.settings.BindTargets.PropertiesBean;
-import io.gossip.spring.settings.reads.SideEffects;
+import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.reads.SideEffects;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.function.Supplier;
