@@ -4,15 +4,45 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Map;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Condition;
 
 @AnalyzeClasses(packages = "io.gossip.spring", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+
+  /** The packages of each add-on, and the classes of {@code autoconfigure} that set it up. */
+  private static final Map<String, String> ADD_ONS =
+      Map.ofEntries(
+          Map.entry("bus", "GossipBus"),
+          Map.entry("cache", "GossipCache"),
+          Map.entry("dashboard", "GossipDashboard"),
+          Map.entry("message", "GossipMessages"),
+          Map.entry("number", "GossipNumbers"),
+          Map.entry("revocation", "GossipRevocation|Revocation"),
+          Map.entry("settings|flag", "GossipSettings|GossipFlags|Settings"));
+
+  @ArchTest
+  static void onlyItsOwnAutoConfigurationKnowsAnAddOn(JavaClasses all) {
+    ADD_ONS.forEach(
+        (packages, setUp) -> {
+          String addOn = "io\\.gossip\\.spring\\.(" + packages + ")\\..*";
+          noClasses()
+              .that()
+              .haveNameNotMatching(addOn)
+              .and()
+              .haveNameNotMatching(".*\\.autoconfigure\\.(PropertyRecords|" + setUp + ").*")
+              .should()
+              .dependOnClassesThat()
+              .haveNameMatching(addOn)
+              .check(all);
+        });
+  }
 
   @ArchTest
   static final ArchRule packagesAreFreeOfCycles =

@@ -37,6 +37,9 @@ final class DiscoveryContractProgram {
         .setStatus(shop.getBean(GossipRegistration.class), "OUT_OF_SERVICE");
     contract.awaitEvent("MemberStatusChangedEvent");
 
+    if (shop.containsBean("gossipClusterMessages")) {
+      shop.getBean("gossipClusterMessages"); // its meters exist from its first use
+    }
     contract.addProperties();
     contract.addEndpoints(shop);
     contract.addMeters(shop.getBean(MeterRegistry.class));

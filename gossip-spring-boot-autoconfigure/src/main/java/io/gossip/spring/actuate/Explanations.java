@@ -4,7 +4,6 @@ import io.gossip.membership.Problem;
 import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.explain.CallReasons;
-import io.gossip.spring.message.MessageCounts;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,6 @@ package io.gossip.spring.actuate;
 
 import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.explain.NotCalled;
-import io.gossip.spring.message.MessageCounts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -7,11 +7,9 @@ import io.gossip.membership.Problem;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
-import io.gossip.spring.message.MessageCounts;
 import io.gossip.swim.SwimReport;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -30,7 +28,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
   private final GossipProperties.Health properties;
   private final IsolatedStatus isolatedStatus;
   private final @Nullable OwnCertificate certificate;
-  private final Supplier<MessageCounts> messages;
+  private final List<AddOnHealth> addOns;
 
   /**
    * Checks this node.
@@ -44,7 +42,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
       GossipProperties.Health properties,
       IsolatedStatus isolatedStatus,
       @Nullable OwnCertificate certificate,
-      Supplier<MessageCounts> messages) {
+      List<AddOnHealth> addOns) {
     super("Gossip health check failed");
     this.node = node;
     this.reports = reports;
@@ -52,7 +50,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
     this.properties = properties;
     this.isolatedStatus = isolatedStatus;
     this.certificate = certificate;
-    this.messages = messages;
+    this.addOns = addOns;
   }
 
   @Override
@@ -70,7 +68,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
         view,
         node.protection(),
         certificate == null ? null : certificate.notAfter());
-    HealthDetails.addMessages(builder, messages.get());
+    addOns.forEach(each -> builder.withDetails(each.healthDetails()));
     boolean isIsolated = isIsolated(swim, view);
     Status status = isIsolated ? isolatedStatus.get() : status(swim);
     builder.status(status);

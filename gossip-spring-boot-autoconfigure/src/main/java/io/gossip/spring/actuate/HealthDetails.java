@@ -5,13 +5,10 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.netty.Protection;
 import io.gossip.netty.Refusals;
-import io.gossip.spring.message.MessageCounts;
 import io.gossip.swim.SwimReport;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.Health;
 
@@ -40,21 +37,6 @@ final class HealthDetails {
     addSecurity(builder, protection, certificateNotAfter);
     addProblems(builder, swim);
     addSeeds(builder, swim.seeds());
-  }
-
-  /** Adds nothing in a cluster that does not use messages. */
-  static void addMessages(Health.Builder builder, MessageCounts counts) {
-    if (counts.published() + counts.delivered() + counts.missed() + counts.refused() > 0) {
-      // A map needs no hints for a native image.
-      Map<String, Long> details = new LinkedHashMap<>();
-      details.put("published", counts.published());
-      details.put("delivered", counts.delivered());
-      details.put("missed", counts.missed());
-      details.put("refused", counts.refused());
-      details.put("unreadable", counts.unreadable());
-      details.put("lagMillis", counts.lagMillis());
-      builder.withDetail("messages", details);
-    }
   }
 
   private static void addMembers(Health.Builder builder, NodeReport report, Membership view) {

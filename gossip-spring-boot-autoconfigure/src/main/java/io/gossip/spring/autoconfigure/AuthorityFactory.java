@@ -1,9 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.crypto.Authority;
-import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
-import io.gossip.spring.settings.GossipSettingsProperties;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PublicKey;
@@ -11,7 +9,6 @@ import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
@@ -58,17 +55,6 @@ final class AuthorityFactory {
       invalid.initCause(e);
       throw invalid;
     }
-  }
-
-  /** Returns what gives a node the authority of the settings, if there is one. */
-  static GossipNodeCustomizer forSettings(
-      GossipSettingsProperties properties, Supplier<@Nullable SslBundles> bundles) {
-    return builder -> {
-      Authority authority = of("gossip.settings.authority", properties.authority(), bundles.get());
-      if (authority != null) {
-        builder.settingsAuthority(authority);
-      }
-    };
   }
 
   private static List<PublicKey> publicKeys(@Nullable KeyStore store)

@@ -15,9 +15,9 @@ import io.gossip.spring.bus.GossipBusProperties;
 import io.gossip.spring.bus.LocalBus;
 import io.gossip.spring.bus.RefreshWaves;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
-import io.gossip.spring.settings.GossipSettingsProperties;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,6 +32,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConstants;
 import org.springframework.cloud.bus.BusProperties;
@@ -58,7 +60,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @ConditionalOnBooleanProperty(name = "spring.cloud.bus.enabled", matchIfMissing = true)
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnMissingBean(BusBridge.class)
-@EnableConfigurationProperties({GossipBusProperties.class, GossipSettingsProperties.class})
+@EnableConfigurationProperties(GossipBusProperties.class)
 @ImportRuntimeHints(BusHints.class)
 public final class GossipBusAutoConfiguration {
 
@@ -86,13 +88,14 @@ public final class GossipBusAutoConfiguration {
 
   @Bean
   BusRules gossipBusRules(
-      GossipNode node,
-      GossipSettingsProperties settings,
-      GossipBusProperties properties,
-      ConfigurableApplicationContext context) {
+      GossipNode node, GossipBusProperties properties, ConfigurableApplicationContext context) {
+
     return new BusRules(
         node,
-        new SettingKeys(settings.keys()),
+        new SettingKeys(
+            Binder.get(context.getEnvironment())
+                .bind("gossip.settings.keys", Bindable.listOf(String.class))
+                .orElseGet(List::of)),
         new TrialBinding(context),
         properties.allowShutdown());
   }

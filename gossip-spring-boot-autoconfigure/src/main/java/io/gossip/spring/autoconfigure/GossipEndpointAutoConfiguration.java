@@ -5,6 +5,7 @@ import io.gossip.spring.actuate.Explanations;
 import io.gossip.spring.actuate.GossipEndpoint;
 import io.gossip.spring.actuate.GossipEventsEndpoint;
 import io.gossip.spring.actuate.GossipKeysEndpoint;
+import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.damping.FlapScores;
@@ -15,8 +16,6 @@ import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.lifecycle.GossipLeaveLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
-import io.gossip.spring.message.MessageCounts;
-import io.gossip.spring.message.MessageDelivery;
 import io.gossip.spring.service.GossipServices;
 import java.util.List;
 import java.util.Locale;
@@ -49,9 +48,9 @@ public final class GossipEndpointAutoConfiguration {
       CallReasons reasons,
       ObjectProvider<FlapScores> scores,
       ObjectProvider<OwnCertificate> certificate,
-      ObjectProvider<MessageDelivery> delivery,
+      ObjectProvider<MessageCounts.Source> messages,
       ObjectProvider<CallTable> calls) {
-    MessageDelivery messages = delivery.getIfAvailable();
+
     CallTable table = calls.getIfAvailable();
 
     return new GossipEndpoint(
@@ -64,7 +63,7 @@ public final class GossipEndpointAutoConfiguration {
             problems::current,
             reasons,
             scores.getIfAvailable(),
-            () -> MessageCounts.of(node.messages(), messages),
+            messages.getIfAvailable(() -> MessageCounts.Source.NONE)::counts,
             table == null ? List::of : table::called),
         certificate.getIfAvailable());
   }

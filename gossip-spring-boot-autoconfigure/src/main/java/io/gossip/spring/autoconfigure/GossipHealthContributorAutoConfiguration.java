@@ -2,13 +2,12 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.actuate.GossipHealthIndicator;
 import io.gossip.spring.actuate.IsolatedStatus;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
-import io.gossip.spring.message.MessageCounts;
-import io.gossip.spring.message.MessageDelivery;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -37,8 +36,7 @@ public final class GossipHealthContributorAutoConfiguration {
       Environment environment,
       ObjectProvider<StatusAggregator> aggregator,
       ObjectProvider<OwnCertificate> certificate,
-      ObjectProvider<MessageDelivery> delivery) {
-    MessageDelivery messages = delivery.getIfAvailable();
+      ObjectProvider<AddOnHealth> addOns) {
 
     return new GossipHealthIndicator(
         node,
@@ -47,6 +45,6 @@ public final class GossipHealthContributorAutoConfiguration {
         properties.health(),
         new IsolatedStatus(properties.health(), environment, aggregator),
         certificate.getIfAvailable(),
-        () -> MessageCounts.of(node.messages(), messages));
+        addOns.orderedStream().toList());
   }
 }

@@ -15,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * The bean {@link ClusterMessages}, and the delivery of messages to listeners. Both exist without a
@@ -35,7 +36,9 @@ public final class GossipMessagesAutoConfiguration {
   @Bean
   @ConditionalOnBean(value = MessageDelivery.class, search = SearchStrategy.CURRENT)
   @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  @Lazy
   ClusterMessages gossipClusterMessages(MessageDelivery delivery) {
+    delivery.firstUse().note();
     return delivery::publish;
   }
 

@@ -12,9 +12,6 @@ import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.event.DispatchTimes;
 import io.gossip.spring.event.GossipEventPublisher;
 import io.gossip.spring.explain.ApplicationProblems;
-import io.gossip.spring.message.MessageCounts;
-import io.gossip.spring.message.MessageDelivery;
-import io.gossip.spring.message.MessageMeters;
 import io.gossip.spring.portcheck.LostCalls;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -24,7 +21,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.concurrent.TimeUnit;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -61,12 +57,6 @@ public final class GossipMetricsAutoConfiguration {
   @Bean
   ProblemMeters gossipProblemMeters(ApplicationProblems problems) {
     return new ProblemMeters(problems);
-  }
-
-  @Bean
-  MessageMeters gossipMessageMeters(GossipNode node, ObjectProvider<MessageDelivery> delivery) {
-    MessageDelivery messages = delivery.getIfAvailable();
-    return new MessageMeters(() -> MessageCounts.of(node.messages(), messages));
   }
 
   @Bean

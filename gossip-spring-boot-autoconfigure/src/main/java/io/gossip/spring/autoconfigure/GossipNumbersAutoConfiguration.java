@@ -20,6 +20,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
@@ -45,7 +46,9 @@ public final class GossipNumbersAutoConfiguration {
   @Bean
   @ConditionalOnBean(value = SharedNumbers.class, search = SearchStrategy.CURRENT)
   @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  @Lazy
   ClusterNumbers gossipClusterNumbers(SharedNumbers numbers) {
+    numbers.firstUse().note();
     return numbers.forApplication();
   }
 

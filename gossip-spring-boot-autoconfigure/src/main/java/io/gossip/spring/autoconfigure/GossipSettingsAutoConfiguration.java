@@ -4,7 +4,6 @@ import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.binding.TrialBinding;
-import io.gossip.spring.bus.RefreshWaves;
 import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.DefinitionPlaceholders;
 import io.gossip.spring.settings.GossipSettingsEndpoint;
@@ -88,15 +87,13 @@ public final class GossipSettingsAutoConfiguration {
   @Bean
   GossipNodeCustomizer gossipSettingsAuthority(
       GossipSettingsProperties properties, ObjectProvider<SslBundles> bundles) {
-    return AuthorityFactory.forSettings(properties, bundles::getIfAvailable);
+    return SettingsAuthority.of(properties, bundles::getIfAvailable);
   }
 
   @Bean
   @Conditional(OnNotServedByParent.class)
   SettingsService gossipSettingsService(ObjectProvider<GossipNode> nodes, SettingsStart start) {
-    GossipNode node = nodes.getIfAvailable();
-    return new SettingsService(
-        node, start, () -> node == null ? 0 : RefreshWaves.wave(node.members()));
+    return new SettingsService(nodes.getIfAvailable(), start);
   }
 
   @Bean

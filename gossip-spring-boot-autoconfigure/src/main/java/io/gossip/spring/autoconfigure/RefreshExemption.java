@@ -1,13 +1,5 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.GossipCacheProperties;
-import io.gossip.spring.GossipInstanceProperties;
-import io.gossip.spring.GossipProperties;
-import io.gossip.spring.GossipSwimProperties;
-import io.gossip.spring.bus.GossipBusProperties;
-import io.gossip.spring.revocation.GossipRevocationProperties;
-import io.gossip.spring.settings.GossipSettingsProperties;
-import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContextInitializer;
@@ -27,16 +19,6 @@ final class RefreshExemption
 
   /** What Spring Cloud exempts if the user does not set the property. */
   private static final String DEFAULT_EXEMPTION = "com.zaxxer.hikari.HikariDataSource";
-
-  private static final List<Class<?>> IMMUTABLE =
-      List.of(
-          GossipProperties.class,
-          GossipCacheProperties.class,
-          GossipRevocationProperties.class,
-          GossipInstanceProperties.class,
-          GossipSwimProperties.class,
-          GossipBusProperties.class,
-          GossipSettingsProperties.class);
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
@@ -71,8 +53,9 @@ final class RefreshExemption
       }
       isReading.set(true);
       try {
-        return IMMUTABLE.stream()
+        return PropertyRecords.BY_PREFIX.values().stream()
             .map(Class::getName)
+            .sorted()
             .collect(
                 Collectors.joining(
                     ",", environment.getProperty(PROPERTY, DEFAULT_EXEMPTION) + ",", ""));

@@ -106,7 +106,7 @@ final class SettingsAfterFailedStart implements Runnable {
             new StreamTlsFactory(properties.ssl(), bundles),
             IdentityFactory.of(properties, bundles),
             null,
-            Stream.of(AuthorityFactory.forSettings(settings, () -> bundles)));
+            Stream.of(SettingsAuthority.of(settings, () -> bundles)));
   }
 
   private SslBundles readBundles() {

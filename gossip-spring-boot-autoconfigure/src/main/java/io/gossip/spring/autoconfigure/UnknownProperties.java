@@ -1,13 +1,5 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.GossipCacheProperties;
-import io.gossip.spring.GossipInstanceProperties;
-import io.gossip.spring.GossipProperties;
-import io.gossip.spring.GossipSwimProperties;
-import io.gossip.spring.bus.GossipBusProperties;
-import io.gossip.spring.number.ConfiguredNumbers;
-import io.gossip.spring.revocation.GossipRevocationProperties;
-import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,33 +22,14 @@ import org.springframework.core.env.Environment;
  */
 final class UnknownProperties implements SmartInitializingSingleton {
 
-  /** The records that the properties in {@code gossip.*} are bound to, by prefix. */
-  private static final Map<String, Class<?>> BOUND =
-      Map.of(
-          "gossip",
-          GossipProperties.class,
-          "gossip.bus",
-          GossipBusProperties.class,
-          "gossip.settings",
-          GossipSettingsProperties.class,
-          "gossip.cache",
-          GossipCacheProperties.class,
-          "gossip.revocation",
-          GossipRevocationProperties.class,
-          "gossip.instance",
-          GossipInstanceProperties.class,
-          "gossip.swim",
-          GossipSwimProperties.class);
-
   private static final ConfigurationPropertyName GOSSIP = ConfigurationPropertyName.of("gossip");
 
   /** Read by the test support only. */
   private static final ConfigurationPropertyName OF_TESTS =
       ConfigurationPropertyName.of("gossip.test.isolated");
 
-  /** A map with names of the user's choice. */
   private static final ConfigurationPropertyName NUMBERS =
-      ConfigurationPropertyName.of(ConfiguredNumbers.PROPERTY);
+      ConfigurationPropertyName.of(PropertyRecords.NUMBERS);
 
   private static final UnboundElementsSourceFilter CHECKED_SOURCES =
       new UnboundElementsSourceFilter();
@@ -79,7 +52,7 @@ final class UnknownProperties implements SmartInitializingSingleton {
 
   /** Returns one sentence for each unknown property, ordered by name. */
   List<String> find() {
-    PropertyNames known = new PropertyNames(BOUND);
+    PropertyNames known = new PropertyNames(PropertyRecords.BY_PREFIX);
     Map<ConfigurationPropertyName, ConfigurationProperty> unknown = new TreeMap<>();
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       if (source instanceof IterableConfigurationPropertySource names

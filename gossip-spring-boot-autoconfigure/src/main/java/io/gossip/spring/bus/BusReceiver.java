@@ -6,6 +6,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
+import io.gossip.spring.beans.SendsMessages;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,7 +23,11 @@ import tools.jackson.databind.exc.InvalidTypeIdException;
 
 /** Passes the events that arrive as messages to the bus of this application. */
 public final class BusReceiver
-    implements MessageListener, SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+    implements SendsMessages,
+        MessageListener,
+        SmartInitializingSingleton,
+        SmartLifecycle,
+        DisposableBean {
 
   private static final int MAX_UNKNOWN_TYPES_LOGGED = 20;
   private static final Logger log = LoggerFactory.getLogger(BusReceiver.class);

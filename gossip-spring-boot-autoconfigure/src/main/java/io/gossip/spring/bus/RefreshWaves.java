@@ -1,25 +1,20 @@
 package io.gossip.spring.bus;
 
-import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.spring.batch.Background;
-import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.Waves;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Delays a refresh until the wave of this instance, because a refresh blocks callers and loads the
- * configuration server. Each instance finds its wave in its own view. Thread-safe.
+ * configuration server. Thread-safe.
  */
 public final class RefreshWaves {
 
-  private static final int MAX_WAVES = 10;
   private static final long CATCH_UP_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Supplier<Membership> view;
@@ -66,32 +61,9 @@ public final class RefreshWaves {
     return requested.thread.isRunning();
   }
 
-  /** Returns the wave of this instance, from 0, for a refresh that no instance does at once. */
-  public static int wave(Membership view) {
-    return wave(view.self(), view.members(), null);
-  }
-
-  /** Returns the wave of a member, from 0. The publisher is first, because it refreshes at once. */
-  static int wave(Member self, List<Member> members, @Nullable NodeId publisher) {
-    Comparator<Member> order =
-        Comparator.comparing((Member member) -> !member.id().equals(publisher))
-            .thenComparingLong(member -> member.identity().handle());
-    String service = ServiceRecord.serviceId(self);
-    int count = 1;
-    int rank = 0;
-    for (Member other : members) {
-      if (!other.id().equals(self.id())
-          && Objects.equals(service, ServiceRecord.serviceId(other))) {
-        count++;
-        rank += order.compare(other, self) < 0 ? 1 : 0;
-      }
-    }
-    return rank * Math.min(count, MAX_WAVES) / count;
-  }
-
   private Duration delay(@Nullable NodeId publisher) {
     Membership now = view.get();
-    return properties.waveInterval().multipliedBy(wave(now.self(), now.members(), publisher));
+    return properties.waveInterval().multipliedBy(Waves.of(now.self(), now.members(), publisher));
   }
 
   /** Holds at most one refresh that has not begun. */

@@ -2,6 +2,7 @@ package io.gossip.spring.cache;
 
 import io.gossip.GossipNode;
 import io.gossip.Subscription;
+import io.gossip.spring.beans.SendsMessages;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.springframework.context.SmartLifecycle;
  * so that the evictions of the last requests are told.
  */
 public final class CacheLifecycle
-    implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+    implements SendsMessages, SmartInitializingSingleton, SmartLifecycle, DisposableBean {
 
   /** Twice the time that one of 64 members waits for its share of the cluster's rate. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);

@@ -2,7 +2,7 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.beans.ProxyingPostProcessor;
-import io.gossip.spring.revocation.RevocationMonitor;
+import io.gossip.spring.service.RevocationsInUse;
 import java.util.Arrays;
 import java.util.List;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -110,7 +110,7 @@ final class RevocationFilter extends ProxyingPostProcessor implements Initializi
   }
 
   private boolean isInUse() {
-    return context.getBeanProvider(RevocationMonitor.class).getIfAvailable() != null;
+    return context.getBeanProvider(RevocationsInUse.class).getIfAvailable() != null;
   }
 
   private WithoutRevoked filtered(Object list) {

@@ -7,6 +7,7 @@ import io.gossip.message.MessageListener;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.Publication;
 import io.gossip.message.ReceivedMessage;
+import io.gossip.spring.beans.FirstUse;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ public final class MessageDelivery
   private final ApplicationContext context;
   private final MessageTypes types = new MessageTypes();
   private final DeliveryLog log = new DeliveryLog();
+  private final FirstUse firstUse = new FirstUse();
 
   /** A lambda, because a reference to the constructor would load Jackson at once. */
   private final SingletonSupplier<MessageJson> json = SingletonSupplier.of(() -> new MessageJson());
@@ -66,6 +68,11 @@ public final class MessageDelivery
     this.context = context;
     starting.add(context);
     this.subscription = messages.subscribe(new Subscriber());
+  }
+
+  /** Returns the first use of messages by the application. */
+  public FirstUse firstUse() {
+    return firstUse;
   }
 
   /** Does the work of {@link ClusterMessages#publish}. */
@@ -154,7 +161,11 @@ public final class MessageDelivery
   private void add(ApplicationContext added) {
     if (!has(added) && added instanceof AbstractApplicationContext known && known.isActive()) {
       MessageListeners found = new MessageListeners(known);
-      types.add(found.types());
+      TypeSearch search = found.types();
+      types.add(search);
+      if (search.hasListener()) {
+        firstUse.note();
+      }
       synchronized (this) {
         listeners.put(added, found);
       }
@@ -191,7 +202,7 @@ public final class MessageDelivery
         return;
       }
       List<MessageListeners> all = awaitListeners();
-      ApplicationEvent event = all.isEmpty() ? null : read(message);
+      ApplicationEvent event = all.isEmpty() ? null : read(message, all);
       if (event != null) {
         call(all, event, message);
       }
@@ -204,9 +215,12 @@ public final class MessageDelivery
       call(awaitListeners(), event, event);
     }
 
-    private @Nullable ApplicationEvent read(ReceivedMessage message) {
+    private @Nullable ApplicationEvent read(ReceivedMessage message, List<MessageListeners> all) {
       try {
-        Class<?> type = types.find(message.name());
+        if (!firstUse.hasHappened() && all.stream().anyMatch(MessageListeners::mayWantMessages)) {
+          firstUse.note();
+        }
+        Class<?> type = firstUse.hasHappened() ? types.find(message.name()) : null;
         if (type == null) {
           log.unknown(message);
           return null;

@@ -1,5 +1,6 @@
 package io.gossip.spring.message;
 
+import io.gossip.spring.actuate.MessageCounts;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;

@@ -16,7 +16,7 @@ import org.springframework.util.ClassUtils;
  * The records of an application by the names of their messages. Thread-safe.
  *
  * <p>Scanning packages takes time. So it is part of the start only if a listener names a message;
- * otherwise it waits for the first unknown name.
+ * otherwise it waits for the first unknown name that a listener could want.
  */
 final class MessageTypes {
 

@@ -28,6 +28,8 @@ final class TypeSearch {
   private final @Nullable ClassLoader loader;
   private final Set<Class<?>> listenedTo = new LinkedHashSet<>();
   private final Set<String> packages = new LinkedHashSet<>();
+  private boolean hasMissedListener;
+  private boolean hasInterfaceListener;
 
   TypeSearch(ConfigurableListableBeanFactory beans) {
     this.loader = beans.getBeanClassLoader();
@@ -62,6 +64,16 @@ final class TypeSearch {
     return listenedTo;
   }
 
+  /** Returns whether a listener names a message, or {@link MessagesMissedEvent}. */
+  boolean hasListener() {
+    return hasMissedListener || !listenedTo.isEmpty();
+  }
+
+  /** Returns whether a listener names an interface, which a message could implement. */
+  boolean hasInterfaceListener() {
+    return hasInterfaceListener;
+  }
+
   boolean hasPackages() {
     return !packages.isEmpty();
   }
@@ -87,6 +99,8 @@ final class TypeSearch {
   }
 
   private void add(Class<?> type) {
+    hasMissedListener |= type == MessagesMissedEvent.class;
+    hasInterfaceListener |= type.isInterface();
     if (type.isAnnotationPresent(ClusterMessage.class)) {
       listenedTo.add(type);
     } else if (type.isSealed()) {

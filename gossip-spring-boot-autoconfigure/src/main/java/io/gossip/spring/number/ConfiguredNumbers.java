@@ -9,8 +9,7 @@ import org.springframework.util.ClassUtils;
 /** The properties {@code gossip.numbers.*}: a meter for each name. */
 public final class ConfiguredNumbers {
 
-  /** The name of the property, which is a map. */
-  public static final String PROPERTY = "gossip.numbers";
+  private static final String PROPERTY = "gossip.numbers";
 
   private ConfiguredNumbers() {}
 

@@ -21,8 +21,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters {@code gossip.numbers*}. They exist while an active member has the number. Names come
- * from the network, so only {@value #MAX_NAMES} get meters.
+ * The meters {@code gossip.numbers*}. Once the application uses numbers, they exist while an active
+ * member has the number. Names come from the network, so only {@value #MAX_NAMES} get meters.
  */
 public final class NumberMeters implements MeterBinder, AutoCloseable {
 
@@ -42,6 +42,10 @@ public final class NumberMeters implements MeterBinder, AutoCloseable {
 
   @Override
   public void bindTo(MeterRegistry registry) {
+    numbers.firstUse().then(() -> follow(registry));
+  }
+
+  private void follow(MeterRegistry registry) {
     Gauges gauges = new Gauges(registry);
     subscriptions.add(node.subscribe(gauges));
     numbers.onNewName(gauges::update);

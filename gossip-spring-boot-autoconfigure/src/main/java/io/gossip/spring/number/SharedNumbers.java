@@ -5,6 +5,7 @@ import io.gossip.Numbers;
 import io.gossip.membership.Member;
 import io.gossip.number.NumberSummary;
 import io.gossip.spring.batch.Background;
+import io.gossip.spring.beans.FirstUse;
 import io.gossip.spring.service.ServiceRecord;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -33,6 +34,7 @@ public final class SharedNumbers implements SmartLifecycle {
   private final Function<Member, @Nullable String> serviceOf;
   private final Map<String, OwnNumber> own = new ConcurrentSkipListMap<>();
   private final List<Runnable> nameListeners = new CopyOnWriteArrayList<>();
+  private final FirstUse firstUse = new FirstUse();
   private final Background timer = new Background("gossip-numbers");
 
   // Guarded by this
@@ -59,6 +61,11 @@ public final class SharedNumbers implements SmartLifecycle {
                 .build()
                 .numbers();
     return new SharedNumbers(SingletonSupplier.of(ofUnstartedNode), member -> service);
+  }
+
+  /** Returns the first use of numbers by the application. */
+  public FirstUse firstUse() {
+    return firstUse;
   }
 
   /** Calls the listener when this application gets a further number. */
@@ -112,6 +119,7 @@ public final class SharedNumbers implements SmartLifecycle {
     OwnNumber known = own.get(name);
     if (known == null) {
       known = add(name);
+      firstUse.note();
       nameListeners.forEach(Runnable::run);
     }
     return known;

@@ -5,7 +5,7 @@ import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.spring.batch.Timeouts;
-import io.gossip.spring.settings.SettingsService;
+import io.gossip.spring.service.TableHolders;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -91,7 +91,7 @@ public final class ClusterRevocations {
                   + " bundle of gossip.revocation.authority");
     }
     boolean hasOthers =
-        SettingsService.hasOtherHolder(monitor.node().id(), monitor.node().members().members());
+        TableHolders.hasOther(monitor.node().id(), monitor.node().members().members());
     CompletionStage<Void> held = change.apply(monitor.node().revocations());
     monitor.check();
     boolean stored = monitor.save();

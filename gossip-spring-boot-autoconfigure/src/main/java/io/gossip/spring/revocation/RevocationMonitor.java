@@ -15,6 +15,7 @@ import io.gossip.spring.lifecycle.LookUpPreparation;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.service.RevocationObserver;
 import io.gossip.spring.service.RevocationText;
+import io.gossip.spring.service.RevocationsInUse;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +36,8 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /** Gets the revocation list when the application starts, and keeps it up to date. */
-public final class RevocationMonitor implements SmartLifecycle, LookUpPreparation, DisposableBean {
+public final class RevocationMonitor
+    implements SmartLifecycle, RevocationsInUse, LookUpPreparation, DisposableBean {
 
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Logger log = LoggerFactory.getLogger(RevocationMonitor.class);

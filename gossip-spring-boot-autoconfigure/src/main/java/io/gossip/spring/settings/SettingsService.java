@@ -3,8 +3,6 @@ package io.gossip.spring.settings;
 import io.gossip.GossipNode;
 import io.gossip.Settings;
 import io.gossip.Subscription;
-import io.gossip.membership.Member;
-import io.gossip.membership.NodeId;
 import io.gossip.membership.OneLine;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingConflict;
@@ -13,10 +11,10 @@ import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.gossip.spring.service.TableHolders;
+import io.gossip.spring.service.Waves;
 import io.gossip.spring.settings.store.FileSync;
-import io.gossip.wire.Protocol;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +24,6 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +51,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   final Deque<SettingConflict> conflicts = new ConcurrentLinkedDeque<>();
   final LongAdder lostWrites = new LongAdder();
   final @Nullable GossipNode node;
-  private final IntSupplier wave;
+
   private final Background changes = new Background("gossip-settings");
   private final Background refresh = new Background("gossip-settings-refresh");
   private final Background records = new Background("gossip-settings-last-good");
@@ -66,12 +63,11 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
    * Creates the service.
    *
    * @param node {@code null} if settings stay in this application
-   * @param wave the wave of this instance, from 0
    * @throws InvalidGossipPropertyException if there is a file, but the node holds no settings
    */
-  public SettingsService(@Nullable GossipNode node, SettingsStart start, IntSupplier wave) {
+  public SettingsService(@Nullable GossipNode node, SettingsStart start) {
     this.node = node;
-    this.wave = wave;
+
     this.properties = start.properties;
     this.binding = start.binding;
     this.table = node == null ? new LocalSettings() : node.settings();
@@ -210,16 +206,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   }
 
   private boolean hasOthers() {
-    return node != null && hasOtherHolder(node.id(), node.members().members());
-  }
-
-  /**
-   * Members of the first protocol version hold no settings or revocations, and a write does not
-   * wait for them.
-   */
-  public static boolean hasOtherHolder(NodeId self, Collection<Member> members) {
-    return members.stream()
-        .anyMatch(each -> !each.id().equals(self) && Protocol.hasBroadcasts(each.protocol()));
+    return node != null && TableHolders.hasOther(node.id(), node.members().members());
   }
 
   private void apply() {
@@ -229,7 +216,8 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
       }
       if (isScopeStale.get()) {
         refresh.once(
-            () -> refreshScope(false), properties.waveInterval().multipliedBy(wave.getAsInt()));
+            () -> refreshScope(false),
+            properties.waveInterval().multipliedBy(node == null ? 0 : Waves.of(node.members())));
       }
       if (node != null
           && !binding

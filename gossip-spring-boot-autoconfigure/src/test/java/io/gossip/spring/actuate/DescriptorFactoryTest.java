@@ -16,8 +16,6 @@ import io.gossip.spring.explain.CallReasons;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.lifecycle.LocalServiceSettings;
 import io.gossip.spring.lifecycle.ServiceDefinition;
-import io.gossip.spring.message.LocalMessages;
-import io.gossip.spring.message.MessageCounts;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
@@ -130,12 +128,7 @@ class DescriptorFactoryTest {
         NOW,
         none,
         null,
-        new Explanations(
-            List::of,
-            reasons,
-            scores,
-            () -> MessageCounts.of(new LocalMessages(), null),
-            List::of));
+        new Explanations(List::of, reasons, scores, MessageCounts.Source.NONE::counts, List::of));
   }
 
   /**

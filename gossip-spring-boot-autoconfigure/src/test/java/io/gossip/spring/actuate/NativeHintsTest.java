@@ -2,8 +2,6 @@ package io.gossip.spring.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.number.GossipNumbersDescriptor;
-import io.gossip.spring.number.GossipNumbersEndpoint;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aot.hint.RuntimeHints;
@@ -19,15 +17,13 @@ class NativeHintsTest {
         GossipDescriptor.class,
         GossipDescriptor.Trail.class,
         GossipAction.class,
-        GossipNumbersDescriptor.Value.class,
         GossipEventsDescriptor.class,
         GossipEventsDescriptor.Event.class
       })
   void answersOfEndpointsCanBeWritten(Class<?> type) {
     RuntimeHints hints = new RuntimeHints();
     new ReflectiveRuntimeHintsRegistrar()
-        .registerRuntimeHints(
-            hints, GossipEndpoint.class, GossipEventsEndpoint.class, GossipNumbersEndpoint.class);
+        .registerRuntimeHints(hints, GossipEndpoint.class, GossipEventsEndpoint.class);
     assertThat(RuntimeHintsPredicates.reflection().onType(type)).accepts(hints);
   }
 }

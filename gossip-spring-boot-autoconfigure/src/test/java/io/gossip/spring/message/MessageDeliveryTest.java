@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.gossip.library.StockNews;
 import io.gossip.librarytwins.Twins;
+import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.diagnostics.InvalidClusterMessageException;
 import io.gossip.spring.message.Inbox.Price;
 import io.gossip.spring.message.MessagesMissedEvent.Reason;
@@ -271,7 +272,7 @@ class MessageDeliveryTest {
   }
 
   private MessageCounts counts() {
-    return MessageCounts.of(messages, delivery);
+    return new MessageReport(messages, delivery).counts();
   }
 
   static class LazyListener {

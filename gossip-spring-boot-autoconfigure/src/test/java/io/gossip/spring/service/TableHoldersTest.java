@@ -1,4 +1,4 @@
-package io.gossip.spring.settings;
+package io.gossip.spring.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,16 +13,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class SettingsServiceTest {
+class TableHoldersTest {
 
   @Test
   void writeAmongOldMembersIsNotHeldByOthers() {
     Member self = member("self", Protocol.RANGE);
     Member old = member("old", Protocol.FIRST);
-    assertThat(SettingsService.hasOtherHolder(self.id(), List.of(self, old))).isFalse();
-    assertThat(
-            SettingsService.hasOtherHolder(
-                self.id(), List.of(self, old, member("new", Protocol.RANGE))))
+    assertThat(TableHolders.hasOther(self.id(), List.of(self, old))).isFalse();
+    assertThat(TableHolders.hasOther(self.id(), List.of(self, old, member("new", Protocol.RANGE))))
         .isTrue();
   }
 

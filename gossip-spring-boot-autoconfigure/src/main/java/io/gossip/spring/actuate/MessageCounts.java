@@ -1,8 +1,4 @@
-package io.gossip.spring.message;
-
-import io.gossip.Messages;
-import io.gossip.message.MessageStats;
-import org.jspecify.annotations.Nullable;
+package io.gossip.spring.actuate;
 
 /**
  * What an application has done with messages since its start, as endpoint, health and meters show
@@ -31,24 +27,13 @@ public record MessageCounts(
     int tooOld,
     long lagMillis) {
 
-  /**
-   * Returns the present counts.
-   *
-   * @param delivery {@code null} if its auto-configuration is excluded
-   */
-  public static MessageCounts of(Messages messages, @Nullable MessageDelivery delivery) {
-    MessageStats stats = messages.stats();
-    DeliveryLog log = delivery == null ? new DeliveryLog() : delivery.log();
-    return new MessageCounts(
-        stats.published(),
-        stats.delivered(),
-        stats.missed(),
-        stats.refused(),
-        log.unknownCount(),
-        log.unreadableCount(),
-        log.failureCount(),
-        stats.waiting(),
-        stats.tooOld(),
-        stats.recentLag().toMillis());
+  /** The bean that gives the endpoint these counts. */
+  public interface Source {
+
+    /** Stands in if no such bean exists. */
+    Source NONE = () -> new MessageCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+
+    /** Returns the present counts. */
+    MessageCounts counts();
   }
 }

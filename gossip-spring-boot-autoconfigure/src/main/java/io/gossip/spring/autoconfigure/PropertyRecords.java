@@ -1,0 +1,32 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.spring.GossipCacheProperties;
+import io.gossip.spring.GossipInstanceProperties;
+import io.gossip.spring.GossipProperties;
+import io.gossip.spring.GossipSwimProperties;
+import io.gossip.spring.bus.GossipBusProperties;
+import io.gossip.spring.revocation.GossipRevocationProperties;
+import io.gossip.spring.settings.GossipSettingsProperties;
+import java.util.Map;
+
+/**
+ * The records that the properties in {@code gossip.*} are bound to. An add-on with properties has a
+ * line here.
+ */
+final class PropertyRecords {
+
+  static final Map<String, Class<?>> BY_PREFIX =
+      Map.ofEntries(
+          Map.entry("gossip", GossipProperties.class),
+          Map.entry("gossip.bus", GossipBusProperties.class),
+          Map.entry("gossip.cache", GossipCacheProperties.class),
+          Map.entry("gossip.revocation", GossipRevocationProperties.class),
+          Map.entry("gossip.settings", GossipSettingsProperties.class),
+          Map.entry("gossip.instance", GossipInstanceProperties.class),
+          Map.entry("gossip.swim", GossipSwimProperties.class));
+
+  /** A map with names of the user's choice, which has no record. */
+  static final String NUMBERS = "gossip.numbers";
+
+  private PropertyRecords() {}
+}

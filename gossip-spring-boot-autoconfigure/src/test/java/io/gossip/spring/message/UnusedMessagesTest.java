@@ -1,0 +1,81 @@
+package io.gossip.spring.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.spring.Cluster;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.EventListener;
+
+/** An application that does not use messages has no meters for them, and searches no records. */
+class UnusedMessagesTest {
+
+  @ClusterMessage("unused-messages-test")
+  record Greeting(String text) {}
+
+  static class Listening {
+    @EventListener
+    void on(Greeting greeting) {}
+  }
+
+  private final Cluster cluster = new Cluster();
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  @Test
+  void metersComeWhenTheBeanIsAskedFor() {
+    ConfigurableApplicationContext shop = cluster.web("shop", "spring.cloud.bus.enabled=false");
+    assertThat(counters(shop)).isEmpty();
+    shop.getBean(ClusterMessages.class);
+    assertThat(counters(shop)).hasSize(7).allMatch(each -> each.count() == 0);
+  }
+
+  @Test
+  void listenerOrCacheBringsThemFromTheStart() {
+    assertThat(counters(cluster.plain(Listening.class, "shop", "spring.cloud.bus.enabled=false")))
+        .hasSize(7);
+    assertThat(
+            counters(
+                cluster.plain(
+                    "stock", "spring.cloud.bus.enabled=false", "gossip.cache.names=prices")))
+        .hasSize(7);
+  }
+
+  @Test
+  void messagesOfOthersAreNoUseUntilAListenerCouldWantThem() {
+    ConfigurableApplicationContext shop = cluster.web("shop", "spring.cloud.bus.enabled=false");
+    ConfigurableApplicationContext stock = cluster.plain("stock");
+    Cluster.awaitMembers(shop, 2);
+    Cluster.awaitMembers(stock, 2);
+    stock.getBean(ClusterMessages.class).publish(new Greeting("one"));
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(() -> shop.getBean(MessageReport.class).counts().unknown() == 1);
+    assertThat(counters(shop)).isEmpty();
+
+    List<Object> received = new CopyOnWriteArrayList<>();
+    shop.addApplicationListener(ApplicationListener.<Object>forPayload(received::add));
+    stock.getBean(ClusterMessages.class).publish(new Greeting("two"));
+    await().atMost(Cluster.PATIENCE).until(() -> received.contains(new Greeting("two")));
+    assertThat(counters(shop)).hasSize(7);
+  }
+
+  private static Collection<FunctionCounter> counters(ApplicationContext application) {
+    return application
+        .getBean(MeterRegistry.class)
+        .find("gossip.cluster.messages")
+        .functionCounters();
+  }
+}
