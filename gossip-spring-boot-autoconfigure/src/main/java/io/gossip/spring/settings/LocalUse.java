@@ -102,7 +102,8 @@ final class LocalUse {
               }
               if (!uses.containsKey(key)) {
                 inspectReads(context, key);
-              } else if (binding.isCopiedAtStart(key) && context.hasChangedSinceStart(key)) {
+              }
+              if (binding.isCopiedAtStart(key) && context.hasChangedSinceStart(key)) {
                 add(
                     key,
                     restart(
@@ -134,6 +135,14 @@ final class LocalUse {
 
   /** Finds what keeps the old value although this bean is built again. */
   private void inspectRebuilt(BoundContext context, RefreshedBeans scope, String bean, String key) {
+    if (scope.isConsumer(bean) && context.hasChangedSinceStart(key)) {
+      add(
+          key,
+          restart(
+              "bean "
+                  + bean
+                  + " is not built again, because its listener would go on with the old instance"));
+    }
     if (context.hasConfiguredWithOlder(bean, key)) {
       add(key, restart("bean " + bean + " configures Spring only at the start"));
     }

@@ -5,6 +5,7 @@ import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.settings.scope.BeanDependencies;
+import io.gossip.spring.settings.scope.Consumers;
 import io.gossip.spring.settings.scope.ScopedInstances;
 import io.gossip.spring.settings.scope.WatchedScope;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -70,6 +72,15 @@ final class RefreshedBeans {
     ConfigurationPropertyName name = SettingKeys.parse(key);
     KeyReads reads = watched.reads().get(bean);
     return reads != null && reads.include(name, name.getNumberOfElements());
+  }
+
+  /**
+   * Returns whether a bean stays as it is, because a second instance would consume messages beside
+   * it.
+   */
+  boolean isConsumer(String bean) {
+    Object instance = instances.newest(bean);
+    return instance != null && Consumers.includes(AopProxyUtils.ultimateTargetClass(instance));
   }
 
   void start(Map<String, String> values) {
@@ -171,6 +182,7 @@ final class RefreshedBeans {
                 bean,
                 users(BoundContext.differences(held, bound.values()))
                     .getOrDefault(bean, Set.of())));
+    stale.keySet().removeIf(this::isConsumer);
     inTrial.putAll(stale);
     replace(stale.keySet(), builtWith);
     inTrial.clear();
@@ -179,6 +191,7 @@ final class RefreshedBeans {
       values = bound.values();
       Set<String> others = users(BoundContext.differences(tried, values)).keySet();
       others.retainAll(watched.reads().keySet());
+      others.removeIf(this::isConsumer);
       replace(others, tried);
     }
     builtWith = values;
@@ -187,6 +200,7 @@ final class RefreshedBeans {
 
   /** A bean goes after those that it depends on, so that a caller cannot build it from old ones. */
   private void replace(Set<String> beans, Map<String, String> held) {
+
     BeanDependencies dependencies = new BeanDependencies(factory);
     // A new instance would start its job beside the one that runs.
     Set<String> busy =

@@ -6,6 +6,7 @@ import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
 import io.gossip.spring.binding.reads.KeyReads;
+import io.gossip.spring.binding.reads.ReadSite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +15,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
@@ -42,7 +41,9 @@ final class SettingsBinding {
   volatile Runnable onUnplannedChange = () -> {};
 
   private final KeyReads readByCodeAtStart = new KeyReads();
-  private final Lock telling = new ReentrantLock();
+  private final KeyReads readOnceAtStart = new KeyReads();
+  private final KeyReads readByListeners = new KeyReads();
+  private final ReentrantLock telling = new ReentrantLock();
   final LogLevels logLevels = new LogLevels();
   private volatile Map<String, Long> boundStamps = Map.of();
   private volatile Map<String, Long> toldStamps = Map.of();
@@ -127,23 +128,26 @@ final class SettingsBinding {
   void noteRead(ConfigurationPropertyName name) {
     if (keys.concerns(name)) {
       KeyReads.note(name, hasBeans ? readLater : readAtStart);
-      if (!hasBeans && !KeyReads.hasReader() && !isBindingABean()) {
-        KeyReads.note(name, readByCodeAtStart);
+      if (telling.isHeldByCurrentThread()) {
+        KeyReads.note(name, readByListeners);
+      } else if (!hasBeans && !KeyReads.hasReader()) {
+        ReadSite site = ReadSite.current();
+        if (site != ReadSite.BINDING) {
+          KeyReads.note(name, site == ReadSite.RUNS_ONCE ? readOnceAtStart : readByCodeAtStart);
+        }
       }
     }
   }
 
-  /** Returns whether code has looked up a key while the beans were created, and never since. */
+  /**
+   * Returns whether code has looked up a key while the beans were created, and is not known to read
+   * it again.
+   */
   boolean isCopiedAtStart(String key) {
     ConfigurationPropertyName name = SettingKeys.parse(key);
-    return readByCodeAtStart.include(name, name.getNumberOfElements())
-        && !readLater.include(name, name.getNumberOfElements());
-  }
-
-  private static boolean isBindingABean() {
-    String binder = ConfigurationPropertiesBindingPostProcessor.class.getName();
-    return StackWalker.getInstance()
-        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(binder)));
+    int whole = name.getNumberOfElements();
+    return (readByCodeAtStart.include(name, whole) && !readLater.include(name, whole))
+        || (readOnceAtStart.include(name, whole) && !readByListeners.include(name, whole));
   }
 
   private boolean addLateRefusals(List<LateRefusal> late) {

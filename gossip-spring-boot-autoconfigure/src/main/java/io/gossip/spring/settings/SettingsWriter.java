@@ -5,6 +5,7 @@ import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingRefusedException.Reason;
 import io.gossip.spring.binding.SettingKeys;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,7 @@ final class SettingsWriter {
                 throw new SettingRefusedException(Reason.NOT_ALLOWED, reason);
               });
       Map<String, @Nullable String> spelled = inHeldSpelling(changes);
+      checkBrackets(spelled);
       checkValues(spelled);
       for (String key : List.copyOf(spelled.keySet())) {
         if (spelled.get(key) == null && binding.accepted.lastGood.find(key) != null) {
@@ -107,6 +109,23 @@ final class SettingsWriter {
           }
         });
     return spelled;
+  }
+
+  private void checkBrackets(Map<String, @Nullable String> changes) {
+    Map<String, String> held = table.values();
+    Map<String, String> staying = new HashMap<>();
+    held.keySet().stream()
+        .filter(key -> changes.getOrDefault(key, "") != null)
+        .forEach(key -> staying.put(Spellings.withDots(key), key));
+    for (String key : changes.keySet()) {
+      String reason =
+          held.containsKey(key)
+              ? null
+              : Spellings.whyDoubled(key, staying.putIfAbsent(Spellings.withDots(key), key));
+      if (reason != null) {
+        throw new SettingRefusedException(Reason.INVALID, reason);
+      }
+    }
   }
 
   private void checkValues(Map<String, @Nullable String> changes) {

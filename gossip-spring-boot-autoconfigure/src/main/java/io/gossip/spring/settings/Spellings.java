@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.SettingKeys;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,21 @@ final class Spellings {
             + " would replace "
             + other
             + ", because Spring Boot ignores hyphens: put both keys of a map into brackets, as in prices[sku-1]";
+  }
+
+  /**
+   * Returns why a key cannot exist beside one that is equal {@link #withDots}, as {@code a[b.c]}
+   * beside {@code a.b.c}; {@code null} if it can.
+   */
+  static @Nullable String whyDoubled(String key, @Nullable String other) {
+    return other == null || SettingKeys.parse(key).equals(SettingKeys.parse(other))
+        ? null
+        : key + " is the same entry of a map as the setting " + other + ": use that spelling";
+  }
+
+  /** Returns a key without its brackets. */
+  static String withDots(String key) {
+    return key.replace('[', '.').replace("]", "");
   }
 
   /** Returns the number of letters and digits before each word. */

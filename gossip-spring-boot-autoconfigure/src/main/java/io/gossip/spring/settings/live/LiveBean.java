@@ -131,7 +131,7 @@ public final class LiveBean {
     if (place == null) {
       return;
     }
-    Object value = binder.bind(place.name(), place.type()).orElse(null);
+    Object value = place.bind(binder);
     DependencyDescriptor injected = injectionPointOf(place);
     if (value != null) {
       remember(property);

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.ConversionService;
@@ -46,6 +47,17 @@ record MapEntry(ConfigurationPropertyName name, Bindable<?> type, Place parent, 
     ConfigurationPropertyName name = property.chop(end);
     return new MapEntry(
         name, type, parent, name.isLastElementIndexed() ? key : inHeldSpelling(map, key));
+  }
+
+  /** A key with dots has two names, with and without brackets. Only the whole map looks at both. */
+  @Override
+  public @Nullable Object bind(Binder binder) {
+    Object value = Place.super.bind(binder);
+    return value == null
+            && key.toString().contains(".")
+            && parent.bind(binder) instanceof Map<?, ?> all
+        ? all.get(key)
+        : value;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.gossip.spring.settings.live;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** A place in a bean that holds the value of a configuration property. */
@@ -18,6 +19,11 @@ interface Place {
   /** Returns whether {@link #set} may work. */
   default boolean isWritable() {
     return true;
+  }
+
+  /** Returns the value that the properties have for this place. */
+  default @Nullable Object bind(Binder binder) {
+    return binder.bind(name(), type()).orElse(null);
   }
 
   @Nullable Object get();

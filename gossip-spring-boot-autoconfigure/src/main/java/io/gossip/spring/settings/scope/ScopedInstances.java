@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.scope;
 
+import io.gossip.membership.OneLine;
 import io.gossip.spring.settings.live.ConnectionTrial;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -11,6 +12,8 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.context.scope.GenericScope;
@@ -25,10 +28,15 @@ public final class ScopedInstances {
 
   private record Creation(Thread thread, String name) {}
 
+  private static final Logger log = LoggerFactory.getLogger(ScopedInstances.class);
+
   private final ScheduledJobs jobs;
   final ServletCalls servlets = new ServletCalls();
   final InstanceHistory history = new InstanceHistory();
   final ReplacedInstances replaced = new ReplacedInstances();
+
+  /** Retired instances that need no destruction, until they have a successor. */
+  private final Map<String, Object> spares = new ConcurrentHashMap<>();
 
   private final GenericScope scope;
   private final Predicate<String> hasUntriedValue;
@@ -55,6 +63,11 @@ public final class ScopedInstances {
     return jobs;
   }
 
+  /** Returns the last instance of a bean; {@code null} if it has none. */
+  public @Nullable Object newest(String name) {
+    return history.newest(name);
+  }
+
   /** Destroys the replaced instances that still wait. */
   public void close() {
     replaced.close();
@@ -75,9 +88,32 @@ public final class ScopedInstances {
         });
   }
 
-  /** Creates an instance, and starts it if the one before was running. */
+  /**
+   * Creates an instance. If that fails with the last good values too, the one before goes on where
+   * it can.
+   */
   Object create(String name, ObjectFactory<?> creation) {
     boolean isTrial = hasUntriedValue.test(name);
+    Object bean;
+    try {
+      bean = build(name, creation, isTrial);
+    } catch (RuntimeException e) {
+      bean = isTrial ? null : spares.get(name);
+      if (bean == null) {
+        throw e;
+      }
+      log.warn(
+          "Bean {} cannot be built with its last good values either, so its old instance stays",
+          name,
+          OneLine.trace(e));
+    }
+    spares.remove(name);
+    forgetError(name);
+    return bean;
+  }
+
+  /** The instance is started if the one before was running. */
+  private Object build(String name, ObjectFactory<?> creation, boolean isTrial) {
     Object bean = jobs.create(name, creation);
     Runnable destruction = registered.remove(new Creation(Thread.currentThread(), name));
     try {
@@ -114,6 +150,13 @@ public final class ScopedInstances {
     forgetError(name);
     if (isRunningService(history.newest(name))) {
       toStart.add(name);
+    }
+    Object present = history.newest(name);
+    if (present != null
+        && withoutDestruction.contains(name)
+        && !toStart.contains(name)
+        && !servlets.isInContainer(name)) {
+      spares.put(name, present); // before a caller can miss it in the scope
     }
     Object bean = scope.remove(name);
     OpenWork open = Objects.requireNonNullElseGet(work.remove(name), OpenWork::new);

@@ -1,0 +1,67 @@
+package io.gossip.spring.binding.reads;
+
+import java.lang.StackWalker.StackFrame;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.AbstractEnvironment;
+
+/** The kind of code that looks up a property during the start. */
+public enum ReadSite {
+  /** Spring Boot binds a properties bean. */
+  BINDING,
+
+  /**
+   * A constructor, a method that creates a bean, or an annotation such as that of a queue's
+   * listener.
+   */
+  RUNS_ONCE,
+
+  /**
+   * Code that may read the property again, or {@code @Value}, which depends on the scope of its
+   * bean.
+   */
+  OTHER;
+
+  private static final Set<String> SOURCES =
+      Set.of(AbstractEnvironment.class.getName(), Binder.class.getName());
+  private static final Pattern PASSES_ON =
+      Pattern.compile(
+          "java\\..*|.*SpringCGLIB.*|org\\.springframework\\.(core|boot|cglib|util|context\\.annotation)\\..*");
+
+  /** Returns the kind of the look-up that this thread is making. */
+  public static ReadSite current() {
+    List<StackFrame> stack = StackWalker.getInstance().walk(Stream::toList);
+    String binder = ConfigurationPropertiesBindingPostProcessor.class.getName();
+    if (stack.stream().anyMatch(frame -> frame.getClassName().equals(binder))) {
+      return BINDING;
+    }
+    return isForAnnotation(stack) || isInCreation(stack) ? RUNS_ONCE : OTHER;
+  }
+
+  private static boolean isForAnnotation(List<StackFrame> stack) {
+    return stack.stream()
+        .map(StackFrame::getMethodName)
+        .dropWhile(method -> !method.equals("resolveEmbeddedValue"))
+        .skip(1)
+        .limit(1)
+        .anyMatch(caller -> !caller.equals("doResolveDependency"));
+  }
+
+  /** Returns whether the bean factory itself has called the reader. */
+  private static boolean isInCreation(List<StackFrame> stack) {
+    List<String> callers =
+        stack.stream()
+            .map(StackFrame::getClassName)
+            .dropWhile(type -> !SOURCES.contains(type))
+            .filter(PASSES_ON.asMatchPredicate().negate())
+            .limit(2)
+            .toList();
+    return callers.size() == 2
+        && !callers.get(0).startsWith("org.springframework.")
+        && callers.get(1).startsWith("org.springframework.beans.");
+  }
+}

@@ -1,0 +1,116 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.local;
+import static io.gossip.spring.settings.Applications.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.scope.GenericScope;
+import org.springframework.context.annotation.Bean;
+import org.springframework.util.Assert;
+
+/** Beans of the refresh scope whose old instance must stay. */
+class KeptInstancesTest {
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface KafkaListener {}
+
+  static class Prices {
+    private final int limit;
+
+    Prices(int limit) {
+      this.limit = limit;
+    }
+
+    int limit() {
+      return limit;
+    }
+  }
+
+  static class Orders extends Prices {
+    Orders(int limit) {
+      super(limit);
+    }
+
+    @KafkaListener
+    void on(String order) {}
+  }
+
+  static class OpenPrices extends Prices implements DisposableBean {
+    OpenPrices(int limit) {
+      super(limit);
+    }
+
+    @Override
+    public void destroy() {}
+  }
+
+  record Beans(IntFunction<Prices> creation) {
+    @Bean
+    @RefreshScope
+    Prices prices(@Value("${shop.limit:1}") int limit) {
+      return creation.apply(limit);
+    }
+  }
+
+  private volatile boolean isDown;
+
+  @Test
+  void consumerOfABrokerIsNotDoubled() {
+    with(Orders::new)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                  .contains("listener");
+              assertThat(context.getBean(Prices.class).limit()).isOne();
+            });
+  }
+
+  @Test
+  void beanThatCannotBeBuiltAtAllGoesOnAsItWas() {
+    with(Prices::new)
+        .run(
+            context -> {
+              set(context, "shop.limit", "2");
+              isDown = true;
+              assertThat(set(context, "shop.limit", "5").refused()).containsKey("local");
+              assertThat(context.getBean(Prices.class).limit()).isEqualTo(2);
+              assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
+              isDown = false;
+              assertThat(set(context, "shop.limit", "5").applied()).isOne();
+              assertThat(context.getBean(Prices.class).limit()).isEqualTo(5);
+            });
+  }
+
+  @Test
+  void destroyedBeanIsHealthyAsSoonAsItCanBeBuiltAgain() {
+    with(OpenPrices::new)
+        .run(
+            context -> {
+              isDown = true;
+              set(context, "shop.limit", "5");
+              isDown = false;
+              assertThat(context.getBean(Prices.class).limit()).isOne();
+              assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
+            });
+  }
+
+  private ApplicationContextRunner with(IntFunction<Prices> creation) {
+    return local()
+        .withBean(
+            Beans.class,
+            () ->
+                new Beans(
+                    limit -> {
+                      Assert.state(!isDown, "the database is down");
+                      return creation.apply(limit);
+                    }));
+  }
+}
