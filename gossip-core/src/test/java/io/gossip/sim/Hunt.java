@@ -1,6 +1,9 @@
 package io.gossip.sim;
 
-/** Plays seeds of the swarm until the first one fails, and prints this seed and the broken rule. */
+/**
+ * Plays seeds of the swarm, and the last ones as a {@link LateSeed} too, until the first one fails,
+ * and prints this seed and the broken rule.
+ */
 final class Hunt {
   private Hunt() {}
 
@@ -14,6 +17,9 @@ final class Hunt {
     for (long seed = 1; seed <= seeds; seed++) {
       try {
         Swarm.play(Schedule.draw(seed));
+        if (seed > seeds - LateSeed.SEEDS) {
+          LateSeed.play(seed);
+        }
       } catch (Violation e) {
         String message = String.valueOf(e.getMessage());
         String first = message.lines().findFirst().orElse("");

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class PlantedBugs {
   private static final int SEEDS = 200;
-  private static final long MOST_MINUTES = 5;
+  private static final long MOST_MINUTES = 15;
 
   private final Path work;
 
@@ -57,7 +57,7 @@ public final class PlantedBugs {
         System.out.printf(
             Locale.ROOT, "| %s | %s | %s | %.1f |%n", bug.name(), found[0], found[1], seconds);
         planted++;
-        survivors += found[0].equals("-") ? 1 : 0;
+        survivors += found[0].matches("\\d+") ? 0 : 1;
       }
     }
     System.out.println((planted - survivors) + " of " + planted + " found");

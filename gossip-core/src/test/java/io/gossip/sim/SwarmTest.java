@@ -37,6 +37,11 @@ class SwarmTest {
     }
   }
 
+  @Test
+  void largeClusterFindsASeedThatStartsLate() {
+    Seeds.each(LateSeed.SEEDS, LateSeed::play);
+  }
+
   private static RareEventCounts play(long seed) {
     Schedule schedule = Schedule.draw(seed);
     try {

@@ -37,10 +37,10 @@ class KilledAmongManyTest {
           sim.runUntil("known", () -> seeing(sim, killed) == 0, Duration.ofSeconds(2));
           WatchingTest.assertFoundByRefusal(sim, killed);
         });
-    if (Seeds.isWholeRun()) { // a few seeds are too few for a share
-      assertThat(late.stream().mapToLong(Long::longValue).sum())
-          .isLessThanOrEqualTo(late.size() / 10);
-    }
+    // Other seeds are a random sample, which may be off by four standard deviations.
+    double chance = Seeds.isWholeRun() ? 0 : Math.ceil(4 * Math.sqrt(late.size() * 0.1 * 0.9));
+    assertThat(late.stream().mapToDouble(Long::doubleValue).sum())
+        .isLessThanOrEqualTo(late.size() / 10.0 + chance);
   }
 
   private static long seeing(Simulation sim, SimNode gone) {

@@ -36,7 +36,7 @@ class ScenariosTest {
 
   @ParameterizedTest
   @MethodSource("scenarios")
-  void bigVersionIsValid(String name) throws IOException {
+  void bigVersionCanBeParsedAndHasExpectations(String name) throws IOException {
     Scenario big = ScenarioParser.parse(name, Library.lines(name), List.of(), false);
     assertThat(big.expectations()).isNotEmpty();
     assertThat(big.nodes()).isPositive();
