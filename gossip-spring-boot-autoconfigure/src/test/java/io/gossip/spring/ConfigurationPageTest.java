@@ -24,9 +24,14 @@ class ConfigurationPageTest {
     List<JsonNode> properties = properties();
     assertThat(properties).hasSizeGreaterThan(80);
     for (JsonNode property : properties) {
-      assertThat(page)
-          .contains("| `" + property.path("name").asString() + "` |")
-          .contains("| " + property.path("description").asString() + " |");
+      String row = "| `" + property.path("name").asString() + "` |";
+      String description = property.path("description").asString();
+      // Editors need a sentence for a default that is no constant. The page has a column for it.
+      String shown =
+          page.contains(row + " none |")
+              ? description
+              : description.replaceFirst("^(.*\\.) .* unless set\\.$", "$1");
+      assertThat(page).contains(row).contains("| " + shown + " |");
     }
   }
 
