@@ -2,6 +2,8 @@ package io.gossip.spring.dashboard;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.NodeId;
+import io.gossip.revocation.Revocation;
+import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.actuate.GossipDescriptor;
 import io.gossip.swim.SwimConfig;
@@ -12,6 +14,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +32,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Takes the pictures of docs/observability. Some show an application and eleven nodes in this
- * process: one of them leaves, one stops without leaving, and one hangs. The last one shows five
- * hundred members of a {@link Stub}. Run it from an IDE, with the output directory as its argument.
+ * process: one of them is revoked, one leaves, one stops without leaving, and one hangs. The last
+ * one shows five hundred members of a {@link Stub}. Run it from an IDE, with the output directory
+ * as its argument.
  */
 final class DashboardPictures {
 
@@ -50,6 +55,15 @@ final class DashboardPictures {
 
   private static final String[] ZONES = {"eu-1a", "eu-1b", "eu-1c", "eu-2a"};
 
+  static class OneRevoked implements RevocationSource {
+    private final Instant end = Instant.now().plus(Duration.ofHours(8));
+
+    @Override
+    public List<Revocation> revocations() {
+      return List.of(Revocation.member("ledger-3", end));
+    }
+  }
+
   private DashboardPictures() {}
 
   public static void main(String[] arguments) throws Exception {
@@ -66,9 +80,11 @@ final class DashboardPictures {
     try (Cluster cluster = new Cluster()) {
       ConfigurableApplicationContext shop =
           cluster.web(
+              OneRevoked.class,
               "shop",
               "gossip.dashboard.enabled=true",
-              "management.endpoints.web.exposure.include=gossip,gossipevents",
+              "management.endpoints.web.exposure.include=gossip,gossipevents,gossiprevocations",
+              "management.endpoint.gossiprevocations.access=read-only",
               "gossip.cluster-name=shop",
               "gossip.profile=lan",
               "gossip.swim.probe-interval=1s",
@@ -76,7 +92,7 @@ final class DashboardPictures {
               "gossip.node-id=" + TWELVE[0][0],
               "gossip.instance.zone=" + TWELVE[0][2],
               "gossip.instance.version=2.4.0");
-      browser.size(1200, 1300);
+      browser.size(1200, 1480);
       browser.scheme("light");
       browser.open(Cluster.management(shop, "/actuator/gossipdashboard"));
       for (int i = 1; i < TWELVE.length; i++) {
@@ -96,6 +112,7 @@ final class DashboardPictures {
       hang(node(nodes, "ledger-2"), hang);
       browser.until("document.querySelector('.member[data-state=SUSPECT]') !== null");
       take(browser, directory.resolve("dashboard-light.png"));
+      browser.size(1200, 1300);
       browser.scheme("dark");
       browser.click("[data-id='" + killed + "']");
       browser.until("document.querySelector('.trail li[data-step=DEAD]') !== null");
