@@ -1,6 +1,7 @@
 package io.gossip.spring.binding;
 
 import io.gossip.spring.binding.reads.CreationCalls;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -117,6 +118,7 @@ public final class BindTargets {
   /** Those whose properties depend on the values of others. */
   private final List<Use> nested = new ArrayList<>();
 
+  private final List<BeanReference> references = new ArrayList<>();
   private final PropertyResolver environment;
 
   private final List<Injection> ofCurrentBean = new ArrayList<>();
@@ -141,9 +143,22 @@ public final class BindTargets {
     return usesOf(property).map(Use::injection).toList();
   }
 
-  /** Returns the beans with such texts. */
+  /**
+   * Returns the beans with such texts, and those whose expressions take the property from another
+   * bean.
+   */
   public List<String> injectedBeans(ConfigurationPropertyName property) {
-    return usesOf(property).map(Use::bean).distinct().sorted().toList();
+    List<String> direct = usesOf(property).map(Use::bean).toList();
+    Stream<BeanReference> indirect =
+        references.stream()
+            .filter(
+                each ->
+                    direct.stream().anyMatch(each::isTo)
+                        || beans.stream().anyMatch(bean -> each.reads(bean, property)));
+    return Stream.concat(direct.stream(), indirect.map(BeanReference::reader))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** As in Spring Boot, the annotation of a {@code @Bean} method wins against that of the class. */
@@ -179,6 +194,7 @@ public final class BindTargets {
   }
 
   private void index(Use use) {
+    references.addAll(BeanReference.in(use.bean, use.injection.text()));
     use.injection
         .properties()
         .forEach(property -> uses.computeIfAbsent(property, any -> new ArrayList<>()).add(use));
@@ -226,6 +242,11 @@ public final class BindTargets {
     }
     for (Scheduled task : method.getAnnotationsByType(Scheduled.class)) {
       ofCurrentBean.addAll(Injection.of(task));
+    }
+    for (Annotation annotation : method.getDeclaredAnnotations()) {
+      if (annotation.annotationType().getSimpleName().endsWith("Listener")) {
+        ofCurrentBean.addAll(Injection.ofListener(annotation));
+      }
     }
   }
 

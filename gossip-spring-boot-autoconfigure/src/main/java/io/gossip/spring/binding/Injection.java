@@ -1,5 +1,6 @@
 package io.gossip.spring.binding;
 
+import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -45,6 +47,16 @@ public record Injection(String text, String need, Consumer<String> reader) {
             task.initialDelayString(), "a duration", DurationFormatterUtils::detectAndParse),
         new Injection(task.fixedDelayString(), pause, positive),
         new Injection(task.fixedRateString(), pause, positive));
+  }
+
+  /** Returns the texts of an annotation such as {@code @KafkaListener}. */
+  static List<Injection> ofListener(Annotation listener) {
+    return AnnotationUtils.getAnnotationAttributes(listener).values().stream()
+        .flatMap(
+            value ->
+                value instanceof String[] texts ? Stream.of(texts) : Stream.of(value.toString()))
+        .map(text -> new Injection(text, "a text", any -> {}))
+        .toList();
   }
 
   /** Returns this with the placeholders resolved that are parts of names. */

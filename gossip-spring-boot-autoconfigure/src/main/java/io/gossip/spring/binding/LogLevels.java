@@ -24,15 +24,15 @@ public final class LogLevels {
 
   private final Map<String, Optional<LogLevel>> replaced = new HashMap<>();
 
-  /** Returns why a value is no level; {@code null} if it is one, or if the key needs none. */
+  /** Returns why a value is no level; {@code null} if it is one. */
   static @Nullable String whyRefused(String key, String value) {
-    ConfigurationPropertyName name = SettingKeys.parse(key);
+
     String level = value.trim();
     boolean isLevel =
         level.equalsIgnoreCase("false") // what YAML makes of off
             || Arrays.stream(LogLevel.values())
                 .anyMatch(each -> each.name().equalsIgnoreCase(level));
-    return isLevel || !LEVELS.isAncestorOf(name)
+    return isLevel
         ? null
         : key + " needs a log level: one of " + Arrays.toString(LogLevel.values());
   }

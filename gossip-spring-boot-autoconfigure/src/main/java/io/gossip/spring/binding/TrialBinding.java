@@ -81,8 +81,7 @@ public final class TrialBinding {
   /** Returns the reasons by key, if these values were all the settings. */
   public Map<String, String> refusals(Map<String, String> values) {
     Map<String, String> refusals = new TreeMap<>();
-    values.forEach(
-        (key, value) -> refusals.compute(key, (same, none) -> LogLevels.whyRefused(key, value)));
+
     checkInjections(values, refusals);
     keysByBean(values.keySet())
         .forEach(
@@ -199,10 +198,21 @@ public final class TrialBinding {
       return;
     }
     Placeholders placeholders = new Placeholders(context.getEnvironment());
-    PropertyResolver resolver = new PropertySourcesPropertyResolver(sourcesWith(values, true));
+    MutablePropertySources sources = sourcesWith(values, true);
+    PropertyResolver resolver = new PropertySourcesPropertyResolver(sources);
     values.forEach(
         (key, value) -> {
           for (ConfigurationPropertyName name : placeholders.affectedBy(key)) {
+            if (LogLevels.LEVELS.isAncestorOf(name)) {
+              refusals.computeIfAbsent(
+                  key,
+                  any ->
+                      LogLevels.whyRefused(
+                          key,
+                          binder(sources)
+                              .bind(name, Bindable.of(String.class))
+                              .orElseGet(() -> value)));
+            }
             for (Injection injection : targets.obtain().injectionsOf(name)) {
               String need = injection.check(name, value, resolver::resolvePlaceholders);
               if (need != null) {

@@ -146,6 +146,15 @@ final class LocalUse {
     if (context.hasConfiguredWithOlder(bean, key)) {
       add(key, restart("bean " + bean + " configures Spring only at the start"));
     }
+    if (context.hasChangedSinceLaunch(key) && scope.isSetUpAtLaunch(bean)) {
+      add(
+          key,
+          new SettingUse(
+              State.NEEDS_RESTART,
+              "bean "
+                  + bean
+                  + " is not built again, because only the start sets it up: restart, or do that in @PostConstruct"));
+    }
     if (scope.hasRead(bean, key)
         && context.targets().beans.stream().noneMatch(each -> each.name().equals(bean))) {
       addCopiers(context, key, context.creationCalls.readersOfScoped(bean));

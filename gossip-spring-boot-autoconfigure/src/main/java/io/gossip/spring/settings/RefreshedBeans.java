@@ -4,6 +4,7 @@ import io.gossip.spring.batch.Background;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.reads.KeyReads;
+import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.settings.scope.BeanDependencies;
 import io.gossip.spring.settings.scope.Consumers;
 import io.gossip.spring.settings.scope.ScopedInstances;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +83,15 @@ final class RefreshedBeans {
   boolean isConsumer(String bean) {
     Object instance = instances.newest(bean);
     return instance != null && Consumers.includes(AopProxyUtils.ultimateTargetClass(instance));
+  }
+
+  /**
+   * Returns whether a bean stays as it is after the start, because nothing would set up a new
+   * instance.
+   */
+  boolean isSetUpAtLaunch(String bean) {
+    Object instance = instances.newest(bean);
+    return instance != null && SideEffects.inLaunch(AopProxyUtils.ultimateTargetClass(instance));
   }
 
   void start(Map<String, String> values) {
@@ -182,7 +193,8 @@ final class RefreshedBeans {
                 bean,
                 users(BoundContext.differences(held, bound.values()))
                     .getOrDefault(bean, Set.of())));
-    stale.keySet().removeIf(this::isConsumer);
+    Predicate<String> stays = bean -> isConsumer(bean) || (!isStarting && isSetUpAtLaunch(bean));
+    stale.keySet().removeIf(stays);
     inTrial.putAll(stale);
     replace(stale.keySet(), builtWith);
     inTrial.clear();
@@ -191,7 +203,7 @@ final class RefreshedBeans {
       values = bound.values();
       Set<String> others = users(BoundContext.differences(tried, values)).keySet();
       others.retainAll(watched.reads().keySet());
-      others.removeIf(this::isConsumer);
+      others.removeIf(stays);
       replace(others, tried);
     }
     builtWith = values;

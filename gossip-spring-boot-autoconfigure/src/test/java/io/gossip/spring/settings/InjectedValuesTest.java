@@ -10,11 +10,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
 
 /** Values that reach a bean through placeholders. */
@@ -92,6 +94,48 @@ class InjectedValuesTest {
             context -> {
               assertThat(set(context, "shop.region", "us").needRestart()).containsKey("local");
               assertThat(set(context, "shop.region", "eu").applied()).isOne();
+            });
+  }
+
+  @Test
+  void expressionThatAsksAPropertiesBeanCountsAsAUseOfThatProperty() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Shop shop() {
+        return new Shop();
+      }
+
+      @Bean
+      @RefreshScope
+      IntSupplier scoped(@Value("#{@shop.limit}") int limit) {
+        return () -> limit;
+      }
+
+      @Bean
+      String copy(@Value("#{shop.getLimit() * 2}") String twice) {
+        return twice;
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                  .contains("bean copy");
+              assertThat(context.getBean(IntSupplier.class).getAsInt()).isEqualTo(5);
+              assertThat(set(context, "shop.prices.tea", "5").applied()).isOne();
+            });
+  }
+
+  @Test
+  void logLevelBehindAPlaceholderIsChecked() {
+    local()
+        .withInitializer(configured(Map.of("logging.level.com.example", "${shop.level:INFO}")))
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.level", "dbg"))
+                  .hasMessageContaining("log level");
+              assertThat(set(context, "shop.level", "info").applied()).isOne();
             });
   }
 

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.scope.GenericScope;
@@ -41,6 +44,30 @@ class KeptInstancesTest {
 
     @KafkaListener
     void on(String order) {}
+  }
+
+  static class WarmedUp extends Prices implements CommandLineRunner {
+    final Map<String, Integer> table = new HashMap<>();
+
+    WarmedUp(int limit) {
+      super(limit);
+    }
+
+    @Override
+    public void run(String... arguments) {
+      table.put("tea", limit());
+    }
+  }
+
+  static class Printing extends Prices implements CommandLineRunner {
+    Printing(int limit) {
+      super(limit);
+    }
+
+    @Override
+    public void run(String... arguments) {
+      System.out.println(limit());
+    }
   }
 
   static class OpenPrices extends Prices implements DisposableBean {
@@ -99,6 +126,27 @@ class KeptInstancesTest {
               isDown = false;
               assertThat(context.getBean(Prices.class).limit()).isOne();
               assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
+            });
+  }
+
+  @Test
+  void runnerThatHasFilledItsBeanStays() {
+    with(WarmedUp::new)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                  .contains("@PostConstruct");
+              assertThat(context.getBean(Prices.class).limit()).isOne();
+            });
+  }
+
+  @Test
+  void runnerThatKeepsNothingFollows() {
+    with(Printing::new)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "5").applied()).isOne();
+              assertThat(context.getBean(Prices.class).limit()).isEqualTo(5);
             });
   }
 

@@ -31,6 +31,9 @@ final class MethodCalls {
   /** Stands for an assignment to a static field. */
   static final String STATIC_WRITE = "<static write>";
 
+  /** Stands for an assignment to a field of an object. */
+  static final String FIELD_WRITE = "<field write>";
+
   private static final Logger log = LoggerFactory.getLogger(MethodCalls.class);
 
   /** The call of a method, or the read of a field. */
@@ -106,6 +109,8 @@ final class MethodCalls {
             callsOf(name).add(new Call(owner.replace('/', '.'), field, true));
           } else if (opcode == Opcodes.PUTSTATIC) {
             callsOf(name).add(new Call(type, STATIC_WRITE));
+          } else if (opcode == Opcodes.PUTFIELD) {
+            callsOf(name).add(new Call(type, FIELD_WRITE));
           }
         }
 

@@ -15,7 +15,10 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
-/** Finds code that must not run on a copy of a bean, because its effect would outlast the copy. */
+/**
+ * Finds code of a bean whose effect lasts. It must not run on a copy, nor be left out for a new
+ * instance.
+ */
 public final class SideEffects {
 
   private static final Pattern STARTS =
@@ -23,6 +26,10 @@ public final class SideEffects {
   private static final Pattern OF_THE_JDK =
       Pattern.compile(
           "java\\..*(Timer\\.<init>|Socket\\.<init>|File(OutputStream|Writer)\\.<init>|addShutdownHook|newWatchService|runAsync)");
+
+  private static final Pattern FILLS =
+      Pattern.compile(
+          "(put|add|set|register|subscribe|start)(\\p{Lu}.*)?|" + MethodCalls.FIELD_WRITE);
 
   private SideEffects() {}
 
@@ -51,6 +58,14 @@ public final class SideEffects {
    */
   public static boolean inInitMethod(Class<?> type, Method method) {
     return startsSomething(type, callsOf(type, method.getName()));
+  }
+
+  /** Returns whether a bean fills or starts something as a runner, or at an event of the start. */
+  public static boolean inLaunch(Class<?> type) {
+    Set<Call> calls = callsOf(type, StartPhase.LAUNCH.methodsOf(type).toArray(String[]::new));
+    return isLasting(type, calls)
+        || calls.stream()
+            .anyMatch(call -> !call.isField() && FILLS.matcher(call.method()).matches());
   }
 
   /** This also finds a static collection that is filled, and needs no byte code. */
