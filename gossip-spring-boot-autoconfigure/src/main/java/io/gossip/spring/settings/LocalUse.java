@@ -135,18 +135,21 @@ final class LocalUse {
 
   /** Finds what keeps the old value although this bean is built again. */
   private void inspectRebuilt(BoundContext context, RefreshedBeans scope, String bean, String key) {
-    if (scope.isConsumer(bean) && context.hasChangedSinceStart(key)) {
+    String holder = scope.kept.holderOf(bean);
+    if (holder != null && context.hasChangedSinceStart(key)) {
       add(
           key,
           restart(
               "bean "
                   + bean
-                  + " is not built again, because its listener would go on with the old instance"));
+                  + " is not built again, because "
+                  + holder
+                  + " would go on with the old instance"));
     }
     if (context.hasConfiguredWithOlder(bean, key)) {
       add(key, restart("bean " + bean + " configures Spring only at the start"));
     }
-    if (context.hasChangedSinceLaunch(key) && scope.isSetUpAtLaunch(bean)) {
+    if (context.hasChangedSinceLaunch(key) && scope.kept.isSetUpAtLaunch(bean)) {
       add(
           key,
           new SettingUse(

@@ -4,9 +4,8 @@ import io.gossip.spring.batch.Background;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.reads.KeyReads;
-import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.settings.scope.BeanDependencies;
-import io.gossip.spring.settings.scope.Consumers;
+import io.gossip.spring.settings.scope.KeptBeans;
 import io.gossip.spring.settings.scope.ScopedInstances;
 import io.gossip.spring.settings.scope.WatchedScope;
 import java.time.Duration;
@@ -25,7 +24,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -42,6 +40,7 @@ final class RefreshedBeans {
 
   private static final Duration JOB_PAUSE = Duration.ofMillis(200);
 
+  final KeptBeans kept;
   private final BoundContext bound;
   private final ConfigurableListableBeanFactory factory;
   private final ScopedInstances instances;
@@ -64,6 +63,7 @@ final class RefreshedBeans {
     this.bound = bound;
     this.factory = bound.context.getBeanFactory();
     this.instances = new ScopedInstances(scope, factory, this::hasUntriedValue);
+    this.kept = new KeptBeans(factory, instances);
     this.binding = binding;
     this.watched = new WatchedScope(scope, factory, instances, this::recover);
     factory.registerScope(SCOPE, watched);
@@ -74,24 +74,6 @@ final class RefreshedBeans {
     ConfigurationPropertyName name = SettingKeys.parse(key);
     KeyReads reads = watched.reads().get(bean);
     return reads != null && reads.include(name, name.getNumberOfElements());
-  }
-
-  /**
-   * Returns whether a bean stays as it is, because a second instance would consume messages beside
-   * it.
-   */
-  boolean isConsumer(String bean) {
-    Object instance = instances.newest(bean);
-    return instance != null && Consumers.includes(AopProxyUtils.ultimateTargetClass(instance));
-  }
-
-  /**
-   * Returns whether a bean stays as it is after the start, because nothing would set up a new
-   * instance.
-   */
-  boolean isSetUpAtLaunch(String bean) {
-    Object instance = instances.newest(bean);
-    return instance != null && SideEffects.inLaunch(AopProxyUtils.ultimateTargetClass(instance));
   }
 
   void start(Map<String, String> values) {
@@ -193,7 +175,8 @@ final class RefreshedBeans {
                 bean,
                 users(BoundContext.differences(held, bound.values()))
                     .getOrDefault(bean, Set.of())));
-    Predicate<String> stays = bean -> isConsumer(bean) || (!isStarting && isSetUpAtLaunch(bean));
+    Predicate<String> stays =
+        bean -> kept.holderOf(bean) != null || (!isStarting && kept.isSetUpAtLaunch(bean));
     stale.keySet().removeIf(stays);
     inTrial.putAll(stale);
     replace(stale.keySet(), builtWith);

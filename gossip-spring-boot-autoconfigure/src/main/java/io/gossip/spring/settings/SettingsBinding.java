@@ -37,7 +37,9 @@ final class SettingsBinding {
   final LongAdder failures = new LongAdder();
   final List<BoundContext> contexts = new CopyOnWriteArrayList<>();
 
-  /** Is run when the refresh scope needs another wave, although no setting has changed. */
+  /**
+   * Is run when listeners or the refresh scope need another turn, although no setting has changed.
+   */
   volatile Runnable onUnplannedChange = () -> {};
 
   private final KeyReads readByCodeAtStart = new KeyReads();
@@ -97,7 +99,13 @@ final class SettingsBinding {
       accepted.noteFollowedCluster();
       boundStamps = stamps;
     }
-    tell();
+    // A call of a scoped bean holds a lock, for which a listener that refreshes the scope would
+    // wait.
+    if (KeyReads.hasReader()) {
+      onUnplannedChange.run();
+    } else {
+      tell();
+    }
     return hasChanged;
   }
 

@@ -4,11 +4,18 @@ import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.FilterConfig;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.EmbeddedValueResolverAware;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
@@ -63,5 +70,84 @@ class CopiedAtStartTest {
   void listenerThatReadsTheKeyIsTrustedToPassItOn() {
     local(InConstructor.class, Updater.class)
         .run(context -> assertThat(set(context, "shop.queue", "new").applied()).isOne());
+  }
+
+  @Test
+  void beanMethodThatReadsAFieldOfItsPropertiesClassHasACopy() {
+    @ConfigurationProperties("shop")
+    class Queues {
+      private String queue = "old";
+
+      public String getQueue() {
+        return queue;
+      }
+
+      public void setQueue(String queue) {
+        this.queue = queue;
+      }
+
+      @Bean
+      String name() {
+        return queue;
+      }
+    }
+    local()
+        .withBean(Queues.class, Queues::new)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.queue", "new").needRestart().get("local"))
+                  .contains("bean name");
+              assertThat(context.getBean(Queues.class).getQueue()).isEqualTo("new");
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {InFilter.class, InStart.class})
+  void soHasAMethodThatStartsABean(Class<?> copier) {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Shop shop() {
+        return new Shop();
+      }
+    }
+    local(Beans.class, copier)
+        .run(
+            context ->
+                assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local"));
+  }
+
+  record InFilter(Shop shop) implements Filter {
+    @Override
+    public void init(FilterConfig config) {
+      config.getServletContext().setAttribute("limit", shop.getLimit());
+    }
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain) {}
+  }
+
+  static class InStart implements Lifecycle {
+    private final Shop shop;
+    private int limit;
+
+    InStart(Shop shop) {
+      this.shop = shop;
+    }
+
+    @Override
+    public void start() {
+      limit = shop.getLimit();
+    }
+
+    @Override
+    public void stop() {
+      limit = 0;
+    }
+
+    @Override
+    public boolean isRunning() {
+      return limit > 0;
+    }
   }
 }

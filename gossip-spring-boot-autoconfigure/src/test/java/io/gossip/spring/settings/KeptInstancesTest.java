@@ -3,13 +3,17 @@ package io.gossip.spring.settings;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.gossip.spring.Cluster;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.CommandLineRunner;
@@ -17,6 +21,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.scope.GenericScope;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.context.event.EventListener;
 import org.springframework.util.Assert;
 
 /** Beans of the refresh scope whose old instance must stay. */
@@ -147,6 +153,51 @@ class KeptInstancesTest {
             context -> {
               assertThat(set(context, "shop.limit", "5").applied()).isOne();
               assertThat(context.getBean(Prices.class).limit()).isEqualTo(5);
+            });
+  }
+
+  @Test
+  void beanWithoutAProxyStaysWhileASingletonHoldsIt() {
+    record Direct() {
+      @Bean
+      @RefreshScope(proxyMode = ScopedProxyMode.NO)
+      Prices prices(@Value("${shop.limit:1}") int limit) {
+        return new OpenPrices(limit);
+      }
+    }
+    record Holder(Prices prices) {}
+    local(Direct.class, Holder.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local");
+              assertThat(context.getBean(Prices.class))
+                  .isSameAs(context.getBean(Holder.class).prices());
+            });
+  }
+
+  @Test
+  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void writeInsideAScopedBeanDoesNotWaitForAListenerThatEmptiesTheScope() {
+    record Writing(GenericScope scope, AtomicBoolean wasTold) {
+      @Bean
+      @RefreshScope
+      Runnable writer(ClusterSettings settings) {
+        return () -> settings.set("shop.limit", "5");
+      }
+
+      @EventListener
+      void on(SettingsChangedEvent event) {
+        scope.destroy();
+        wasTold.set(true);
+      }
+    }
+    local(Writing.class)
+        .withBean(AtomicBoolean.class, AtomicBoolean::new)
+        .run(
+            context -> {
+              context.getBean("writer", Runnable.class).run();
+              assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("5");
+              await().atMost(Cluster.PATIENCE).untilTrue(context.getBean(AtomicBoolean.class));
             });
   }
 

@@ -86,7 +86,9 @@ public final class CreationCalls {
     return VERB.matcher(member).replaceFirst("").toLowerCase(Locale.ROOT);
   }
 
-  /** Another method of the getter's class counts if it reads the same property. */
+  /**
+   * The field counts too, and another method of the getter's class if it reads the same property.
+   */
   private boolean isOf(Call call, Method getter) {
     ClassLoader loader = factory.getBeanClassLoader();
     Class<?> owner = getter.getDeclaringClass();
@@ -96,6 +98,7 @@ public final class CreationCalls {
       return false;
     }
     return call.method().equals(getter.getName())
+        || (call.isField() && propertyOf(call.method()).equals(propertyOf(getter.getName())))
         || inProperties
             .computeIfAbsent(
                 new Call(owner.getName(), call.method()),

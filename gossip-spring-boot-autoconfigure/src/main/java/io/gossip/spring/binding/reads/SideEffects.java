@@ -62,7 +62,11 @@ public final class SideEffects {
 
   /** Returns whether a bean fills or starts something as a runner, or at an event of the start. */
   public static boolean inLaunch(Class<?> type) {
-    Set<Call> calls = callsOf(type, StartPhase.LAUNCH.methodsOf(type).toArray(String[]::new));
+    Set<String> methods = StartPhase.LAUNCH.methodsOf(type);
+    if (Lifecycle.class.isAssignableFrom(type)) {
+      methods.remove("start"); // a new instance is started
+    }
+    Set<Call> calls = callsOf(type, methods.toArray(String[]::new));
     return isLasting(type, calls)
         || calls.stream()
             .anyMatch(call -> !call.isField() && FILLS.matcher(call.method()).matches());

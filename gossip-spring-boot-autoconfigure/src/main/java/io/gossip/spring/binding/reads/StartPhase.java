@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.config.AbstractFactoryBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -33,6 +34,15 @@ public enum StartPhase {
     this.interfaces = Pattern.compile("org\\.springframework\\..*\\.(" + interfaces + ")");
   }
 
+  /**
+   * Returns whether a servlet container would keep an instance of this class, and call its {@code
+   * init}.
+   */
+  public static boolean isServletOrFilter(Class<?> type) {
+    return ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+        .anyMatch(each -> each.getName().matches("jakarta\\.servlet\\.(Filter|Servlet)"));
+  }
+
   /** Returns the names of the methods. */
   Set<String> methodsOf(Class<?> type) {
     Set<String> names = new HashSet<>();
@@ -44,8 +54,13 @@ public enum StartPhase {
     if (this == LAUNCH) {
       ReflectionUtils.doWithMethods(
           type, method -> names.add(method.getName()), StartPhase::listensOnlyToStart);
+      if (Lifecycle.class.isAssignableFrom(type)) {
+        names.add("start");
+      }
     } else if (AbstractFactoryBean.class.isAssignableFrom(type)) {
       names.add("createInstance");
+    } else if (isServletOrFilter(type)) {
+      names.addAll(List.of("init", "initFilterBean"));
     }
     return names;
   }

@@ -63,11 +63,6 @@ public final class ScopedInstances {
     return jobs;
   }
 
-  /** Returns the last instance of a bean; {@code null} if it has none. */
-  public @Nullable Object newest(String name) {
-    return history.newest(name);
-  }
-
   /** Destroys the replaced instances that still wait. */
   public void close() {
     replaced.close();

@@ -1,0 +1,72 @@
+package io.gossip.spring.settings.scope;
+
+import io.gossip.spring.binding.reads.SideEffects;
+import io.gossip.spring.binding.reads.StartPhase;
+import java.lang.reflect.AnnotatedElement;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Tells which beans of the refresh scope would stop working if they were built again. */
+public final class KeptBeans {
+
+  /** These libraries start a consumer for each new instance, and never stop that of an old one. */
+  private static final Pattern CONSUMER =
+      Pattern.compile(
+          "(Jms|Kafka|Rabbit|Sqs|Redis|(Reactive)?Pulsar|RocketMQMessage)Listeners?|ServiceActivator|XxlJob");
+
+  private final ConfigurableListableBeanFactory factory;
+  private final InstanceHistory history;
+
+  /** Looks at these instances. */
+  public KeptBeans(ConfigurableListableBeanFactory factory, ScopedInstances instances) {
+    this.factory = factory;
+    this.history = instances.history;
+  }
+
+  /** Returns what would go on using the first instance; {@code null} if nothing would. */
+  public @Nullable String holderOf(String bean) {
+    Class<?> type = typeOf(bean);
+    if (isConsumer(type)) {
+      return "its listener";
+    }
+    if (ScopedProxyUtils.isScopedTarget(bean)) {
+      return null;
+    }
+    return StartPhase.isServletOrFilter(type)
+        ? "the servlet container"
+        : Stream.of(factory.getDependentBeans(bean))
+            .filter(factory::containsSingleton)
+            .map(holder -> "bean " + holder)
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** Returns whether nothing would set up an instance that is built after the start. */
+  public boolean isSetUpAtLaunch(String bean) {
+    return SideEffects.inLaunch(typeOf(bean));
+  }
+
+  private Class<?> typeOf(String bean) {
+    Object instance = history.newest(bean);
+    return instance == null
+        ? Object.class
+        : ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance));
+  }
+
+  private static boolean isConsumer(Class<?> type) {
+    return Stream.<AnnotatedElement>concat(
+            Stream.of(type), Stream.of(ReflectionUtils.getAllDeclaredMethods(type)))
+        .flatMap(
+            element ->
+                MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                    .stream())
+        .anyMatch(annotation -> CONSUMER.matcher(annotation.getType().getSimpleName()).matches());
+  }
+}
