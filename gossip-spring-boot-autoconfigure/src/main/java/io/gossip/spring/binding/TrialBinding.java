@@ -268,6 +268,10 @@ public final class TrialBinding {
   }
 
   private record BrokenRule(@Nullable String code, String place, @Nullable Object value) {
+    boolean isAt(String key) {
+      return SettingKeys.parse(place).equals(SettingKeys.parse(key));
+    }
+
     static BrokenRule of(ObjectError error) {
       if (error instanceof FieldError field) {
         Object value = field.getRejectedValue();
@@ -308,7 +312,7 @@ public final class TrialBinding {
      */
     private void admit(List<String> keys) {
       BindException failure = bind(Stream.concat(accepted.stream(), keys.stream()).toList());
-      String reason = failure == null ? null : reason(failure);
+      String reason = failure == null ? null : reason(failure, keys);
       if (failure == null || reason == null) {
         accepted.addAll(keys);
         keys.forEach(refusals::remove);
@@ -331,7 +335,7 @@ public final class TrialBinding {
       }
     }
 
-    private @Nullable String reason(BindException failure) {
+    private @Nullable String reason(BindException failure, List<String> keys) {
       if (failure.getCause() instanceof ConversionFailedException failed) {
         return needs(failed.getTargetType());
       }
@@ -344,7 +348,8 @@ public final class TrialBinding {
       BindException usual = bind(List.of());
       List<BrokenRule> broken = new ArrayList<>(brokenRules(failure));
       boolean isInvalid = !broken.isEmpty();
-      broken.removeAll(brokenRules(usual));
+      broken.removeAll(
+          brokenRules(usual).stream().filter(rule -> keys.stream().noneMatch(rule::isAt)).toList());
       if ((isInvalid && broken.isEmpty())
           || (usual != null && brokenRules(usual).isEmpty())
           || (failure.getCause() instanceof ConverterNotFoundException
@@ -387,9 +392,11 @@ public final class TrialBinding {
                       copies.haveSafeSetters)));
           return null;
         }
+        BindHandler checks = new EmptyValues(handler(null));
         Object copy =
-            binder.bindOrCreate(
-                bean.prefix(), copies.create(sources), new EmptyValues(handler(null)));
+            bean.isImmutable()
+                ? binder.bind(bean.prefix(), copies.create(sources), checks).orElse(null)
+                : binder.bindOrCreate(bean.prefix(), copies.create(sources), checks);
         if (copy instanceof Validator own) {
           binder.bind(bean.prefix(), copies.create(sources), handler(own));
         }

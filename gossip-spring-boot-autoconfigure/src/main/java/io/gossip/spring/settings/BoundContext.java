@@ -54,6 +54,7 @@ final class BoundContext {
   final CreationCalls creationCalls;
   final CreationCalls launchCalls;
   private final SingletonSupplier<Set<ConfigurationPropertyName>> inConditions;
+  private final SingletonSupplier<ParentsWithoutSettings> parents;
   volatile @Nullable RefreshedBeans refreshed;
 
   private final SettingsBinding binding;
@@ -77,6 +78,7 @@ final class BoundContext {
     this.beans = new PropertiesBeans(context, trial);
     this.binding = binding;
     this.inConditions = SingletonSupplier.of(() -> PropertyConditions.of(context.getBeanFactory()));
+    this.parents = SingletonSupplier.of(() -> new ParentsWithoutSettings(context));
     this.hasCloud =
         ClassUtils.isPresent(
             "org.springframework.cloud.context.environment.EnvironmentChangeEvent",
@@ -257,7 +259,9 @@ final class BoundContext {
 
   /** Returns whether Spring reads a property before even the settings of the file are there. */
   boolean isReadBeforeSettings(ConfigurationPropertyName property) {
-    return inConditions.obtain().contains(property) || inDefinitions.contains(property);
+    return inConditions.obtain().contains(property)
+        || inDefinitions.contains(property)
+        || parents.obtain().use(property);
   }
 
   boolean hasChangedSinceStart(String key) {

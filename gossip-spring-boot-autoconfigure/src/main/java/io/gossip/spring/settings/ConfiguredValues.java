@@ -40,8 +40,7 @@ final class ConfiguredValues {
       if (source instanceof IterableConfigurationPropertySource names
           && !SettingsSource.is(source.getUnderlyingSource())) {
         for (ConfigurationPropertyName name : names) {
-          ConfigurationProperty property =
-              keys.concerns(name) ? source.getConfigurationProperty(name) : null;
+          ConfigurationProperty property = keys.concerns(name) ? read(source, name) : null;
           if (property != null && byName.putIfAbsent(name, property) == null) {
             spellings.put(name, PropertyNames.asWritten(name, 0));
           }
@@ -98,6 +97,16 @@ final class ConfiguredValues {
               .ifPresent(reason -> refusals.put(key, reason));
         });
     return refusals;
+  }
+
+  /** The application may never ask for a secret that cannot be decrypted here. */
+  private static @Nullable ConfigurationProperty read(
+      ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    try {
+      return source.getConfigurationProperty(name);
+    } catch (RuntimeException unreadable) {
+      return null;
+    }
   }
 
   /** Spring Boot takes a list from one source only, so a part of it hides all the rest. */

@@ -28,7 +28,7 @@ final class LocalUse {
   private static final SettingUse READ_BEFORE_SETTINGS =
       new SettingUse(
           State.NEEDS_RESTART,
-          "a condition or XML reads it, which settings never change: put the value into the configuration, and restart");
+          "a condition, XML or a parent context reads it, which settings never change: put the value into the configuration, and restart");
 
   /** These build their objects from the properties once. */
   private static final List<String> COPYING_LIBRARIES =

@@ -195,7 +195,6 @@ final class RefreshedBeans {
 
   /** A bean goes after those that it depends on, so that a caller cannot build it from old ones. */
   private void replace(Set<String> beans, Map<String, String> held) {
-
     BeanDependencies dependencies = new BeanDependencies(factory);
     // A new instance would start its job beside the one that runs.
     Set<String> busy =

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.EmbeddedValueResolverAware;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Bean;
@@ -104,14 +106,7 @@ class CopiedAtStartTest {
   @ParameterizedTest
   @ValueSource(classes = {InFilter.class, InStart.class})
   void soHasAMethodThatStartsABean(Class<?> copier) {
-    record Beans() {
-      @Bean
-      @ConfigurationProperties("shop")
-      Shop shop() {
-        return new Shop();
-      }
-    }
-    local(Beans.class, copier)
+    local(Shop.bean(), copier)
         .run(
             context ->
                 assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local"));
@@ -149,5 +144,21 @@ class CopiedAtStartTest {
     public boolean isRunning() {
       return limit > 0;
     }
+  }
+
+  @Test
+  void parentContextWithoutSettingsNeverFollows() {
+    @EnableConfigurationProperties
+    record Bootstrap(Shop shop) {}
+    new ApplicationContextRunner()
+        .withUserConfiguration(Shop.bean(), Bootstrap.class)
+        .run(
+            parent ->
+                local(Shop.bean())
+                    .withParent(parent)
+                    .run(
+                        context ->
+                            assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                                .contains("parent context")));
   }
 }

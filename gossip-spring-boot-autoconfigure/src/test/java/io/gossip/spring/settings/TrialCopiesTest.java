@@ -79,6 +79,14 @@ class TrialCopiesTest {
 
     String name = "";
 
+    public String getName() {
+      return name;
+    }
+
+    public void setName(String name) {
+      this.name = name;
+    }
+
     @Override
     public boolean supports(Class<?> type) {
       return type == Checked.class;
@@ -88,7 +96,7 @@ class TrialCopiesTest {
     public void validate(Object target, Errors errors) {
       Checked checked = (Checked) target;
       if (checked.name.isEmpty()) {
-        errors.reject("Named");
+        errors.rejectValue("name", "Named");
       }
       if (checked.limit > checked.greatest) {
         errors.reject("Max");
@@ -130,6 +138,7 @@ class TrialCopiesTest {
               assertThat(set(context, "shop.limit", "10").applied()).isOne();
               assertThatThrownBy(() -> set(context, "shop.limit", "11"))
                   .hasMessageContaining("Max");
+              assertThatThrownBy(() -> set(context, "shop.name", "")).hasMessageContaining("Named");
             });
   }
 
