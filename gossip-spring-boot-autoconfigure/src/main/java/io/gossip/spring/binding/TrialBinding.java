@@ -337,7 +337,9 @@ public final class TrialBinding {
 
     private @Nullable String reason(BindException failure, List<String> keys) {
       if (failure.getCause() instanceof ConversionFailedException failed) {
-        return needs(failed.getTargetType());
+        return failed.getCause() instanceof IgnoredValues.HasParts
+            ? " is a map or an object: set each of its entries under its own key"
+            : needs(failed.getTargetType());
       }
       if (failure.getCause() instanceof UnboundConfigurationPropertiesException
           && !failure.getName().equals(bean.prefix())) {
@@ -385,14 +387,14 @@ public final class TrialBinding {
           binder.bind(
               bean.prefix(),
               copies.create(sources),
-              new EmptyValues(
+              new IgnoredValues(
                   new SingleValues(
                       bean.type(),
                       bean.isValidated() ? beanValidation.obtain() : List.of(),
                       copies.haveSafeSetters)));
           return null;
         }
-        BindHandler checks = new EmptyValues(handler(null));
+        BindHandler checks = new IgnoredValues(handler(null));
         Object copy =
             bean.isImmutable()
                 ? binder.bind(bean.prefix(), copies.create(sources), checks).orElse(null)

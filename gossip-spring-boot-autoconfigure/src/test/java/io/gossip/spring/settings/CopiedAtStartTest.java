@@ -76,6 +76,7 @@ class CopiedAtStartTest {
 
   @Test
   void beanMethodThatReadsAFieldOfItsPropertiesClassHasACopy() {
+    @SuppressWarnings({"EffectivelyPrivate", "UnusedMethod"}) // Spring binds it
     @ConfigurationProperties("shop")
     class Queues {
       private String queue = "old";

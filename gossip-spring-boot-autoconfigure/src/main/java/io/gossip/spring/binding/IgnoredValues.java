@@ -9,16 +9,24 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.TypeDescriptor;
 
 /**
- * Fails a binding in which an empty setting becomes no value, as for a number. It would hide the
- * configured value at the next start, but not in a running bean.
+ * Fails a binding that passes over a setting: one at the key of a map or object, or an empty one
+ * that becomes no value, as for a number. The latter would hide the configured value at the next
+ * start, but not in a running bean.
  */
-final class EmptyValues extends AbstractBindHandler {
+final class IgnoredValues extends AbstractBindHandler {
 
-  EmptyValues(BindHandler parent) {
+  /** The cause of a failure for a value whose key has further keys below it. */
+  static final class HasParts extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  IgnoredValues(BindHandler parent) {
     super(parent);
   }
 
@@ -39,7 +47,30 @@ final class EmptyValues extends AbstractBindHandler {
           "",
           new IllegalArgumentException("it is empty"));
     }
+    if (result != null
+        && !(result instanceof Collection)
+        && !type.isArray()
+        && isHiddenByParts(name, context)) {
+      throw new ConversionFailedException(
+          TypeDescriptor.valueOf(String.class), TypeDescriptor.valueOf(type), null, new HasParts());
+    }
     super.onFinish(name, target, context, result);
+  }
+
+  private static boolean isHiddenByParts(ConfigurationPropertyName name, BindContext context) {
+    ConfigurationProperty used = context.getConfigurationProperty();
+    if (context.getDepth() == 0 || (used != null && used.getName().equals(name))) {
+      return false;
+    }
+    boolean isSet = false;
+    boolean hasParts = false;
+    for (ConfigurationPropertySource source : context.getSources()) {
+      isSet |=
+          SettingsSource.is(source.getUnderlyingSource())
+              && source.getConfigurationProperty(name) != null;
+      hasParts |= source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT;
+    }
+    return isSet && hasParts;
   }
 
   private static boolean canBeEmpty(Class<?> type) {
