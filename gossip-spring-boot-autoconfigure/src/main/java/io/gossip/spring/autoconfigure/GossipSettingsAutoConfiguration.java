@@ -8,6 +8,7 @@ import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.DefinitionPlaceholders;
 import io.gossip.spring.settings.GossipSettingsEndpoint;
 import io.gossip.spring.settings.GossipSettingsProperties;
+import io.gossip.spring.settings.MapOrder;
 import io.gossip.spring.settings.SettingsMeters;
 import io.gossip.spring.settings.SettingsService;
 import io.gossip.spring.settings.SettingsStart;
@@ -18,6 +19,7 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,6 +28,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -40,6 +43,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -81,6 +85,13 @@ public final class GossipSettingsAutoConfiguration {
   @Conditional(OnKeys.class)
   static DefinitionPlaceholders gossipDefinitionPlaceholders() {
     return new DefinitionPlaceholders();
+  }
+
+  @Bean
+  @Conditional(OnKeys.class)
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsMapOrder() {
+    return MapOrder::new;
   }
 
   /** Also without keys: each member passes settings on, and must check them first. */

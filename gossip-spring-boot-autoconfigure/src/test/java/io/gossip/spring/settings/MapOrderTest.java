@@ -1,0 +1,44 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.configured;
+import static io.gossip.spring.settings.Applications.member;
+import static io.gossip.spring.settings.Applications.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+class MapOrderTest {
+
+  @Test
+  void entriesKeepTheirPlacesAfterAStartFromTheFile(@TempDir Path folder) {
+    Map<String, Object> file = new LinkedHashMap<>();
+    List.of(".tea", ".green-tea", "[/**]", ".coffee")
+        .forEach(key -> file.put("shop.prices" + key, "1"));
+    ApplicationContextRunner stored =
+        member("shop", Shop.bean())
+            .withInitializer(configured(file))
+            .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    List<String> order = List.of("water", "tea", "green-tea", "/**", "coffee", "beer");
+    stored.run(
+        context -> {
+          settings(context)
+              .update(
+                  Map.of(
+                      "shop.prices.coffee", "2", "shop.prices[/**]", "3", "shop.prices.beer", "4"));
+          assertThat(context.getBean(Shop.class).getPrices().keySet())
+              .containsExactlyElementsOf(order);
+        });
+    stored.run(
+        context -> {
+          Map<String, Integer> prices = context.getBean(Shop.class).getPrices();
+          assertThat(prices.keySet()).containsExactlyElementsOf(order);
+          assertThat(prices.values()).containsExactly(1, 1, 1, 3, 2, 4);
+        });
+  }
+}
