@@ -186,6 +186,7 @@ class KeptInstancesTest {
       }
 
       @EventListener
+      @SuppressWarnings({"UnusedMethod", "UnusedVariable"}) // Spring calls it
       void on(SettingsChangedEvent event) {
         scope.destroy();
         wasTold.set(true);

@@ -37,7 +37,8 @@ class WrappedSourcesTest {
   @Test
   void unusedPropertyThatCannotBeReadBlocksNoSetting() {
     MapPropertySource secrets =
-        new MapPropertySource("secrets", Map.of("other.secret", "ENC(a)")) {
+        new MapPropertySource(
+            "secrets", Map.of("other.secret", "ENC(a)", "pool.secret", "ENC(b)")) {
           @Override
           public @Nullable Object getProperty(String name) {
             Assert.state(!containsProperty(name), "wrong password");
@@ -58,24 +59,5 @@ class WrappedSourcesTest {
                 assertThatThrownBy(() -> set(context, "shop.text", "ENC(a)"))
                     .hasMessageContaining("Jasypt"));
     local().run(context -> assertThat(set(context, "shop.text", "ENC(a)").refused()).isEmpty());
-  }
-
-  @Test
-  void unreadableSecretAmongTheAllowedKeysStopsNeitherStartNorWrite() {
-    MapPropertySource secrets =
-        new MapPropertySource("secrets", Map.of("shop.secret", "")) {
-          @Override
-          public @Nullable Object getProperty(String name) {
-            Assert.state(!containsProperty(name), "cannot be decrypted");
-            return null;
-          }
-        };
-    Applications.local()
-        .withInitializer(context -> context.getEnvironment().getPropertySources().addLast(secrets))
-        .run(
-            context -> {
-              Applications.set(context, "shop.limit", "5");
-              assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("5");
-            });
   }
 }
