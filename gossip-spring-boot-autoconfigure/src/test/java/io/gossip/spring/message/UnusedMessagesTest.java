@@ -24,7 +24,7 @@ class UnusedMessagesTest {
 
   static class Listening {
     @EventListener
-    void on(Greeting greeting) {}
+    void on(MessagesMissedEvent missed) {}
   }
 
   private final Cluster cluster = new Cluster();
