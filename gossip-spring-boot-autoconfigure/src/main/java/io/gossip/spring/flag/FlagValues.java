@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,17 +43,33 @@ final class FlagValues {
     return value == null || value.isInfinite() ? null : value;
   }
 
-  /** Converts a text, or a list or a map of such values. */
-  static Value toValue(Object bound) {
+  /** Converts a part of a {@link PropertyTree}. The function decides a switch with a percentage. */
+  static Value toValue(Object bound, Predicate<PropertyTree.Leaf> isOn) {
     if (bound instanceof List<?> list) {
-      return new Value(list.stream().map(FlagValues::toValue).toList());
+      return new Value(list.stream().map(each -> toValue(each, isOn)).toList());
     }
     if (bound instanceof Map<?, ?> map) {
       Map<String, Value> fields = new LinkedHashMap<>();
-      map.forEach((name, value) -> fields.put(name.toString(), toValue(value)));
+      map.forEach((name, value) -> fields.put(name.toString(), toValue(value, isOn)));
       return new Value(new ImmutableStructure(fields));
     }
-    return leaf(bound.toString());
+    return bound instanceof PropertyTree.Leaf leaf
+        ? likeConfigured(leaf, isOn)
+        : leaf(bound.toString());
+  }
+
+  /** What replaces a boolean or a number is one too, however it is written. */
+  private static Value likeConfigured(PropertyTree.Leaf leaf, Predicate<PropertyTree.Leaf> isOn) {
+
+    Value value = leaf(leaf.text());
+    if (leaf(leaf.configured().toString()).isBoolean() && FlagKind.SWITCH.accepts(leaf.text())) {
+      return new Value(
+          Objects.requireNonNullElseGet(toBoolean(leaf.text()), () -> isOn.test(leaf)));
+    }
+    Double number = toDouble(leaf.text());
+    return leaf.configured() instanceof Number && !value.isNumber() && number != null
+        ? new Value(number)
+        : value;
   }
 
   /** {@code 007} and {@code 1.10} stay texts, because the number would lose a part of them. */

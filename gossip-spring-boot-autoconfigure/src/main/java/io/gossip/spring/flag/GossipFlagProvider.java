@@ -94,7 +94,7 @@ public final class GossipFlagProvider extends EventProvider {
     Object structure = property(key).structure();
     return structure == null
         ? typed(key, text(key, FlagKind.TEXT), fallback, any -> null, "a list or nested properties")
-        : constant(FlagValues.toValue(structure));
+        : constant(FlagValues.toValue(structure, leaf -> isOn(leaf, context)));
   }
 
   /** Tells the handlers of OpenFeature which flags have changed since the last call, if any. */
@@ -174,6 +174,15 @@ public final class GossipFlagProvider extends EventProvider {
         ? error(
             key, fallback, ErrorCode.TYPE_MISMATCH, "must be " + type + ", but was '" + text + "'")
         : constant(value);
+  }
+
+  private boolean isOn(PropertyTree.Leaf percentage, @Nullable EvaluationContext context) {
+    return split(
+            key(percentage.name()),
+            percentage.text().strip(),
+            Boolean.valueOf(percentage.configured().toString()),
+            context == null ? null : context.getTargetingKey())
+        .getValue();
   }
 
   private ProviderEvaluation<Boolean> split(

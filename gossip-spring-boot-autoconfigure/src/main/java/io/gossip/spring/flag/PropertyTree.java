@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -26,6 +27,9 @@ final class PropertyTree {
 
   /** YAML's own empty map yields no property, so it is written as a text. */
   private static final String EMPTY_MAP = "{}";
+
+  /** A single value, and the one of the lowest source, which has the kind that readers expect. */
+  record Leaf(ConfigurationPropertyName name, String text, Object configured) {}
 
   private record Part(ConfigurationPropertySource source, ConfigurationPropertyName name) {}
 
@@ -56,12 +60,14 @@ final class PropertyTree {
     return new PropertyTree(environment, name, parts);
   }
 
-  /** Returns a list or a map of texts, lists and maps; {@code null} if the value is neither. */
+  /**
+   * Returns a list or a map of texts, leaves, lists and maps; {@code null} if the value is neither.
+   */
   @Nullable Object structure() {
     Object value = value();
-    if (value instanceof String text) {
+    if (value instanceof Leaf leaf) {
       return texts().stream().anyMatch(each -> each.isEmpty() || each.contains(","))
-          ? split(text)
+          ? split(leaf.text)
           : null;
     }
     return value;
@@ -80,7 +86,7 @@ final class PropertyTree {
       if (isList) {
         return split(text);
       }
-      return text.equals(EMPTY_MAP) ? map(children) : text;
+      return text.equals(EMPTY_MAP) ? map(children) : new Leaf(name, text, configured());
     }
     if (!isList) {
       return children.isEmpty() ? null : map(children);
@@ -92,17 +98,21 @@ final class PropertyTree {
     return indexes(byIndex.size()).stream().filter(byIndex::containsKey).map(byIndex::get).toList();
   }
 
-  /** Returns the values that the sources have for the name itself. */
+  private Object configured() {
+    Object lowest = values().reduce("", (higher, lower) -> lower);
+    return lowest instanceof String text ? environment.resolvePlaceholders(text) : lowest;
+  }
+
   private List<String> texts() {
-    List<String> texts = new ArrayList<>();
-    for (Part part : parts) {
-      ConfigurationProperty property =
-          isBelow(part) ? null : part.source.getConfigurationProperty(name);
-      if (property != null) {
-        texts.add(property.getValue().toString());
-      }
-    }
-    return texts;
+    return values().map(Object::toString).toList();
+  }
+
+  /** Returns the values that the sources have for the name itself. */
+  private Stream<Object> values() {
+    return parts.stream()
+        .filter(part -> !isBelow(part))
+        .flatMap(part -> Stream.ofNullable(part.source.getConfigurationProperty(name)))
+        .map(ConfigurationProperty::getValue);
   }
 
   /** Each spelling of a child is a key, and all of them see the same parts. */

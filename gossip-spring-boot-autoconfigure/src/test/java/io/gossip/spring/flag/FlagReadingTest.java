@@ -106,6 +106,42 @@ class FlagReadingTest {
     assertUsersAreThoseOf("new-checkout");
   }
 
+  @ParameterizedTest
+  @CsvSource({"off, false", "NO, false", "0%, false", "on, true", "25%, true"})
+  void booleanOfAnObjectStaysOneHoweverItIsWritten(String text, boolean expected) {
+    environment.withProperty("feature.box.dark", "true").withProperty("feature.box.country", "no");
+    set("feature.box.dark", text);
+
+    assertThat(fields("box")).isEqualTo(Map.of("dark", expected, "country", "no"));
+  }
+
+  @Test
+  void percentageForABooleanOfAnObjectHasTheUsersOfItsOwnFlag() {
+    environment.setProperty("feature.box.dark", "false");
+    set("feature.box.dark", "50%");
+
+    for (int id = 0; id < 20; id++) {
+      ImmutableContext user = new ImmutableContext("user-" + id);
+      assertThat(
+              flags
+                  .getObjectEvaluation("box", new Value(), user)
+                  .getValue()
+                  .asStructure()
+                  .asObjectMap())
+          .containsEntry("dark", flags.getBooleanEvaluation("box.dark", false, user).getValue());
+    }
+  }
+
+  @Test
+  void textThatReplacesANumberOfYamlIsANumber() {
+    environment.withProperty("feature.box.price", 1.5).withProperty("feature.box.version", "1.9");
+    set("feature.box.price", "2.50");
+    assertThat(fields("box")).containsEntry("price", 2.5);
+
+    set("feature.box.version", "1.10");
+    assertThat(fields("box")).containsEntry("version", "1.10");
+  }
+
   @Test
   void namesInAnotherScriptStayApart() {
     set("feature.a-茶", "on");
