@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.binding.ConfiguredTypes;
 import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.DefinitionPlaceholders;
@@ -12,6 +13,7 @@ import io.gossip.spring.settings.MapOrder;
 import io.gossip.spring.settings.SettingsMeters;
 import io.gossip.spring.settings.SettingsService;
 import io.gossip.spring.settings.SettingsStart;
+import io.gossip.spring.settings.SettingsWebExtension;
 import io.gossip.spring.settings.store.SettingsFile;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
@@ -90,8 +93,8 @@ public final class GossipSettingsAutoConfiguration {
   @Bean
   @Conditional(OnKeys.class)
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsMapOrder() {
-    return MapOrder::new;
+  static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsBindHandlers() {
+    return handler -> new ConfiguredTypes(new MapOrder(handler));
   }
 
   /** Also without keys: each member passes settings on, and must check them first. */
@@ -135,6 +138,13 @@ public final class GossipSettingsAutoConfiguration {
     @ConditionalOnAvailableEndpoint
     GossipSettingsEndpoint gossipSettingsEndpoint(SettingsService service) {
       return new GossipSettingsEndpoint(service);
+    }
+
+    @Bean
+    @ConditionalOnBean(value = GossipSettingsEndpoint.class, search = SearchStrategy.CURRENT)
+    @ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+    SettingsWebExtension gossipSettingsWebExtension(GossipSettingsEndpoint endpoint) {
+      return new SettingsWebExtension(endpoint);
     }
   }
 

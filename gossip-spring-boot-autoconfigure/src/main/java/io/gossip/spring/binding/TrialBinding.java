@@ -159,7 +159,7 @@ public final class TrialBinding {
         new PropertySourcesPlaceholdersResolver(sources),
         services,
         context.getBeanFactory()::copyRegisteredEditorsTo,
-        null,
+        new ConfiguredTypes(BindHandler.DEFAULT),
         null);
   }
 
@@ -387,20 +387,21 @@ public final class TrialBinding {
           binder.bind(
               bean.prefix(),
               copies.create(sources),
-              new IgnoredValues(
-                  new SingleValues(
-                      bean.type(),
-                      bean.isValidated() ? beanValidation.obtain() : List.of(),
-                      copies.haveSafeSetters)));
+              new ConfiguredTypes(
+                  new IgnoredValues(
+                      new SingleValues(
+                          bean.type(),
+                          bean.isValidated() ? beanValidation.obtain() : List.of(),
+                          copies.haveSafeSetters))));
           return null;
         }
-        BindHandler checks = new IgnoredValues(handler(null));
+        BindHandler checks = new ConfiguredTypes(new IgnoredValues(handler(null)));
         Object copy =
             bean.isImmutable()
                 ? binder.bind(bean.prefix(), copies.create(sources), checks).orElse(null)
                 : binder.bindOrCreate(bean.prefix(), copies.create(sources), checks);
         if (copy instanceof Validator own) {
-          binder.bind(bean.prefix(), copies.create(sources), handler(own));
+          binder.bind(bean.prefix(), copies.create(sources), new ConfiguredTypes(handler(own)));
         }
         return null;
       } catch (BindException e) {

@@ -49,10 +49,14 @@ class SettingsEndpointTest {
       assertThat(open.status(HttpMethod.GET, PATH + "/shop.limit?value=6&timeout=1ms", null))
           .isEqualTo(504);
       assertThat(open.status(HttpMethod.GET, PATH + "/shop.none", null)).isEqualTo(404);
+      assertThat(open.status(HttpMethod.GET, PATH + "?value=5", null)).isEqualTo(400);
       for (String key :
           List.of("shop.prices[http://a/x]", "shop.prices[café]", "shop.prices[a@b.de]")) {
         for (String form : List.of("/", "?key=")) {
           assertThat(post(open, key, "1")).isEqualTo(200);
+          assertThat(open.status(HttpMethod.GET, PATH + "?value=2&timeout=1ms&key=" + key, null))
+              .isEqualTo(504);
+          assertThat(open.get(PATH + form + key).path("value").asString()).isEqualTo("1");
           assertThat(open.status(HttpMethod.DELETE, PATH + form + key, null)).isEqualTo(200);
           assertThat(Cluster.node(first).settings().values()).containsOnlyKeys("shop.limit");
         }
