@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -51,15 +52,17 @@ public final class MapOrder extends AbstractBindHandler {
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
     List<Object> first = fromCode.remove(name);
     if (first != null && result instanceof Map<?, ?> map) {
-      Map<String, Integer> places = new HashMap<>();
-      first.forEach(key -> places.putIfAbsent(textOf(key), places.size()));
+      Map<String, Integer> places =
+          target.getType().asMap().getGeneric(0).toClass().isEnum()
+              ? new TreeMap<>(Comparator.comparing(MapOrder::withoutSpelling))
+              : new HashMap<>();
+      first.forEach(key -> places.putIfAbsent(String.valueOf(key), places.size()));
       int depth = name.getNumberOfElements();
       namesBelow(name, context, /* ofSettings= */ false)
           .forEach(
               each -> {
                 for (int end = depth + 1; end <= each.getNumberOfElements(); end++) {
-                  places.putIfAbsent(
-                      textOf(PropertyNames.asWritten(each.chop(end), depth)), places.size());
+                  places.putIfAbsent(PropertyNames.asWritten(each.chop(end), depth), places.size());
                 }
               });
       sort(map, places);
@@ -91,14 +94,16 @@ public final class MapOrder extends AbstractBindHandler {
   }
 
   /** Is equal for a constant of an enumeration and its spellings. */
-  private static String textOf(Object key) {
-    return StringUtils.deleteAny(String.valueOf(key), "-_").toLowerCase(Locale.ROOT);
+  private static String withoutSpelling(String key) {
+    return StringUtils.deleteAny(key, "-_").toLowerCase(Locale.ROOT);
   }
 
   private static <K, V> void sort(Map<K, V> map, Map<String, Integer> places) {
     List<K> sorted =
         map.keySet().stream()
-            .sorted(Comparator.comparing(key -> places.getOrDefault(textOf(key), places.size())))
+            .sorted(
+                Comparator.comparing(
+                    key -> places.getOrDefault(String.valueOf(key), places.size())))
             .toList();
     if (map instanceof LinkedHashMap && !sorted.equals(new ArrayList<>(map.keySet()))) {
       sorted.forEach(key -> map.put(key, map.remove(key)));

@@ -41,4 +41,19 @@ class MapOrderTest {
           assertThat(prices.values()).containsExactly(1, 1, 1, 3, 2, 4);
         });
   }
+
+  @Test
+  void soDoEntriesWhoseKeysDifferOnlyInCaseOrHyphens(@TempDir Path folder) {
+    Map<String, Object> file = new LinkedHashMap<>();
+    List.of("a-b", "tea", "ab", "AB").forEach(key -> file.put("shop.prices[" + key + "]", "1"));
+    ApplicationContextRunner stored =
+        member("shop", Shop.bean())
+            .withInitializer(configured(file))
+            .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(context -> settings(context).set("shop.prices[AB]", "2"));
+    stored.run(
+        context ->
+            assertThat(context.getBean(Shop.class).getPrices().keySet())
+                .containsExactly("water", "a-b", "tea", "ab", "AB"));
+  }
 }
