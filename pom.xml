@@ -70,6 +70,7 @@
     <argLine/>
     <!-- Options of the JVM that tests run in. Most start applications, and none runs for long. -->
     <test-jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test-jvm>
+    <machine-jvm/>
     <test-timeout>10m</test-timeout>
   </properties>
 
@@ -220,7 +221,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- Netty's epoll loads native code; from JDK 24 on that is announced or warned of. -->
-            <argLine>@{argLine} -Xmx1g --enable-native-access=ALL-UNNAMED ${test-jvm}</argLine>
+            <argLine>@{argLine} -Xmx1g --enable-native-access=ALL-UNNAMED ${test-jvm} ${machine-jvm}</argLine>
             <failIfNoTests>false</failIfNoTests>
             <!-- A test that hangs fails and prints all threads, instead of holding up the build. -->
             <systemPropertyVariables>
@@ -592,6 +593,18 @@
       </activation>
       <properties>
         <excludedGroups>slow,long</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- An option that only some machines have, see .ci/run. -->
+      <id>machine-jvm</id>
+      <activation>
+        <property>
+          <name>env.TEST_JVM_OPTION</name>
+        </property>
+      </activation>
+      <properties>
+        <machine-jvm>${env.TEST_JVM_OPTION}</machine-jvm>
       </properties>
     </profile>
     <profile>

@@ -410,5 +410,23 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- For .ci/run, which runs these tests beside those that wait. -->
+      <id>without-virtual-time</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -19,6 +19,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
+    <!-- These tests wait half of the time, so two classes run at once. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

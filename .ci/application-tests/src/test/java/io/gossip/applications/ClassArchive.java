@@ -6,23 +6,28 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * An archive of the JVM's class data sharing, which saves a third of an application's start. Its
- * jars have to come first, so tests that are about the class path do not use it.
+ * An archive of the JVM's class data sharing, which saves a quarter to a half of an application's
+ * start. Its jars have to come first, so tests that are about the class path do not use it.
  */
 record ClassArchive(Path file, ClassPath jars) {
 
-  /** Starts and stops an application, and archives the classes that it has loaded from jars. */
-  static ClassArchive of(Application application) {
+  /**
+   * Starts, uses and stops an application, and archives the classes that it has loaded from jars.
+   */
+  static ClassArchive of(Application application, Consumer<ApplicationProcess> use) {
     try {
       Path folder = Build.newFolder("archive");
       Path list = folder.resolve("classes.txt");
       try (ApplicationProcess training =
           application.withJvmOptions("-XX:DumpLoadedClassList=" + list).start("training")) {
-        training.awaitStarted().stop();
+        use.accept(training.awaitStarted());
+        training.stop();
       }
       List<Path> jars =
           application.classPath().entries().stream().filter(Files::isRegularFile).toList();
@@ -45,9 +50,13 @@ record ClassArchive(Path file, ClassPath jars) {
   }
 
   private void write(Path list) {
-    Stream<String> dump =
-        Stream.of(Application.JAVA, "-Xshare:dump", "-XX:SharedClassListFile=" + list);
-    List<String> command = Stream.concat(dump, options(jars).stream()).toList();
+    List<String> command =
+        new ArrayList<>(
+            List.of(Application.JAVA, "-Xshare:dump", "-XX:SharedClassListFile=" + list));
+    if (Runtime.version().feature() >= 24) {
+      command.add("-XX:+AOTClassLinking");
+    }
+    command.addAll(options(jars));
     try (ApplicationProcess process = ApplicationProcess.start("dump", Ports.free(), command)) {
       assertThat(process.awaitExit()).as(process.output()).isZero();
     }

@@ -14,7 +14,12 @@ final class Movers implements AutoCloseable {
   static final String CONFIG_SERVER = "org.springframework.cloud:spring-cloud-config-server";
 
   private static final ClassArchive ARCHIVE =
-      ClassArchive.of(Application.compile("mover.Mover", pom()));
+      ClassArchive.of(
+          Application.compile("mover.Mover", pom()),
+          mover -> {
+            awaitCalls(mover, mover.name(), mover);
+            mover.get("/actuator/health");
+          });
 
   /** The ports of the member that all others join. */
   final Ports seed = Ports.free();
