@@ -205,7 +205,7 @@ final class RefreshedBeans {
             .sorted(Comparator.comparing(name -> dependencies.of(name, beans).size()))
             .toList();
 
-    order.forEach(name -> bound.attempt("Destroying bean " + name, () -> instances.retire(name)));
+    order.forEach(name -> bound.attempt("Destroying bean " + name, () -> watched.retire(name)));
     order.forEach(name -> bound.attempt("Building bean " + name, () -> factory.getBean(name)));
     beans.forEach(
         name ->

@@ -332,6 +332,38 @@ class BusyBeanTest {
   }
 
   @Test
+  void oldPoolServesWhileANewUrlIsTried() {
+    record Pools() {
+      @Bean
+      @RefreshScope
+      DataSource pool(@Value("${pool.url:jdbc:h2:mem:}") String url, Semaphore failure) {
+        if (url.contains("h3")) {
+          failure.acquireUninterruptibly();
+          failure.release();
+        }
+        return JdbcConnectionPool.create(url, "", "");
+      }
+    }
+    Semaphore failure = new Semaphore(0);
+    local(Pools.class)
+        .withBean(Semaphore.class, () -> failure)
+        .run(
+            context -> {
+              CompletableFuture<SettingOutcome> write =
+                  CompletableFuture.supplyAsync(() -> set(context, "pool.url", "jdbc:h3:mem:"));
+              try {
+                await().atMost(Cluster.PATIENCE).until(failure::hasQueuedThreads);
+                await()
+                    .atMost(Cluster.PATIENCE)
+                    .untilAsserted(() -> context.getBean(DataSource.class).getConnection().close());
+              } finally {
+                failure.release();
+              }
+              assertThat(write.join().refused()).containsKey("local");
+            });
+  }
+
+  @Test
   void poolOfAnotherLibraryMustConnectToo() {
     record Pools() {
       @Bean

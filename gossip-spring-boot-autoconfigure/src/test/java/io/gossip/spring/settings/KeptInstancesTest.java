@@ -52,6 +52,12 @@ class KeptInstancesTest {
     void on(String order) {}
   }
 
+  static class XxlJobExecutor extends Prices {
+    XxlJobExecutor(int limit) {
+      super(limit);
+    }
+  }
+
   static class WarmedUp extends Prices implements CommandLineRunner {
     final Map<String, Integer> table = new HashMap<>();
 
@@ -102,6 +108,16 @@ class KeptInstancesTest {
             context -> {
               assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
                   .contains("listener");
+              assertThat(context.getBean(Prices.class).limit()).isOne();
+            });
+  }
+
+  @Test
+  void executorThatCannotStartTwiceStays() {
+    with(limit -> new XxlJobExecutor(limit) {})
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local");
               assertThat(context.getBean(Prices.class).limit()).isOne();
             });
   }

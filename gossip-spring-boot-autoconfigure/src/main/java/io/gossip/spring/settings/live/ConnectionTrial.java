@@ -5,6 +5,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /** Lets a new data source connect, which otherwise notices a wrong URL only at its first use. */
@@ -17,11 +18,17 @@ public final class ConnectionTrial {
 
   private ConnectionTrial() {}
 
+  /** Returns whether a bean is a data source. */
+  public static boolean appliesTo(@Nullable Object bean) {
+    return HAS_JDBC && bean instanceof DataSource;
+  }
+
   /** Throws if this bean is a data source and gets no connection. */
   public static void run(Object bean) {
-    if (!HAS_JDBC || !(bean instanceof DataSource source)) {
+    if (!appliesTo(bean)) {
       return;
     }
+    DataSource source = (DataSource) bean;
     boolean isKnown = KnownPools.isUnstarted(bean);
     FutureTask<Boolean> trial =
         new FutureTask<>(

@@ -3,6 +3,7 @@ package io.gossip.spring.settings.scope;
 import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.binding.reads.StartPhase;
 import java.lang.reflect.AnnotatedElement;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,10 @@ public final class KeptBeans {
   /** These libraries start a consumer for each new instance, and never stop that of an old one. */
   private static final Pattern CONSUMER =
       Pattern.compile(
-          "(Jms|Kafka|Rabbit|Sqs|Redis|(Reactive)?Pulsar|RocketMQMessage)Listeners?|ServiceActivator|XxlJob");
+          "(Jms|Kafka|Rabbit|Sqs|Redis|(Reactive)?Pulsar|RocketMQMessage)Listeners?|ServiceActivator");
+
+  /** XXL-Job's executor has its threads in static fields, and cannot start twice in one process. */
+  private static final String JOB_EXECUTOR = "XxlJobExecutor";
 
   private final ConfigurableListableBeanFactory factory;
   private final InstanceHistory history;
@@ -35,6 +39,10 @@ public final class KeptBeans {
     Class<?> type = typeOf(bean);
     if (isConsumer(type)) {
       return "its listener";
+    }
+    if (Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        .anyMatch(each -> each.getSimpleName().equals(JOB_EXECUTOR))) {
+      return "the threads of its library";
     }
     if (ScopedProxyUtils.isScopedTarget(bean)) {
       return null;

@@ -45,6 +45,7 @@ public final class ScopedInstances {
   private final Map<String, OpenWork> work = new ConcurrentHashMap<>();
   private final Set<String> withoutDestruction = ConcurrentHashMap.newKeySet();
   private final Map<Creation, Runnable> registered = new ConcurrentHashMap<>();
+  private final Set<Creation> samples = ConcurrentHashMap.newKeySet();
   private final Map<Object, Runnable> destructions =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
@@ -75,12 +76,41 @@ public final class ScopedInstances {
   /** Notes how to destroy the instance that this thread is creating. */
   void register(String name, Runnable destruction) {
     registered.put(new Creation(Thread.currentThread(), name), destruction);
+    if (isSample(name)) {
+      return;
+    }
     scope.registerDestructionCallback(
         name,
         () -> {
           destructions.values().remove(destruction);
           destruction.run();
         });
+  }
+
+  /**
+   * Throws if a bean is a data source that gets no connection with the new values. That can take
+   * seconds, so a sample is built, and calls go on with the present instance.
+   */
+  void trySample(String name) {
+    if (!ConnectionTrial.appliesTo(history.newest(name)) || !hasUntriedValue.test(name)) {
+      return;
+    }
+    Creation sample = new Creation(Thread.currentThread(), name);
+    samples.add(sample);
+    try {
+      ConnectionTrial.run(factory.getBean(name));
+    } finally {
+      samples.remove(sample);
+      Runnable destruction = registered.remove(sample);
+      if (destruction != null) {
+        destruction.run();
+      }
+    }
+  }
+
+  /** Returns whether this thread asks for an instance that stays out of the scope. */
+  boolean isSample(String name) {
+    return !samples.isEmpty() && samples.contains(new Creation(Thread.currentThread(), name));
   }
 
   /**
@@ -140,7 +170,7 @@ public final class ScopedInstances {
    * Takes an instance out of the scope and ends its schedules. It is destroyed when its work has
    * ended.
    */
-  public void retire(String name) {
+  void retire(String name) {
     BooleanSupplier jobsHaveEnded = jobs.cancel(name);
     forgetError(name);
     if (isRunningService(history.newest(name))) {

@@ -77,11 +77,29 @@ public final class WatchedScope implements Scope {
     }
   }
 
+  /**
+   * Takes the present instance out of the scope, unless a sample shows that its successor would
+   * fail.
+   */
+  public void retire(String name) {
+    try {
+      instances.trySample(name);
+    } catch (RuntimeException e) {
+      if (!isTaken(e) && recovery.test(name, e)) {
+        return;
+      }
+    }
+    instances.retire(name);
+  }
+
   @Override
   public Object get(String name, ObjectFactory<?> factory) {
     // A proxy asks for its target before it looks at its advice, so its first call is seen too.
     if (!withWatchedCalls.contains(name) && ScopedProxyUtils.isScopedTarget(name)) {
       watchCalls(name);
+    }
+    if (instances.isSample(name)) {
+      return KeyReads.ignoredIn(factory::getObject);
     }
     Object inUse = instances.history.inTransaction(name);
     if (inUse != null) {
