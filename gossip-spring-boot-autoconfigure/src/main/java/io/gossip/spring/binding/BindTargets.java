@@ -10,8 +10,10 @@ import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +121,7 @@ public final class BindTargets {
   private final List<Use> nested = new ArrayList<>();
 
   private final List<BeanReference> references = new ArrayList<>();
+  private final Set<ConfigurationPropertyName> fixed = new HashSet<>();
   private final PropertyResolver environment;
 
   private final List<Injection> ofCurrentBean = new ArrayList<>();
@@ -159,6 +162,11 @@ public final class BindTargets {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** Returns whether a property has become a part of the definition of a bean. */
+  public boolean isFixed(ConfigurationPropertyName property) {
+    return fixed.contains(property);
   }
 
   /** As in Spring Boot, the annotation of a {@code @Bean} method wins against that of the class. */
@@ -210,6 +218,8 @@ public final class BindTargets {
       return;
     }
     Class<?> type = ClassUtils.getUserClass(found);
+    FeignPlaceholders.injections(name, type).forEach(ofCurrentBean::add);
+    FeignPlaceholders.fixed(type).forEach(fixed::add);
     ConfigurationProperties annotation = annotationOf(factory, name);
     if (annotation != null) {
       beans.add(

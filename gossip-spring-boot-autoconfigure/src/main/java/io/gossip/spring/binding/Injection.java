@@ -55,8 +55,13 @@ public record Injection(String text, String need, Consumer<String> reader) {
         .flatMap(
             value ->
                 value instanceof String[] texts ? Stream.of(texts) : Stream.of(value.toString()))
-        .map(text -> new Injection(text, "a text", any -> {}))
+        .map(Injection::ofText)
         .toList();
+  }
+
+  /** Returns one that takes any value. */
+  static Injection ofText(String text) {
+    return new Injection(text, "a text", any -> {});
   }
 
   /** Returns this with the placeholders resolved that are parts of names. */

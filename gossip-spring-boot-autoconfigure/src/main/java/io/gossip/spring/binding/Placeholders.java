@@ -19,7 +19,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /** Which configured properties refer to others, as in {@code cart.size=${shop.limit}}. */
 public final class Placeholders {
 
-  public static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:${}]+)");
+  static final Pattern REFERENCE = Pattern.compile("\\$\\{([^:${}]+)");
 
   private static final Pattern NESTED = Pattern.compile("(\\$\\{[^:${}]*)(\\$\\{[^${}]*})");
   private static final int MOST_NESTED = 8;
@@ -46,7 +46,7 @@ public final class Placeholders {
   }
 
   /** Returns the properties that a text refers to. */
-  static Stream<ConfigurationPropertyName> namesIn(String text) {
+  public static Stream<ConfigurationPropertyName> namesIn(String text) {
     return REFERENCE.matcher(text).results().map(used -> SettingKeys.parse(used.group(1)));
   }
 

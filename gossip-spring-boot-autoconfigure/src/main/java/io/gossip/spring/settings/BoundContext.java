@@ -3,6 +3,7 @@ package io.gossip.spring.settings;
 import io.gossip.membership.OneLine;
 import io.gossip.spring.binding.BindTargets;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.FeignPlaceholders;
 import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.Placeholders;
 import io.gossip.spring.binding.SettingKeys;
@@ -53,6 +54,7 @@ final class BoundContext {
   final PropertiesBeans beans;
   final CreationCalls creationCalls;
   final CreationCalls launchCalls;
+  final ChildrenWithoutSettings children = new ChildrenWithoutSettings(this);
   private final SingletonSupplier<Set<ConfigurationPropertyName>> inConditions;
   private final SingletonSupplier<ParentsWithoutSettings> parents;
   volatile @Nullable RefreshedBeans refreshed;
@@ -99,6 +101,7 @@ final class BoundContext {
     bound = values;
     settled = values;
     told = values;
+    context.addApplicationListener(children);
     if (hasCloud
         && context.getBeanFactory().getRegisteredScope(RefreshedBeans.SCOPE)
             instanceof RefreshScope scope) {
@@ -109,6 +112,7 @@ final class BoundContext {
   /** Notes a bean whose properties are set, before its init methods run. */
   void beforeInit(String name, Object bean) {
     beans.beforeInit(name, bean);
+    FeignPlaceholders.resolveAgain(bean, this::isSet, context.getEnvironment());
     if (isStarted
         && context.containsBeanDefinition(name)
         && !context.getBeanFactory().containsSingleton(name)) {
@@ -229,7 +233,7 @@ final class BoundContext {
   }
 
   /** A setting that repeats the value with which the application was started changes nothing. */
-  private boolean hasChangedSince(Map<String, String> values, String key) {
+  boolean hasChangedSince(Map<String, String> values, String key) {
     String configured = configuredAtStart.get(SettingKeys.parse(key));
     return !Objects.equals(
         values.getOrDefault(key, configured), settled.getOrDefault(key, configured));
@@ -261,6 +265,7 @@ final class BoundContext {
   boolean isReadBeforeSettings(ConfigurationPropertyName property) {
     return inConditions.obtain().contains(property)
         || inDefinitions.contains(property)
+        || targets().isFixed(property)
         || parents.obtain().use(property);
   }
 
@@ -304,6 +309,10 @@ final class BoundContext {
       log.warn(
           "{} failed after a change of the settings; the change stays", what, OneLine.trace(e));
     }
+  }
+
+  private boolean isSet(ConfigurationPropertyName property) {
+    return affectedBy(settled.keySet()).values().stream().anyMatch(each -> each.contains(property));
   }
 
   private void announce(Set<String> keys) {

@@ -1,7 +1,6 @@
 package io.gossip.spring.settings;
 
 import io.gossip.spring.binding.Placeholders;
-import io.gossip.spring.binding.SettingKeys;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.config.BeanDefinitionVisitor;
@@ -33,10 +32,7 @@ public final class DefinitionPlaceholders implements BeanFactoryPostProcessor, P
   }
 
   private String note(String text) {
-    Placeholders.REFERENCE
-        .matcher(text)
-        .results()
-        .forEach(used -> names.add(SettingKeys.parse(used.group(1))));
+    Placeholders.namesIn(text).forEach(names::add);
     return text;
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
@@ -28,12 +29,16 @@ final class LocalUse {
   private static final SettingUse READ_BEFORE_SETTINGS =
       new SettingUse(
           State.NEEDS_RESTART,
-          "a condition, XML or a parent context reads it, which settings never change: put the value into the configuration, and restart");
+          "a condition, XML, the name of a client or a parent context reads it, which settings never change: put the value into the configuration, and restart");
 
-  /** These build their objects from the properties once. */
-  private static final List<String> COPYING_LIBRARIES =
-      List.of(
-          "org.springframework.boot.", "io.github.resilience4j.", "com.zaxxer.hikari.HikariConfig");
+  /**
+   * These build their objects from the properties once. Spring's gateway and load balancer read
+   * them again.
+   */
+  private static final Pattern COPYING_LIBRARIES =
+      Pattern.compile(
+          "org\\.springframework\\.(boot\\..*|(?!.*\\.(gateway|loadbalancer)\\.).*Properties)"
+              + "|io\\.github\\.resilience4j\\..*|com\\.zaxxer\\.hikari\\.HikariConfig.*");
 
   private final SettingsService service;
   private final SettingsBinding binding;
@@ -168,8 +173,7 @@ final class LocalUse {
       BoundContext context, String key, ConfigurationPropertyName property, boolean isInScope) {
     for (PropertiesBean bean : context.targets().beans) {
       if (context.beans.has(bean, property)) {
-        boolean isCopied =
-            !isInScope && COPYING_LIBRARIES.stream().anyMatch(bean.type().getName()::startsWith);
+        boolean isCopied = !isInScope && COPYING_LIBRARIES.matcher(bean.type().getName()).matches();
         String why =
             isCopied
                 ? "is read only at the start"
@@ -214,17 +218,19 @@ final class LocalUse {
 
       addCopiers(context, key, context.creationCalls.readersOfScoped(bean));
     }
+    context.children.olderReaders(key, property).forEach(bean -> addCopier(key, bean));
   }
 
   private void addCopiers(BoundContext context, String key, List<String> beans) {
-    for (String bean : beans) {
-      if (context.isOlderThan(bean, key)) {
-        add(
-            key,
-            restart(
-                "bean " + bean + " has read it when it was created, and may keep the old value"));
-      }
-    }
+    beans.stream()
+        .filter(bean -> context.isOlderThan(bean, key))
+        .forEach(bean -> addCopier(key, bean));
+  }
+
+  private void addCopier(String key, String bean) {
+    add(
+        key,
+        restart("bean " + bean + " has read it when it was created, and may keep the old value"));
   }
 
   /**

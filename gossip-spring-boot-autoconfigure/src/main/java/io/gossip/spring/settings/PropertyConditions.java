@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.Placeholders;
 import io.gossip.spring.binding.SettingKeys;
 import java.util.HashSet;
 import java.util.Objects;
@@ -29,8 +30,9 @@ final class PropertyConditions {
             outcomes ->
                 outcomes.forEach(
                     each -> {
-                      Matcher found =
-                          MESSAGE.matcher(String.valueOf(each.getOutcome().getMessage()));
+                      String message = String.valueOf(each.getOutcome().getMessage());
+                      Placeholders.namesIn(message).forEach(names::add); // of an expression
+                      Matcher found = MESSAGE.matcher(message);
                       while (found.find()) {
                         for (String name :
                             Objects.requireNonNullElse(found.group(2), "").split(",", -1)) {

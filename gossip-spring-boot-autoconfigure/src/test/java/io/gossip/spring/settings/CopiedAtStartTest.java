@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -161,5 +163,38 @@ class CopiedAtStartTest {
                         context ->
                             assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
                                 .contains("parent context")));
+  }
+
+  @Test
+  void expressionOfAConditionNeedsTheConfiguration() {
+    @ConditionalOnExpression("${shop.limit:1} > 3")
+    record Wholesale() {}
+    local(Shop.bean(), Wholesale.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                    .contains("a condition"));
+  }
+
+  @Test
+  void beanOfAChildContextThatIsCreatedLaterNeedsARestartWhileThatIsOpen() {
+    record Beans() {
+      @Bean
+      Integer weight(@Value("${shop.limit:1}") int limit) {
+        return limit;
+      }
+    }
+    local(Shop.bean())
+        .run(
+            context -> {
+              new ApplicationContextRunner()
+                  .withParent(context)
+                  .withUserConfiguration(Beans.class)
+                  .run(
+                      child ->
+                          assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                              .contains("weight"));
+              assertThat(set(context, "shop.limit", "6").applied()).isOne();
+            });
   }
 }
