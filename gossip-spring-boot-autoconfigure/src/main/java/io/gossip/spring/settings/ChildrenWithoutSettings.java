@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.binding.reads.CreationCalls;
 import io.gossip.spring.binding.reads.StartPhase;
@@ -65,6 +66,9 @@ final class ChildrenWithoutSettings implements ApplicationListener<ApplicationCo
   private Stream<String> readers(Child child, ConfigurationPropertyName property) {
     return Stream.of(
             child.binding.targets().injectedBeans(property).stream(),
+            child.binding.targets().beans.stream()
+                .filter(bean -> bean.declares(property))
+                .map(PropertiesBean::name),
             parent.targets().injectedBeans(property).stream()
                 .flatMap(bean -> child.calls.readersOfScoped(bean).stream()),
             parent.targets().beans.stream()

@@ -69,8 +69,8 @@ final class LocalUse {
 
   private void inspect(BoundContext context, Set<String> keys) {
     RefreshedBeans scope = context.refreshed;
-    Set<String> inScope = new HashSet<>();
     if (scope != null) {
+      Set<String> inScope = new HashSet<>();
       scope
           .users(keys)
           .forEach(
@@ -89,7 +89,7 @@ final class LocalUse {
             (key, properties) -> {
               inspectOverrides(context, key);
               for (ConfigurationPropertyName property : properties) {
-                inspectBeans(context, key, property, inScope.contains(key));
+                inspectBeans(context, key, property);
                 String value = context.values().get(key);
                 if (value != null
                     && context.isReadBeforeSettings(property)
@@ -169,11 +169,13 @@ final class LocalUse {
     }
   }
 
-  private void inspectBeans(
-      BoundContext context, String key, ConfigurationPropertyName property, boolean isInScope) {
+  private void inspectBeans(BoundContext context, String key, ConfigurationPropertyName property) {
+    RefreshedBeans scope = context.refreshed;
     for (PropertiesBean bean : context.targets().beans) {
       if (context.beans.has(bean, property)) {
-        boolean isCopied = !isInScope && COPYING_LIBRARIES.matcher(bean.type().getName()).matches();
+        boolean isCopied =
+            COPYING_LIBRARIES.matcher(bean.type().getName()).matches()
+                && (scope == null || !scope.use(property));
         String why =
             isCopied
                 ? "is read only at the start"

@@ -76,6 +76,17 @@ final class RefreshedBeans {
     return reads != null && reads.include(name, name.getNumberOfElements());
   }
 
+  /**
+   * Returns whether a bean is built from this very property, and not only from a key that it refers
+   * to.
+   */
+  boolean use(ConfigurationPropertyName property) {
+    Set<String> sources = directUsers(property.toString(), List.of(property));
+    BeanDependencies dependencies = new BeanDependencies(factory);
+    return declared.stream()
+        .anyMatch(bean -> !Collections.disjoint(sources, dependencies.of(bean, sources)));
+  }
+
   void start(Map<String, String> values) {
     jobWatch.start();
     builtWith = values;

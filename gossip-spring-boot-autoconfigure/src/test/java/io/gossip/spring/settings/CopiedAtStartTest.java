@@ -197,4 +197,18 @@ class CopiedAtStartTest {
               assertThat(set(context, "shop.limit", "6").applied()).isOne();
             });
   }
+
+  @Test
+  void soDoesAPropertiesBeanOfSuchAContext() {
+    local()
+        .run(
+            context ->
+                new ApplicationContextRunner()
+                    .withParent(context)
+                    .withUserConfiguration(Shop.bean())
+                    .run(
+                        child ->
+                            assertThat(set(context, "shop.limit", "5").needRestart())
+                                .containsKey("local")));
+  }
 }

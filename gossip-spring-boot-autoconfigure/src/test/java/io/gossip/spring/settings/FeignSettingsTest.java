@@ -14,10 +14,13 @@ import feign.codec.StringDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.openfeign.EnableFeignClients;
 import org.springframework.cloud.openfeign.FeignAutoConfiguration;
 import org.springframework.cloud.openfeign.FeignClient;
@@ -127,6 +130,22 @@ class FeignSettingsTest {
     shop.run(
         context ->
             assertThat(set(context, "shop.patience", "2000").needRestart()).containsKey("shop"));
+  }
+
+  @Test
+  void theyDoSoEvenIfABeanOfTheRefreshScopeFollowsTheSameKey() {
+    record Beans() {
+      @Bean
+      @RefreshScope
+      IntSupplier patience(@Value("${shop.patience:1000}") int millis) {
+        return () -> millis;
+      }
+    }
+    shop.withUserConfiguration(Beans.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.patience", "2000").needRestart())
+                    .containsKey("shop"));
   }
 
   @Test
