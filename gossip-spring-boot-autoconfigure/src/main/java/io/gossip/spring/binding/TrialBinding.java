@@ -219,8 +219,55 @@ public final class TrialBinding {
                 refusals.put(key, key + " needs " + need);
               }
             }
+            if (choosesMissingProperty(key, name, values, sources)) {
+              refusals.put(
+                  key,
+                  key
+                      + " is a part of a name in a placeholder, and no property has that name: set that one first");
+            }
           }
         });
+  }
+
+  /**
+   * Finds a mistyped region in {@code ${shop.${region}.url}}, which Spring Boot would bind as it
+   * is.
+   */
+  private boolean choosesMissingProperty(
+      String key,
+      ConfigurationPropertyName name,
+      Map<String, String> values,
+      MutablePropertySources sources) {
+    List<ConfigurationPropertyName> missing = unresolved(key, name, sources);
+    if (missing.isEmpty()) {
+      return false;
+    }
+    Map<String, String> others = new TreeMap<>(values);
+    others.remove(key);
+    return !unresolved(key, name, sourcesWith(others, true)).containsAll(missing);
+  }
+
+  /**
+   * Returns the placeholders that stay in a property which changes with a key, and in its
+   * annotations.
+   */
+  private List<ConfigurationPropertyName> unresolved(
+      String key, ConfigurationPropertyName name, MutablePropertySources sources) {
+    try {
+      String configured =
+          name.equals(SettingKeys.parse(key))
+              ? ""
+              : binder(sources).bind(name, Bindable.of(String.class)).orElseGet(() -> "");
+      Stream<String> injected =
+          targets().injectionsOf(name).stream()
+              .map(
+                  each ->
+                      new PropertySourcesPropertyResolver(sources)
+                          .resolvePlaceholders(each.text()));
+      return Stream.concat(Stream.of(configured), injected).flatMap(Placeholders::namesIn).toList();
+    } catch (RuntimeException unreadable) {
+      return List.of();
+    }
   }
 
   /** Returns the property sources with these settings, above all others or in their usual place. */

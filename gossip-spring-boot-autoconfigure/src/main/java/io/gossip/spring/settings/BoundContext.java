@@ -258,7 +258,7 @@ final class BoundContext {
                 each ->
                     each.getName()
                         .matches(
-                            "org\\.springframework\\..*(Configurer|Customizer|ServletContextInitializer)"));
+                            "org\\.springframework\\..*(Configurer|Customizer|ServletContextInitializer|RouterFunction|HandlerMapping)"));
   }
 
   /** Returns whether Spring reads a property before even the settings of the file are there. */

@@ -77,6 +77,8 @@ final class LocalUse {
               (bean, used) -> {
                 inScope.addAll(used);
                 used.forEach(key -> inspectRebuilt(context, scope, bean, key));
+                List<String> holders = scope.holders.of(bean);
+                used.forEach(key -> addCopiers(context, key, holders));
               });
       inScope.forEach(
           key -> add(key, scope.have(key, context.values().get(key)) ? APPLIED : waiting()));

@@ -6,6 +6,7 @@ import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.settings.scope.BeanDependencies;
 import io.gossip.spring.settings.scope.KeptBeans;
+import io.gossip.spring.settings.scope.OldInstanceHolders;
 import io.gossip.spring.settings.scope.ScopedInstances;
 import io.gossip.spring.settings.scope.WatchedScope;
 import java.time.Duration;
@@ -41,6 +42,7 @@ final class RefreshedBeans {
   private static final Duration JOB_PAUSE = Duration.ofMillis(200);
 
   final KeptBeans kept;
+  final OldInstanceHolders holders;
   private final BoundContext bound;
   private final ConfigurableListableBeanFactory factory;
   private final ScopedInstances instances;
@@ -64,8 +66,9 @@ final class RefreshedBeans {
     this.factory = bound.context.getBeanFactory();
     this.instances = new ScopedInstances(scope, factory, this::hasUntriedValue);
     this.kept = new KeptBeans(factory, instances);
+    this.holders = new OldInstanceHolders(factory, instances);
     this.binding = binding;
-    this.watched = new WatchedScope(scope, factory, instances, this::recover);
+    this.watched = new WatchedScope(scope, factory, instances, this::recover, this::isOutdated);
     factory.registerScope(SCOPE, watched);
   }
 
@@ -225,6 +228,13 @@ final class RefreshedBeans {
                 (same, older) ->
                     order.contains(name) ? null : Objects.requireNonNullElse(older, held)));
     busy.stream().filter(awaited::add).forEach(this::awaitJobs);
+  }
+
+  private boolean isOutdated(String bean) {
+    Map<String, String> values = binding.source.values();
+    return !values.equals(builtWith)
+        && KeyReads.ignoredIn(() -> users(BoundContext.differences(builtWith, values)))
+            .containsKey(bean);
   }
 
   private boolean hasUntriedValue(String bean) {

@@ -75,6 +75,29 @@ class InjectedValuesTest {
   }
 
   @Test
+  void partOfANameThatNoPropertyHasIsRefused() {
+    record Beans() {
+      @Bean
+      String host(@Value("${shop.${shop.zone:eu}}") String host) {
+        return host;
+      }
+    }
+    local(mail())
+        .withUserConfiguration(Beans.class)
+        .withInitializer(
+            configured(Map.of("shop.eu", "Paris", "shop.sender", "${shop.${shop.region:eu}}")))
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.region", "us"))
+                  .hasMessageContaining("no property has that name");
+              assertThatThrownBy(() -> set(context, "shop.zone", "us"))
+                  .hasMessageContaining("no property has that name");
+              settings(context).update(Map.of("shop.region", "us", "shop.us", "Boston"));
+              assertThat(context.getBean(Mail.class).sender).isEqualTo("Boston");
+            });
+  }
+
+  @Test
   void suchAKeyOfAnAnnotationIsCheckedToo() {
     local(Regional.class)
         .withInitializer(configured(Map.of("shop.region", "eu")))

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
@@ -29,6 +31,9 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerResponse;
 
 class RefreshScopeTest {
   @Configuration
@@ -285,6 +290,64 @@ class RefreshScopeTest {
               set(context, "pool.jdbc-url", "jdbc:h2:mem:");
 
               assertThat(old.isClosed()).isTrue();
+            });
+  }
+
+  @Test
+  void beanThatWasNullExistsAsSoonAsItsSwitchIsOn() {
+    record Discounts() {
+      @Bean
+      @RefreshScope
+      @Nullable IntSupplier discount(Shop shop) {
+        return shop.getLimit() == 77 ? () -> 10 : null;
+      }
+    }
+    local(Shop.bean(), Discounts.class)
+        .withPropertyValues("gossip.settings.refresh-scope=false")
+        .run(
+            context -> {
+              settings(context).set("shop.limit", "77");
+              assertThat(context.getBean("discount", IntSupplier.class).getAsInt()).isEqualTo(10);
+            });
+  }
+
+  @Test
+  void routesThatSpringHasCollectedNeedARestart() {
+    record Routes() {
+      @Bean
+      @RefreshScope
+      RouterFunction<ServerResponse> routes(@Value("${shop.motto:old}") String motto) {
+        return RouterFunctions.route().GET("/", request -> ServerResponse.ok().body(motto)).build();
+      }
+    }
+    local(Routes.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.motto", "new").needRestart()).containsKey("local"));
+  }
+
+  @Test
+  void singletonThatHasCollectedAnInstanceWithoutItsProxyNeedsARestart() {
+    record Strategies(Map<String, IntSupplier> byName) {}
+    record Discounts() {
+      @Bean
+      @RefreshScope
+      IntSupplier discount(@Value("${shop.discount:1}") int percent) {
+        return () -> percent;
+      }
+
+      @Bean
+      Strategies strategies(ListableBeanFactory beans) {
+        return new Strategies(beans.getBeansOfType(IntSupplier.class));
+      }
+    }
+    local(Discounts.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.discount", "2").applied()).isOne();
+              context.getBean(Strategies.class).byName().remove("discount");
+              assertThat(set(context, "shop.discount", "3").needRestart().get("local"))
+                  .contains("strategies");
             });
   }
 }

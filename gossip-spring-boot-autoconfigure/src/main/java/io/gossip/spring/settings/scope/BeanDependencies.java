@@ -77,7 +77,7 @@ public record BeanDependencies(ConfigurableListableBeanFactory factory) {
             && input.getGeneric().toClass().isAssignableFrom(other));
   }
 
-  private boolean isOfFramework(String bean) {
+  boolean isOfFramework(String bean) {
     String maker =
         factory.containsBeanDefinition(bean)
             ? factory.getMergedBeanDefinition(bean).getFactoryBeanName()

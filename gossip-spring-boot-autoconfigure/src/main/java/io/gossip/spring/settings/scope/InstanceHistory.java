@@ -37,6 +37,13 @@ final class InstanceHistory {
         .orElse(null);
   }
 
+  List<Object> former(String name) {
+    return byName.getOrDefault(name, List.of()).stream()
+        .skip(1)
+        .flatMap(each -> Stream.ofNullable(each.get()))
+        .toList();
+  }
+
   /**
    * Returns the instance with which the transaction of this thread has begun. Spring finds its
    * connection by that instance; with another one, statements would run outside the transaction.

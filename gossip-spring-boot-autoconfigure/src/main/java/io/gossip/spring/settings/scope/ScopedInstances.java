@@ -38,6 +38,9 @@ public final class ScopedInstances {
   /** Retired instances that need no destruction, until they have a successor. */
   private final Map<String, Object> spares = new ConcurrentHashMap<>();
 
+  /** What Spring keeps for the beans whose method has returned {@code null}. */
+  private final Map<String, Object> nullBeans = new ConcurrentHashMap<>();
+
   private final GenericScope scope;
   private final Predicate<String> hasUntriedValue;
   private final Set<String> toStart = ConcurrentHashMap.newKeySet();
@@ -118,6 +121,7 @@ public final class ScopedInstances {
    * it can.
    */
   Object create(String name, ObjectFactory<?> creation) {
+    nullBeans.remove(name);
     boolean isTrial = hasUntriedValue.test(name);
     Object bean;
     try {
@@ -134,6 +138,9 @@ public final class ScopedInstances {
     }
     spares.remove(name);
     forgetError(name);
+    if (bean.getClass().getName().equals("org.springframework.beans.factory.support.NullBean")) {
+      nullBeans.put(name, bean);
+    }
     return bean;
   }
 
@@ -183,6 +190,7 @@ public final class ScopedInstances {
         && !servlets.isInContainer(name)) {
       spares.put(name, present); // before a caller can miss it in the scope
     }
+    nullBeans.remove(name);
     Object bean = scope.remove(name);
     OpenWork open = Objects.requireNonNullElseGet(work.remove(name), OpenWork::new);
     if (bean == null) {
@@ -195,6 +203,22 @@ public final class ScopedInstances {
           name,
           () -> jobsHaveEnded.getAsBoolean() && open.hasEnded(bean),
           () -> end(name, bean, destruction));
+    }
+  }
+
+  /**
+   * Lets a bean that is {@code null} be built again if it is outdated. It must not wait for its
+   * wave: a caller may already see the switch that promises it.
+   */
+  void dropIfNull(String name, Predicate<String> isOutdated) {
+    Object none = nullBeans.get(name);
+    if (none != null && isOutdated.test(name)) {
+      synchronized (none) { // A second caller must not remove what the first one has built.
+        if (nullBeans.get(name) == none) {
+          scope.remove(name);
+          nullBeans.remove(name, none);
+        }
+      }
     }
   }
 

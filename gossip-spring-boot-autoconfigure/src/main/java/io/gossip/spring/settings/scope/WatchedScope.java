@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
@@ -30,21 +31,25 @@ public final class WatchedScope implements Scope {
   private final ConfigurableListableBeanFactory beanFactory;
   private final ScopedInstances instances;
   private final BiPredicate<String, RuntimeException> recovery;
+  private final Predicate<String> isOutdated;
 
   /**
    * Wraps a scope.
    *
    * @param recovery is told when a bean cannot be built, and returns whether to try once more
+   * @param isOutdated tells whether a key of a bean has changed since the last wave
    */
   public WatchedScope(
       Scope scope,
       ConfigurableListableBeanFactory beanFactory,
       ScopedInstances instances,
-      BiPredicate<String, RuntimeException> recovery) {
+      BiPredicate<String, RuntimeException> recovery,
+      Predicate<String> isOutdated) {
     this.scope = scope;
     this.beanFactory = beanFactory;
     this.instances = instances;
     this.recovery = recovery;
+    this.isOutdated = isOutdated;
   }
 
   /** Returns the beans that have been built, with what they have read. */
@@ -105,6 +110,7 @@ public final class WatchedScope implements Scope {
     if (inUse != null) {
       return inUse;
     }
+    instances.dropIfNull(name, isOutdated);
     ObjectFactory<?> watched =
         () -> {
           KeyReads outer = readsOf(name).enter();
