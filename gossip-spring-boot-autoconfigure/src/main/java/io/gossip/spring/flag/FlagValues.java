@@ -1,6 +1,5 @@
 package io.gossip.spring.flag;
 
-import dev.openfeature.sdk.ImmutableStructure;
 import dev.openfeature.sdk.Value;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -51,7 +50,7 @@ final class FlagValues {
     if (bound instanceof Map<?, ?> map) {
       Map<String, Value> fields = new LinkedHashMap<>();
       map.forEach((name, value) -> fields.put(name.toString(), toValue(value, isOn)));
-      return new Value(new ImmutableStructure(fields));
+      return new Value(StructureWithLongs.ifNeeded(fields));
     }
     return bound instanceof PropertyTree.Leaf leaf
         ? likeConfigured(leaf, isOn)

@@ -164,6 +164,14 @@ class FlagReadingTest {
     }
   }
 
+  @Test
+  void objectWithALargeIntegerCanBeReadAsAMap() {
+    environment.setProperty("feature.box.sale.ends[0]", "1798000000000");
+
+    assertThat(fields("box"))
+        .isEqualTo(Map.of("sale", Map.of("ends", List.of(1_798_000_000_000L))));
+  }
+
   private void set(String key, String value) {
     environment
         .getPropertySources()
