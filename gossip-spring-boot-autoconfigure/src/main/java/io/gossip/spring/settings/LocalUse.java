@@ -174,7 +174,7 @@ final class LocalUse {
   private void inspectBeans(BoundContext context, String key, ConfigurationPropertyName property) {
     RefreshedBeans scope = context.refreshed;
     for (PropertiesBean bean : context.targets().beans) {
-      if (context.beans.has(bean, property)) {
+      if (context.beans.has(bean, property) && !isIdle(context, bean)) {
         boolean isCopied =
             COPYING_LIBRARIES.matcher(bean.type().getName()).matches()
                 && (scope == null || !scope.use(property));
@@ -223,6 +223,14 @@ final class LocalUse {
       addCopiers(context, key, context.creationCalls.readersOfScoped(bean));
     }
     context.children.olderReaders(key, property).forEach(bean -> addCopier(key, bean));
+  }
+
+  /** Spring Boot binds the properties of its data source even if the application builds its own. */
+  private static boolean isIdle(BoundContext context, PropertiesBean bean) {
+    return bean.type()
+            .getName()
+            .equals("org.springframework.boot.jdbc.autoconfigure.DataSourceProperties")
+        && context.context.getBeanFactory().getDependentBeans(bean.name()).length == 0;
   }
 
   private void addCopiers(BoundContext context, String key, List<String> beans) {

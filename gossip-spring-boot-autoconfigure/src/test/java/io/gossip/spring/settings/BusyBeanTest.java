@@ -364,6 +364,29 @@ class BusyBeanTest {
   }
 
   @Test
+  void dataSourceThatCannotBeClosedIsBuiltOnceForAChange() {
+    record Pools() {
+      @Bean
+      @RefreshScope
+      DataSource pool(@Value("${pool.database:a}") String database, StringWriter built) {
+        built.append(database);
+        return JdbcConnectionPool.create("jdbc:h2:mem:" + database, "", "");
+      }
+    }
+    StringWriter built = new StringWriter();
+    local(Pools.class)
+        .withBean(StringWriter.class, () -> built)
+        .run(
+            context -> {
+              assertThat(set(context, "pool.database", "b").applied()).isOne();
+              try (Connection connection = context.getBean(DataSource.class).getConnection()) {
+                assertThat(connection.getCatalog()).isEqualTo("B");
+              }
+              assertThat(built).hasToString("ab");
+            });
+  }
+
+  @Test
   void poolOfAnotherLibraryMustConnectToo() {
     record Pools() {
       @Bean

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +10,9 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.FilterConfig;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,5 +214,39 @@ class CopiedAtStartTest {
                         child ->
                             assertThat(set(context, "shop.limit", "5").needRestart())
                                 .containsKey("local")));
+  }
+
+  static class Lists {
+    final List<String> added = new ArrayList<>();
+    final List<String> replaced = new ArrayList<>();
+
+    public void setAdded(String text) {
+      added.addAll(List.of(text.split(",")));
+    }
+
+    public void setReplaced(String text) {
+      replaced.clear();
+      replaced.addAll(List.of(text.split(",")));
+    }
+  }
+
+  @Test
+  void setterThatOnlyAddsNeedsARestartAndOneThatClearsFollows() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Lists lists() {
+        return new Lists();
+      }
+    }
+    local(Beans.class)
+        .withInitializer(configured(Map.of("shop.added", "a,b", "shop.replaced", "a,b")))
+        .run(
+            context -> {
+              assertThat(set(context, "shop.added", "c").needRestart()).containsKey("local");
+              assertThat(set(context, "shop.replaced", "c").applied()).isOne();
+              assertThat(context.getBean(Lists.class).added).containsExactly("a", "b");
+              assertThat(context.getBean(Lists.class).replaced).containsExactly("c");
+            });
   }
 }

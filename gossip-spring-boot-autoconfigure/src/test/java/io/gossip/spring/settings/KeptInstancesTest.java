@@ -10,6 +10,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,13 @@ class KeptInstancesTest {
   static class XxlJobExecutor extends Prices {
     XxlJobExecutor(int limit) {
       super(limit);
+    }
+  }
+
+  static class Polling extends Prices {
+    Polling(int limit, ScheduledThreadPoolExecutor timer) {
+      super(limit);
+      timer.scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.DAYS);
     }
   }
 
@@ -119,6 +128,22 @@ class KeptInstancesTest {
             context -> {
               assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local");
               assertThat(context.getBean(Prices.class).limit()).isOne();
+            });
+  }
+
+  @Test
+  void jobThatNothingCancelsIsNotDoubled() {
+    ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+    with(limit -> new Polling(limit, timer))
+        .withBean(
+            ScheduledThreadPoolExecutor.class,
+            () -> timer,
+            bean -> bean.setDestroyMethodName("shutdownNow"))
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                  .contains("destroy method");
+              assertThat(timer.getQueue()).hasSize(1);
             });
   }
 

@@ -3,6 +3,7 @@ package io.gossip.spring.binding.reads;
 import io.gossip.spring.binding.reads.MethodCalls.Call;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.Timer;
@@ -30,6 +31,15 @@ public final class SideEffects {
   private static final Pattern FILLS =
       Pattern.compile(
           "(put|add|set|register|subscribe|start)(\\p{Lu}.*)?|" + MethodCalls.FIELD_WRITE);
+
+  private static final Pattern ADDS =
+      Pattern.compile("java\\.util\\..*(List|Set|Collections?)\\.add(All)?");
+  private static final Pattern RENEWS =
+      Pattern.compile(
+          "java\\.util\\..*\\.(<init>|clear|remove.*|retainAll)|.*\\.(new\\w*(List|Set)|clone)");
+  private static final Pattern SCHEDULES =
+      Pattern.compile(".*(TaskScheduler\\.schedule|\\.schedule(AtFixedRate|WithFixedDelay))");
+  private static final Pattern CANCELS = Pattern.compile(".*\\.(cancel|shutdown.*)");
 
   private SideEffects() {}
 
@@ -70,6 +80,34 @@ public final class SideEffects {
     return isLasting(type, calls)
         || calls.stream()
             .anyMatch(call -> !call.isField() && FILLS.matcher(call.method()).matches());
+  }
+
+  /**
+   * Returns whether a setter adds to a collection of its bean without emptying it, so that old
+   * values would stay.
+   */
+  public static boolean accumulates(Method setter) {
+    Class<?> type = ClassUtils.getUserClass(setter.getDeclaringClass());
+    Set<Call> calls = callsOf(type, setter.getName());
+    return has(calls, ADDS)
+        && !has(calls, RENEWS)
+        && calls.stream()
+            .filter(Call::isField)
+            .map(read -> ReflectionUtils.findField(type, read.method()))
+            .anyMatch(field -> field != null && Collection.class.isAssignableFrom(field.getType()));
+  }
+
+  /** Returns whether each new instance schedules one more job. */
+  public static boolean schedulesWhenCreated(Class<?> type) {
+    Set<Call> calls = callsOf(type, MethodCalls.CREATION, "afterPropertiesSet");
+    return has(calls, SCHEDULES) && !has(calls, CANCELS);
+  }
+
+  private static boolean has(Set<Call> calls, Pattern method) {
+    return calls.stream()
+        .anyMatch(
+            call ->
+                !call.isField() && method.matcher(call.owner() + "." + call.method()).matches());
   }
 
   /** This also finds a static collection that is filled, and needs no byte code. */

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.live;
 
+import io.gossip.spring.binding.reads.SideEffects;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -89,6 +90,10 @@ record BeanProperty(
 
   @Override
   public void set(@Nullable Object value) {
+    if (setter != null && SideEffects.accumulates(setter)) {
+      throw new UnsupportedOperationException(
+          "the setter of " + name + " would keep the old value too");
+    }
     VarHandle.releaseFence(); // the field need not be volatile
     if (setter != null) {
       call(setter, value);

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.Lifecycle;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -26,12 +27,12 @@ public final class KeptBeans {
   private static final String JOB_EXECUTOR = "XxlJobExecutor";
 
   private final ConfigurableListableBeanFactory factory;
-  private final InstanceHistory history;
+  private final ScopedInstances instances;
 
   /** Looks at these instances. */
   public KeptBeans(ConfigurableListableBeanFactory factory, ScopedInstances instances) {
     this.factory = factory;
-    this.history = instances.history;
+    this.instances = instances;
   }
 
   /** Returns what would go on using the first instance; {@code null} if nothing would. */
@@ -43,6 +44,11 @@ public final class KeptBeans {
     if (Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
         .anyMatch(each -> each.getSimpleName().equals(JOB_EXECUTOR))) {
       return "the threads of its library";
+    }
+    if (instances.isWithoutDestruction(bean)
+        && !Lifecycle.class.isAssignableFrom(type)
+        && SideEffects.schedulesWhenCreated(type)) {
+      return "its job, which no destroy method cancels,";
     }
     if (ScopedProxyUtils.isScopedTarget(bean)) {
       return null;
@@ -62,7 +68,7 @@ public final class KeptBeans {
   }
 
   private Class<?> typeOf(String bean) {
-    Object instance = history.newest(bean);
+    Object instance = instances.history.newest(bean);
     return instance == null
         ? Object.class
         : ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance));

@@ -41,6 +41,12 @@ public final class ScopedInstances {
   /** What Spring keeps for the beans whose method has returned {@code null}. */
   private final Map<String, Object> nullBeans = new ConcurrentHashMap<>();
 
+  /**
+   * Samples that cannot be closed. Each becomes the next instance, or its connections would stay
+   * open for nothing.
+   */
+  private final Map<String, Object> successors = new ConcurrentHashMap<>();
+
   private final GenericScope scope;
   private final Predicate<String> hasUntriedValue;
   private final Set<String> toStart = ConcurrentHashMap.newKeySet();
@@ -72,6 +78,10 @@ public final class ScopedInstances {
     replaced.close();
   }
 
+  boolean isWithoutDestruction(String name) {
+    return withoutDestruction.contains(name);
+  }
+
   OpenWork workOf(String name) {
     return work.computeIfAbsent(name, any -> new OpenWork());
   }
@@ -101,7 +111,11 @@ public final class ScopedInstances {
     Creation sample = new Creation(Thread.currentThread(), name);
     samples.add(sample);
     try {
-      ConnectionTrial.run(factory.getBean(name));
+      Object bean = factory.getBean(name);
+      ConnectionTrial.run(bean);
+      if (!registered.containsKey(sample)) {
+        successors.put(name, bean);
+      }
     } finally {
       samples.remove(sample);
       Runnable destruction = registered.remove(sample);
@@ -146,7 +160,8 @@ public final class ScopedInstances {
 
   /** The instance is started if the one before was running. */
   private Object build(String name, ObjectFactory<?> creation, boolean isTrial) {
-    Object bean = jobs.create(name, creation);
+    Object bean =
+        Objects.requireNonNullElseGet(successors.remove(name), () -> jobs.create(name, creation));
     Runnable destruction = registered.remove(new Creation(Thread.currentThread(), name));
     try {
       if (isTrial) {

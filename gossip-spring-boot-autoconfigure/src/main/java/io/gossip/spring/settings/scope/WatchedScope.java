@@ -104,22 +104,14 @@ public final class WatchedScope implements Scope {
       watchCalls(name);
     }
     if (instances.isSample(name)) {
-      return KeyReads.ignoredIn(factory::getObject);
+      return notingReads(name, factory);
     }
     Object inUse = instances.history.inTransaction(name);
     if (inUse != null) {
       return inUse;
     }
     instances.dropIfNull(name, isOutdated);
-    ObjectFactory<?> watched =
-        () -> {
-          KeyReads outer = readsOf(name).enter();
-          try {
-            return instances.create(name, factory);
-          } finally {
-            KeyReads.leave(outer);
-          }
-        };
+    ObjectFactory<?> watched = () -> notingReads(name, () -> instances.create(name, factory));
     for (int attempt = 1; ; attempt++) {
       try {
         Object bean = scope.get(name, watched);
@@ -155,6 +147,15 @@ public final class WatchedScope implements Scope {
   @Override
   public @Nullable String getConversationId() {
     return scope.getConversationId();
+  }
+
+  private Object notingReads(String name, ObjectFactory<?> creation) {
+    KeyReads outer = readsOf(name).enter();
+    try {
+      return creation.getObject();
+    } finally {
+      KeyReads.leave(outer);
+    }
   }
 
   private KeyReads readsOf(String name) {
