@@ -328,7 +328,7 @@ class RefreshScopeTest {
 
   @Test
   void singletonThatHasCollectedAnInstanceWithoutItsProxyNeedsARestart() {
-    record Strategies(Map<String, IntSupplier> byName) {}
+    record Strategies(Map<String, IntSupplier> byName, IntSupplier proxy) {}
     record Discounts() {
       @Bean
       @RefreshScope
@@ -337,8 +337,8 @@ class RefreshScopeTest {
       }
 
       @Bean
-      Strategies strategies(ListableBeanFactory beans) {
-        return new Strategies(beans.getBeansOfType(IntSupplier.class));
+      Strategies strategies(ListableBeanFactory beans, IntSupplier proxy) {
+        return new Strategies(beans.getBeansOfType(IntSupplier.class), proxy);
       }
     }
     local(Discounts.class)

@@ -35,10 +35,11 @@ public record OldInstanceHolders(
     return Stream.of(factory.getBeanDefinitionNames())
         .filter(name -> factory.containsSingleton(name) && !origins.isOfFramework(name))
         .filter(
-            name -> {
-              List<?> held = heldBy(factory.getSingleton(name));
-              return !has(held, proxy) && former.stream().anyMatch(old -> has(held, old));
-            })
+            name ->
+                contentOfEachField(factory.getSingleton(name)).stream()
+                    .anyMatch(
+                        held ->
+                            !has(held, proxy) && former.stream().anyMatch(old -> has(held, old))))
         .toList();
   }
 
@@ -46,17 +47,18 @@ public record OldInstanceHolders(
     return held.stream().anyMatch(each -> each == instance);
   }
 
-  private static List<?> heldBy(@Nullable Object singleton) {
+  private static List<List<?>> contentOfEachField(@Nullable Object singleton) {
     if (singleton == null) {
       return List.of();
     }
     Object target =
         Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(singleton), singleton);
     try {
-      List<Object> held = new ArrayList<>(elementsOf(target));
+      List<List<?>> held = new ArrayList<>();
+      held.add(elementsOf(target));
       ReflectionUtils.doWithFields(
           target.getClass(),
-          field -> held.addAll(elementsOf(field.get(target))),
+          field -> held.add(elementsOf(field.get(target))),
           Field::trySetAccessible);
       return held;
     } catch (RuntimeException | LinkageError e) {
