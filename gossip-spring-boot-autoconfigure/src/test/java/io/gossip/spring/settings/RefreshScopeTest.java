@@ -6,6 +6,7 @@ import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -328,7 +329,7 @@ class RefreshScopeTest {
 
   @Test
   void singletonThatHasCollectedAnInstanceWithoutItsProxyNeedsARestart() {
-    record Strategies(Map<String, IntSupplier> byName, IntSupplier proxy) {}
+    record Strategies(Map<String, IntSupplier> byName, IntSupplier proxy, List<String> changing) {}
     record Discounts() {
       @Bean
       @RefreshScope
@@ -338,7 +339,10 @@ class RefreshScopeTest {
 
       @Bean
       Strategies strategies(ListableBeanFactory beans, IntSupplier proxy) {
-        return new Strategies(beans.getBeansOfType(IntSupplier.class), proxy);
+        List<String> log = new ArrayList<>();
+        List<String> outdatedView = log.subList(0, 0);
+        log.add("later");
+        return new Strategies(beans.getBeansOfType(IntSupplier.class), proxy, outdatedView);
       }
     }
     local(Discounts.class)

@@ -61,8 +61,8 @@ public record OldInstanceHolders(
           field -> held.add(elementsOf(field.get(target))),
           Field::trySetAccessible);
       return held;
-    } catch (RuntimeException | LinkageError e) {
-      return List.of(); // a collection that is changing, or a field of a missing class
+    } catch (LinkageError e) {
+      return List.of(); // a field of a missing class
     }
   }
 
@@ -74,9 +74,13 @@ public record OldInstanceHolders(
     if (!value.getClass().getName().startsWith("java.util.")) {
       return List.of(value);
     }
-    Object values = value instanceof Map<?, ?> map ? map.values() : value;
-    return values instanceof Collection<?> all && all.size() <= MOST_ELEMENTS
-        ? Arrays.asList(all.toArray())
-        : List.of();
+    try {
+      Object values = value instanceof Map<?, ?> map ? map.values() : value;
+      return values instanceof Collection<?> all && all.size() <= MOST_ELEMENTS
+          ? Arrays.asList(all.toArray())
+          : List.of();
+    } catch (RuntimeException e) {
+      return List.of(); // another thread is changing it
+    }
   }
 }
