@@ -26,26 +26,17 @@ import org.springframework.context.Lifecycle;
  */
 public final class ScopedInstances {
 
-  private record Creation(Thread thread, String name) {}
-
   private static final Logger log = LoggerFactory.getLogger(ScopedInstances.class);
 
   private final ScheduledJobs jobs;
   final ServletCalls servlets = new ServletCalls();
   final InstanceHistory history = new InstanceHistory();
   final ReplacedInstances replaced = new ReplacedInstances();
+  final SampleDataSources samples;
+  final NullBeans nullBeans;
 
   /** Retired instances that need no destruction, until they have a successor. */
   private final Map<String, Object> spares = new ConcurrentHashMap<>();
-
-  /** What Spring keeps for the beans whose method has returned {@code null}. */
-  private final Map<String, Object> nullBeans = new ConcurrentHashMap<>();
-
-  /**
-   * Samples that cannot be closed. Each becomes the next instance, or its connections would stay
-   * open for nothing.
-   */
-  private final Map<String, Object> successors = new ConcurrentHashMap<>();
 
   private final GenericScope scope;
   private final Predicate<String> hasUntriedValue;
@@ -54,7 +45,7 @@ public final class ScopedInstances {
   private final Map<String, OpenWork> work = new ConcurrentHashMap<>();
   private final Set<String> withoutDestruction = ConcurrentHashMap.newKeySet();
   private final Map<Creation, Runnable> registered = new ConcurrentHashMap<>();
-  private final Set<Creation> samples = ConcurrentHashMap.newKeySet();
+
   private final Map<Object, Runnable> destructions =
       Collections.synchronizedMap(new IdentityHashMap<>());
 
@@ -66,6 +57,8 @@ public final class ScopedInstances {
     this.scope = scope;
     this.jobs = new ScheduledJobs(factory);
     this.factory = factory;
+    this.samples = new SampleDataSources(factory);
+    this.nullBeans = new NullBeans(scope);
   }
 
   /** Returns the scheduled jobs of the instances. */
@@ -88,10 +81,11 @@ public final class ScopedInstances {
 
   /** Notes how to destroy the instance that this thread is creating. */
   void register(String name, Runnable destruction) {
-    registered.put(new Creation(Thread.currentThread(), name), destruction);
-    if (isSample(name)) {
+    if (samples.isCreating(name)) {
+      samples.register(name, destruction);
       return;
     }
+    registered.put(Creation.inThisThread(name), destruction);
     scope.registerDestructionCallback(
         name,
         () -> {
@@ -100,34 +94,11 @@ public final class ScopedInstances {
         });
   }
 
-  /**
-   * Throws if a bean is a data source that gets no connection with the new values. That can take
-   * seconds, so a sample is built, and calls go on with the present instance.
-   */
+  /** Throws if a bean is a data source that gets no connection with the new values. */
   void trySample(String name) {
-    if (!ConnectionTrial.appliesTo(history.newest(name)) || !hasUntriedValue.test(name)) {
-      return;
+    if (ConnectionTrial.appliesTo(history.newest(name)) && hasUntriedValue.test(name)) {
+      samples.connect(name);
     }
-    Creation sample = new Creation(Thread.currentThread(), name);
-    samples.add(sample);
-    try {
-      Object bean = factory.getBean(name);
-      ConnectionTrial.run(bean);
-      if (!registered.containsKey(sample)) {
-        successors.put(name, bean);
-      }
-    } finally {
-      samples.remove(sample);
-      Runnable destruction = registered.remove(sample);
-      if (destruction != null) {
-        destruction.run();
-      }
-    }
-  }
-
-  /** Returns whether this thread asks for an instance that stays out of the scope. */
-  boolean isSample(String name) {
-    return !samples.isEmpty() && samples.contains(new Creation(Thread.currentThread(), name));
   }
 
   /**
@@ -135,7 +106,7 @@ public final class ScopedInstances {
    * it can.
    */
   Object create(String name, ObjectFactory<?> creation) {
-    nullBeans.remove(name);
+    nullBeans.forget(name);
     boolean isTrial = hasUntriedValue.test(name);
     Object bean;
     try {
@@ -152,17 +123,16 @@ public final class ScopedInstances {
     }
     spares.remove(name);
     forgetError(name);
-    if (bean.getClass().getName().equals("org.springframework.beans.factory.support.NullBean")) {
-      nullBeans.put(name, bean);
-    }
+    nullBeans.addIfNull(name, bean);
     return bean;
   }
 
   /** The instance is started if the one before was running. */
   private Object build(String name, ObjectFactory<?> creation, boolean isTrial) {
     Object bean =
-        Objects.requireNonNullElseGet(successors.remove(name), () -> jobs.create(name, creation));
-    Runnable destruction = registered.remove(new Creation(Thread.currentThread(), name));
+        Objects.requireNonNullElseGet(
+            samples.takeSuccessor(name), () -> jobs.create(name, creation));
+    Runnable destruction = registered.remove(Creation.inThisThread(name));
     try {
       if (isTrial) {
         ConnectionTrial.run(bean);
@@ -205,7 +175,7 @@ public final class ScopedInstances {
         && !servlets.isInContainer(name)) {
       spares.put(name, present); // before a caller can miss it in the scope
     }
-    nullBeans.remove(name);
+    nullBeans.forget(name);
     Object bean = scope.remove(name);
     OpenWork open = Objects.requireNonNullElseGet(work.remove(name), OpenWork::new);
     if (bean == null) {
@@ -218,22 +188,6 @@ public final class ScopedInstances {
           name,
           () -> jobsHaveEnded.getAsBoolean() && open.hasEnded(bean),
           () -> end(name, bean, destruction));
-    }
-  }
-
-  /**
-   * Lets a bean that is {@code null} be built again if it is outdated. It must not wait for its
-   * wave: a caller may already see the switch that promises it.
-   */
-  void dropIfNull(String name, Predicate<String> isOutdated) {
-    Object none = nullBeans.get(name);
-    if (none != null && isOutdated.test(name)) {
-      synchronized (none) { // A second caller must not remove what the first one has built.
-        if (nullBeans.get(name) == none) {
-          scope.remove(name);
-          nullBeans.remove(name, none);
-        }
-      }
     }
   }
 

@@ -103,14 +103,14 @@ public final class WatchedScope implements Scope {
     if (!withWatchedCalls.contains(name) && ScopedProxyUtils.isScopedTarget(name)) {
       watchCalls(name);
     }
-    if (instances.isSample(name)) {
+    if (instances.samples.isCreating(name)) {
       return notingReads(name, factory);
     }
     Object inUse = instances.history.inTransaction(name);
     if (inUse != null) {
       return inUse;
     }
-    instances.dropIfNull(name, isOutdated);
+    instances.nullBeans.dropIf(name, isOutdated);
     ObjectFactory<?> watched = () -> notingReads(name, () -> instances.create(name, factory));
     for (int attempt = 1; ; attempt++) {
       try {
