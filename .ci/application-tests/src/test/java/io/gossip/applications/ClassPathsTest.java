@@ -229,6 +229,19 @@ class ClassPathsTest {
   }
 
   @Test
+  void aSettingOfAnOwnPoolNeedsNoRestartForSpringBootsUnusedProperties() {
+    Application shop = Application.compile("ownpool.OwnPool", MVC.with(boot("jdbc")));
+    try (ApplicationProcess process =
+        shop.start(
+            "own-pool",
+            "--gossip.settings.keys=shop.*",
+            "--spring.datasource.username=${shop.user:owner}")) {
+      assertThat(process.awaitLine("user: ")).endsWith("reader");
+      assertThat(process.awaitLine("complete: ")).endsWith("true");
+    }
+  }
+
+  @Test
   void withoutActuator() {
     Pom pom = MVC.without(boot("actuator"));
     assertThat(pom.classPath().has("spring-boot-health-")).isFalse();
