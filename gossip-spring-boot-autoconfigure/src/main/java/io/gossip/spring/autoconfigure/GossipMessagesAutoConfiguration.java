@@ -7,7 +7,6 @@ import io.gossip.spring.message.LocalMessages;
 import io.gossip.spring.message.MessageDelivery;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -46,19 +45,5 @@ public final class GossipMessagesAutoConfiguration {
   @ConditionalOnMissingBean(value = MessageDelivery.class, search = SearchStrategy.CURRENT)
   static ChildContextStart gossipChildContextStart(ApplicationContext context) {
     return new ChildContextStart(context);
-  }
-
-  /** Matches in the context of the node, and where no parent delivers messages. */
-  static final class OnNotServedByParent extends AnyNestedCondition {
-
-    OnNotServedByParent() {
-      super(ConfigurationPhase.REGISTER_BEAN);
-    }
-
-    @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
-    static final class OwnNode {}
-
-    @ConditionalOnMissingBean(MessageDelivery.class)
-    static final class NoDelivery {}
   }
 }

@@ -11,7 +11,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -83,19 +82,5 @@ public final class GossipNumbersAutoConfiguration {
     NumberMeters gossipNumberMeters(GossipNode node, SharedNumbers numbers) {
       return new NumberMeters(node, numbers);
     }
-  }
-
-  /** Matches in the context of the node, and where no parent has numbers. */
-  static final class OnNotServedByParent extends AnyNestedCondition {
-
-    OnNotServedByParent() {
-      super(ConfigurationPhase.REGISTER_BEAN);
-    }
-
-    @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
-    static final class OwnNode {}
-
-    @ConditionalOnMissingBean(SharedNumbers.class)
-    static final class NoNumbers {}
   }
 }

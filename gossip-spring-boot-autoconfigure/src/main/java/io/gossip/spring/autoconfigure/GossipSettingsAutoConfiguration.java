@@ -26,7 +26,6 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.condition.Conditi
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -203,19 +202,5 @@ public final class GossipSettingsAutoConfiguration {
           .bind("gossip.settings.keys", Bindable.listOf(String.class))
           .isBound();
     }
-  }
-
-  /** Matches in the context of the node, and where no parent has settings. */
-  static final class OnNotServedByParent extends AnyNestedCondition {
-
-    OnNotServedByParent() {
-      super(ConfigurationPhase.REGISTER_BEAN);
-    }
-
-    @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
-    static final class OwnNode {}
-
-    @ConditionalOnMissingBean(SettingsService.class)
-    static final class NoSettings {}
   }
 }
