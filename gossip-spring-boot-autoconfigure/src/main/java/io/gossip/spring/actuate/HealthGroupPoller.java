@@ -1,6 +1,6 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.batch.BackgroundLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.ServiceStatus;
 import java.time.Duration;
@@ -12,13 +12,12 @@ import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescripto
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Status;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Reads a health group at intervals, and sets the status of the application's service to its
  * result.
  */
-public final class HealthGroupPoller implements SmartLifecycle {
+public final class HealthGroupPoller extends BackgroundLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(HealthGroupPoller.class);
 
@@ -26,11 +25,11 @@ public final class HealthGroupPoller implements SmartLifecycle {
   private final LocalService service;
   private final String group;
   private final Duration interval;
-  private final Background background = new Background("gossip-health");
 
   /** Reads nothing before it is started. */
   public HealthGroupPoller(
       HealthEndpoint endpoint, LocalService service, String group, Duration interval) {
+    super("gossip-health");
     this.endpoint = endpoint;
     this.service = service;
     this.group = group;
@@ -38,10 +37,8 @@ public final class HealthGroupPoller implements SmartLifecycle {
   }
 
   @Override
-  public void start() {
-    if (background.start()) {
-      background.repeat(this::poll, Duration.ZERO, interval);
-    }
+  protected void begin() {
+    background.repeat(this::poll, Duration.ZERO, interval);
   }
 
   private void poll() {
@@ -84,15 +81,5 @@ public final class HealthGroupPoller implements SmartLifecycle {
       return ServiceStatus.DOWN;
     }
     return Status.OUT_OF_SERVICE.equals(status) ? ServiceStatus.OUT_OF_SERVICE : ServiceStatus.UP;
-  }
-
-  @Override
-  public void stop() {
-    background.stop();
-  }
-
-  @Override
-  public boolean isRunning() {
-    return background.isRunning();
   }
 }

@@ -4,7 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.NodeReport;
 import io.gossip.membership.Problem;
 import io.gossip.netty.ProblemLog;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.batch.BackgroundLifecycle;
 import io.gossip.spring.event.GossipEventPublisher;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
@@ -15,13 +15,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * The problems of the node together with those of the application. Once a second it looks for the
  * latter, and logs them and the instances that are not called.
  */
-public final class ApplicationProblems implements SmartLifecycle {
+public final class ApplicationProblems extends BackgroundLifecycle {
   /** The most problems that are shown. The least serious ones are left out. */
   private static final int MAX_PROBLEMS = 50;
 
@@ -36,7 +35,6 @@ public final class ApplicationProblems implements SmartLifecycle {
   private final CallReasons reasons;
   private final Supplier<@Nullable NodeReport> reports;
   private final @Nullable GossipEventPublisher publisher;
-  private final Background background = new Background("gossip-problems");
   private final ProblemLog problemLog = new ProblemLog();
   private final NotCalledLog notCalledLog = new NotCalledLog();
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
@@ -57,6 +55,7 @@ public final class ApplicationProblems implements SmartLifecycle {
       CallReasons reasons,
       Supplier<@Nullable NodeReport> reports,
       @Nullable GossipEventPublisher publisher) {
+    super("gossip-problems");
     this.node = node;
     this.service = service;
     this.reasons = reasons;
@@ -144,20 +143,8 @@ public final class ApplicationProblems implements SmartLifecycle {
   }
 
   @Override
-  public void start() {
-    if (background.start()) {
-      background.repeat(() -> check(System.nanoTime()), PAUSE, PAUSE);
-    }
-  }
-
-  @Override
-  public void stop() {
-    background.stop();
-  }
-
-  @Override
-  public boolean isRunning() {
-    return background.isRunning();
+  protected void begin() {
+    background.repeat(() -> check(System.nanoTime()), PAUSE, PAUSE);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.gossip.spring.keys;
 
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.batch.BackgroundLifecycle;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.CertificateParsingException;
@@ -15,13 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ssl.SslBundle;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * The certificate that this application shows on its streams. Tells until when it is valid, and
  * logs a warning each day when it expires soon. Thread-safe.
  */
-public final class OwnCertificate implements SmartLifecycle {
+public final class OwnCertificate extends BackgroundLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(OwnCertificate.class);
 
@@ -35,7 +34,6 @@ public final class OwnCertificate implements SmartLifecycle {
   private final Duration threshold;
   private final Clock clock;
   private @Nullable X509Certificate certificate;
-  private final Background background = new Background("gossip-certificate");
 
   /**
    * Creates the certificate of an SSL bundle.
@@ -49,6 +47,7 @@ public final class OwnCertificate implements SmartLifecycle {
 
   OwnCertificate(
       String bundleName, SslBundle bundle, boolean mutual, Duration threshold, Clock clock) {
+    super("gossip-certificate");
     this.bundleName = bundleName;
     this.mutual = mutual;
     this.threshold = threshold;
@@ -68,11 +67,9 @@ public final class OwnCertificate implements SmartLifecycle {
   }
 
   @Override
-  public void start() {
-    if (background.start()) {
-      check();
-      background.repeat(this::check, INTERVAL, INTERVAL);
-    }
+  protected void begin() {
+    check();
+    background.repeat(this::check, INTERVAL, INTERVAL);
   }
 
   /** Logs a warning or an error if the certificate has a problem, or will have one soon. */
@@ -155,15 +152,5 @@ public final class OwnCertificate implements SmartLifecycle {
       log.debug("Could not read the certificate of an SSL bundle", e);
       return null;
     }
-  }
-
-  @Override
-  public void stop() {
-    background.stop();
-  }
-
-  @Override
-  public boolean isRunning() {
-    return background.isRunning();
   }
 }

@@ -4,7 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.Numbers;
 import io.gossip.membership.Member;
 import io.gossip.number.NumberSummary;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.batch.BackgroundLifecycle;
 import io.gossip.spring.beans.FirstUse;
 import io.gossip.spring.service.ServiceRecord;
 import java.net.InetAddress;
@@ -21,12 +21,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The numbers of an application. It has threads only while it runs and has a supplier to read. */
-public final class SharedNumbers implements SmartLifecycle {
+public final class SharedNumbers extends BackgroundLifecycle {
 
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
@@ -35,13 +34,13 @@ public final class SharedNumbers implements SmartLifecycle {
   private final Map<String, OwnNumber> own = new ConcurrentSkipListMap<>();
   private final List<Runnable> nameListeners = new CopyOnWriteArrayList<>();
   private final FirstUse firstUse = new FirstUse();
-  private final Background timer = new Background("gossip-numbers");
 
   // Guarded by this
   private boolean hasSuppliers;
   private @Nullable ExecutorService readers;
 
   private SharedNumbers(Supplier<Numbers> numbers, Function<Member, @Nullable String> serviceOf) {
+    super("gossip-numbers");
     this.numbers = numbers;
     this.serviceOf = serviceOf;
   }
@@ -74,24 +73,18 @@ public final class SharedNumbers implements SmartLifecycle {
   }
 
   @Override
-  public synchronized void start() {
-    timer.start();
+  protected synchronized void begin() {
     startSampling();
   }
 
   @Override
   public synchronized void stop() {
-    timer.stop();
+    super.stop();
     own.values().forEach(OwnNumber::pause);
     if (readers != null) {
       readers.shutdownNow();
       readers = null;
     }
-  }
-
-  @Override
-  public boolean isRunning() {
-    return timer.isRunning();
   }
 
   /** Returns a phase between the node and the web server: the last requests still count. */
@@ -135,11 +128,11 @@ public final class SharedNumbers implements SmartLifecycle {
   }
 
   private void startSampling() {
-    if (hasSuppliers && readers == null && timer.isRunning()) {
+    if (hasSuppliers && readers == null && background.isRunning()) {
       CustomizableThreadFactory threads = new CustomizableThreadFactory("gossip-numbers-");
       threads.setDaemon(true);
       readers = Executors.newCachedThreadPool(threads); // one reading for each number at most
-      timer.repeat(this::sample, Duration.ZERO, INTERVAL);
+      background.repeat(this::sample, Duration.ZERO, INTERVAL);
     }
   }
 

@@ -7,7 +7,7 @@ import io.gossip.membership.Member;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationSource;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.batch.BackgroundLifecycle;
 import io.gossip.spring.batch.Debouncer;
 import io.gossip.spring.file.SharedFile;
 import io.gossip.spring.lifecycle.GossipLifecycle;
@@ -33,11 +33,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.context.SmartLifecycle;
 
 /** Gets the revocation list when the application starts, and keeps it up to date. */
-public final class RevocationMonitor
-    implements SmartLifecycle, RevocationsInUse, LookUpPreparation, DisposableBean {
+public final class RevocationMonitor extends BackgroundLifecycle
+    implements RevocationsInUse, LookUpPreparation, DisposableBean {
 
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Logger log = LoggerFactory.getLogger(RevocationMonitor.class);
@@ -49,7 +48,6 @@ public final class RevocationMonitor
   private final OwnStanding standing;
   private final @Nullable RevocationFile file;
   private final MemberClocks clocks = new MemberClocks(Clock.systemUTC(), System::nanoTime);
-  private final Background background = new Background("gossip-revocation");
   private final Debouncer saving =
       new Debouncer("gossip-revocation-file", Duration.ZERO, Duration.ZERO, this::save);
   private final Failures checkFailures =
@@ -68,6 +66,7 @@ public final class RevocationMonitor
       @Nullable RevocationSource source,
       ServiceAnnouncement announcement,
       Iterable<RevocationObserver> observers) {
+    super("gossip-revocation");
     this.node = node;
     this.properties = properties;
     this.observers = observers;
@@ -84,10 +83,7 @@ public final class RevocationMonitor
   }
 
   @Override
-  public void start() {
-    if (!background.start()) {
-      return;
-    }
+  protected void begin() {
     Revocations revocations = node.revocations();
     observers.forEach(
         observer -> subscriptions.add(revocations.subscribe(observer::onRevocations)));
@@ -109,7 +105,7 @@ public final class RevocationMonitor
 
   @Override
   public void stop() {
-    background.stop();
+    super.stop();
     poller.stop();
     subscriptions.forEach(Subscription::close);
     subscriptions.clear();
@@ -131,11 +127,6 @@ public final class RevocationMonitor
   @Override
   public void destroy() {
     poller.stop();
-  }
-
-  @Override
-  public boolean isRunning() {
-    return background.isRunning();
   }
 
   @Override
