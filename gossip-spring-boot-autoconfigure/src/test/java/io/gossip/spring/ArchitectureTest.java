@@ -44,6 +44,22 @@ class ArchitectureTest {
         });
   }
 
+  /** Limits and formats, of which a copy could drift apart from what the node accepts. */
+  private static final String SHARED_WITH_THE_CORE =
+      "JournalEntry|Limits|MessageQuota|MessageType|NumberNames|PacketWriter|Protocol|Sha256|Table|TableEntry|TableName|Utf8";
+
+  @ArchTest
+  static final ArchRule ofTheInsideOfTheCoreOnlyLimitsAndFormatsAreUsed =
+      noClasses()
+          .that()
+          .doNotHaveSimpleName("EarlyClassLoading")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "(?!.*\\.("
+                  + SHARED_WITH_THE_CORE
+                  + ")$)io\\.gossip\\.(wire|internal|addon|swim\\.[a-z]+)\\..*");
+
   @ArchTest
   static final ArchRule packagesAreFreeOfCycles =
       slices().matching("io.gossip.(spring..)").should().beFreeOfCycles();
