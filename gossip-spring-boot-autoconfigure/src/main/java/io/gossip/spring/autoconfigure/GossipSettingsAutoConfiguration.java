@@ -16,6 +16,7 @@ import io.gossip.spring.settings.SettingsStart;
 import io.gossip.spring.settings.SettingsWebExtension;
 import io.gossip.spring.settings.store.SettingsFile;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -47,6 +48,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
@@ -92,8 +94,11 @@ public final class GossipSettingsAutoConfiguration {
   @Bean
   @Conditional(OnKeys.class)
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsBindHandlers() {
-    return handler -> new ConfiguredTypes(new MapOrder(handler));
+  static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsBindHandlers(
+      Environment environment) {
+    return OnKeys.areIn(environment)
+        ? handler -> new ConfiguredTypes(new MapOrder(handler))
+        : handler -> handler;
   }
 
   /** Also without keys: each member passes settings on, and must check them first. */
@@ -193,14 +198,19 @@ public final class GossipSettingsAutoConfiguration {
     }
   }
 
-  /** Matches if the application allows any setting. */
+  /** Matches if the application allows any setting, or may do so when it is deployed. */
   static final class OnKeys implements Condition {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return Binder.get(context.getEnvironment())
+      return AheadOfTime.isBuilding() || areIn(context.getEnvironment());
+    }
+
+    static boolean areIn(Environment environment) {
+      return !Binder.get(environment)
           .bind("gossip.settings.keys", Bindable.listOf(String.class))
-          .isBound();
+          .orElseGet(List::of)
+          .isEmpty();
     }
   }
 }

@@ -101,7 +101,9 @@ public final class SettingsStart
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    context.beans.afterInit(name);
+    if (hasKeys()) {
+      context.beans.afterInit(name);
+    }
     return bean;
   }
 

@@ -9,9 +9,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.aot.AbstractAotProcessor;
 
 class MapOrderTest {
 
@@ -55,5 +59,29 @@ class MapOrderTest {
         context ->
             assertThat(context.getBean(Shop.class).getPrices().keySet())
                 .containsExactly("water", "a-b", "tea", "ab", "AB"));
+  }
+
+  @Test
+  void soDoTheyIfABuildAheadOfTimeDidNotKnowTheKeys(@TempDir Path folder) {
+    ApplicationContextRunner stored =
+        member("shop", Shop.bean())
+            .withInitializer(
+                configured(new TreeMap<>(Map.of("shop.prices.a", "1", "shop.prices.b", "1"))))
+            .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(context -> settings(context).set("shop.prices.b", "2"));
+
+    stored
+        .withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
+        .withBean(DefaultSslBundleRegistry.class)
+        .withPropertyValues("gossip.settings.keys=")
+        .withInitializer(
+            context ->
+                context.addBeanFactoryPostProcessor(
+                    afterConditions ->
+                        TestPropertyValues.of("gossip.settings.keys=shop.*").applyTo(context)))
+        .run(
+            context ->
+                assertThat(context.getBean(Shop.class).getPrices())
+                    .containsExactly(Map.entry("water", 1), Map.entry("a", 1), Map.entry("b", 2)));
   }
 }
