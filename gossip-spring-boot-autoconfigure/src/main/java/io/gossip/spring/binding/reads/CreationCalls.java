@@ -2,6 +2,7 @@ package io.gossip.spring.binding.reads;
 
 import io.gossip.spring.binding.reads.MethodCalls.Call;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -22,7 +24,7 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Finds the beans that call a getter in one phase of the start, and so probably keep its result. It
  * reads the byte code of the methods that Spring calls then, and of what these call in their own
- * class. Thread-safe.
+ * class and in the constructors and static methods of their project. Thread-safe.
  */
 public final class CreationCalls {
 
@@ -111,21 +113,64 @@ public final class CreationCalls {
   }
 
   private Set<Call> callsOf(String bean) {
-    Set<Call> calls = new HashSet<>();
-    if (phase == StartPhase.CREATION
-        && factory.getMergedBeanDefinition(bean) instanceof RootBeanDefinition root
-        && root.getResolvedFactoryMethod() != null) {
-      Method method = root.getResolvedFactoryMethod();
-      calls.addAll(MethodCalls.from(method.getDeclaringClass(), method.getName()));
-    }
     Object instance = factory.getSingleton(bean);
-    if (instance != null) {
-      Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance));
+    Class<?> type =
+        instance == null
+            ? Object.class
+            : ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance));
+    Set<String> methods = phase.methodsOf(type);
+    Set<Call> calls = new HashSet<>();
+    if (factory.getMergedBeanDefinition(bean) instanceof RootBeanDefinition root
+        && root.getResolvedFactoryMethod() != null) {
+      Method maker = root.getResolvedFactoryMethod();
       if (phase == StartPhase.CREATION) {
-        calls.addAll(MethodCalls.from(type, MethodCalls.CREATION));
+        addCalls(calls, maker.getDeclaringClass(), maker.getName());
       }
-      phase.methodsOf(type).forEach(method -> calls.addAll(MethodCalls.from(type, method)));
+      if (ClassUtils.isLambdaClass(type)) {
+        methods.forEach(
+            method ->
+                addCalls(
+                    calls,
+                    maker.getDeclaringClass(),
+                    MethodCalls.lambdas(maker.getName(), method)));
+      }
     }
+    if (phase == StartPhase.CREATION) {
+      addCalls(calls, type, MethodCalls.CREATION);
+    }
+    methods.forEach(method -> addCalls(calls, type, method));
     return calls;
+  }
+
+  private void addCalls(Set<Call> calls, Class<?> type, String method) {
+    for (Call call : MethodCalls.withInherited(type, method)) {
+      Class<?> helper = calls.add(call) ? helperOf(call, type) : null;
+      if (helper != null) {
+        addCalls(calls, helper, call.method());
+      }
+    }
+  }
+
+  /** Returns the class of a constructor or static method that belongs to the application. */
+  private static @Nullable Class<?> helperOf(Call call, Class<?> caller) {
+    if (call.isField()
+        || call.owner().equals(caller.getName())
+        || call.owner().startsWith("org.springframework.")
+        || !Origins.areOfOneProject(call.owner(), caller.getName())) {
+      return null;
+    }
+    try {
+      Class<?> owner = ClassUtils.forName(call.owner(), caller.getClassLoader());
+      return call.method().equals(MethodCalls.CONSTRUCTOR)
+              || Stream.of(owner.getDeclaredMethods())
+                  .anyMatch(
+                      each ->
+                          each.getName().equals(call.method())
+                              && Modifier.isStatic(each.getModifiers()))
+          ? owner
+          : null;
+    } catch (ClassNotFoundException | LinkageError e) {
+      return null; // it needs a library that is missing, so it has not run
+    }
   }
 }

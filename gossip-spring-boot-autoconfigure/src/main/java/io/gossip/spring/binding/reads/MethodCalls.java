@@ -9,18 +9,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.Handle;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.util.ClassUtils;
 
-/** Reads from byte code what a method calls, itself or through other methods of its class. */
+/**
+ * Reads from byte code what a method calls, itself, through other methods of its class, or in
+ * lambdas that run at once.
+ */
 final class MethodCalls {
 
   static final String CONSTRUCTOR = "<init>";
@@ -34,6 +39,17 @@ final class MethodCalls {
   /** Stands for an assignment to a field of an object. */
   static final String FIELD_WRITE = "<field write>";
 
+  /** The interfaces of lambdas that configure something once, such as those of Spring Security. */
+  private static final Pattern CONFIGURES =
+      Pattern.compile(".*(Customizer|(?<!Scheduling)Configurer);");
+
+  /** The methods that call a lambda without keeping it. */
+  private static final Pattern CALLS_AT_ONCE =
+      Pattern.compile(
+          "java/util/(stream/|Optional).*|.*\\.(forEach|removeIf|replaceAll|compute\\w*)|.*/PropertyMapper.*"
+              + "|org/springframework/.*Builder\\.(default(Headers|Cookies)|codecs|apply|configure\\w*)"
+              + "|org/springframework/cloud/gateway/route/builder/.*\\.(route|filters|retry|circuitBreaker|requestRateLimiter)");
+
   private static final Logger log = LoggerFactory.getLogger(MethodCalls.class);
 
   /** The call of a method, or the read of a field. */
@@ -44,6 +60,22 @@ final class MethodCalls {
   }
 
   private MethodCalls() {}
+
+  /** Returns the name that stands for the lambdas in a method that implement this other method. */
+  static String lambdas(String inMethod, String implemented) {
+    return inMethod + " -> " + implemented;
+  }
+
+  /** Also reads the methods with these names in the superclasses. */
+  static Set<Call> withInherited(Class<?> type, String... first) {
+    Set<Call> calls = new HashSet<>();
+    for (Class<?> each = ClassUtils.getUserClass(type);
+        each != null && each.getClassLoader() != null;
+        each = each.getSuperclass()) {
+      calls.addAll(from(each, first));
+    }
+    return calls;
+  }
 
   static Set<Call> from(Class<?> type, String... first) {
     Methods methods = new Methods(type.getName());
@@ -93,6 +125,21 @@ final class MethodCalls {
         @Nullable String signature,
         String @Nullable [] exceptions) {
       return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+        /** The lambdas that are probably arguments of the next call. */
+        private final Set<Call> arguments = new HashSet<>();
+
+        @Override
+        public void visitInvokeDynamicInsn(
+            String implemented, String types, Handle bootstrap, Object... details) {
+          if (bootstrap.getOwner().endsWith("/LambdaMetafactory")
+              && details[1] instanceof Handle body) {
+            Call call = new Call(body.getOwner().replace('/', '.'), body.getName());
+            callsOf(CONFIGURES.matcher(types).matches() ? name : lambdas(name, implemented))
+                .add(call);
+            arguments.add(call);
+          }
+        }
+
         @Override
         public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean isVisible) {
           if (annotation.endsWith("/PostConstruct;") || annotation.endsWith("/Autowired;")) {
@@ -118,6 +165,10 @@ final class MethodCalls {
         public void visitMethodInsn(
             int opcode, String owner, String method, String types, boolean isInterface) {
           callsOf(name).add(new Call(owner.replace('/', '.'), method));
+          if (!arguments.isEmpty() && CALLS_AT_ONCE.matcher(owner + "." + method).matches()) {
+            callsOf(name).addAll(arguments);
+          }
+          arguments.clear();
         }
       };
     }

@@ -1,10 +1,10 @@
 package io.gossip.spring.binding.reads;
 
 import io.gossip.spring.binding.reads.MethodCalls.Call;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.Timer;
 import java.util.concurrent.Executor;
@@ -45,7 +45,7 @@ public final class SideEffects {
 
   /** Returns whether a constructor starts or opens something, or writes a static field. */
   public static boolean inConstructor(Class<?> type) {
-    return isLasting(type, callsOf(type, MethodCalls.CONSTRUCTOR));
+    return isLasting(type, MethodCalls.withInherited(type, MethodCalls.CONSTRUCTOR));
   }
 
   /**
@@ -59,7 +59,8 @@ public final class SideEffects {
             .filter(name -> name.startsWith("set"))
             .toArray(String[]::new);
     return setsStaticField(type)
-        || (!AutoCloseable.class.isAssignableFrom(type) && isLasting(type, callsOf(type, setters)));
+        || (!AutoCloseable.class.isAssignableFrom(type)
+            && isLasting(type, MethodCalls.withInherited(type, setters)));
   }
 
   /**
@@ -67,7 +68,7 @@ public final class SideEffects {
    * fields.
    */
   public static boolean inInitMethod(Class<?> type, Method method) {
-    return startsSomething(type, callsOf(type, method.getName()));
+    return startsSomething(type, MethodCalls.withInherited(type, method.getName()));
   }
 
   /** Returns whether a bean fills or starts something as a runner, or at an event of the start. */
@@ -76,7 +77,7 @@ public final class SideEffects {
     if (Lifecycle.class.isAssignableFrom(type)) {
       methods.remove("start"); // a new instance is started
     }
-    Set<Call> calls = callsOf(type, methods.toArray(String[]::new));
+    Set<Call> calls = MethodCalls.withInherited(type, methods.toArray(String[]::new));
     return isLasting(type, calls)
         || calls.stream()
             .anyMatch(call -> !call.isField() && FILLS.matcher(call.method()).matches());
@@ -88,7 +89,7 @@ public final class SideEffects {
    */
   public static boolean accumulates(Method setter) {
     Class<?> type = ClassUtils.getUserClass(setter.getDeclaringClass());
-    Set<Call> calls = callsOf(type, setter.getName());
+    Set<Call> calls = MethodCalls.withInherited(type, setter.getName());
     return has(calls, ADDS)
         && !has(calls, RENEWS)
         && calls.stream()
@@ -97,9 +98,28 @@ public final class SideEffects {
             .anyMatch(field -> field != null && Collection.class.isAssignableFrom(field.getType()));
   }
 
+  /** Returns whether a setter does nothing but to write fields. */
+  public static boolean onlyStores(Method setter) {
+    return MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName()).stream()
+        .allMatch(
+            call ->
+                call.method().equals(MethodCalls.FIELD_WRITE)
+                    || call.owner().startsWith("kotlin."));
+  }
+
+  /** Returns whether a method of a bean reads one of its fields, or calls the getter. */
+  public static boolean reads(Class<?> type, Method method, Field field) {
+    String property = CreationCalls.propertyOf(field.getName());
+    return MethodCalls.withInherited(type, method.getName()).stream()
+        .anyMatch(
+            call ->
+                call.owner().equals(method.getDeclaringClass().getName())
+                    && CreationCalls.propertyOf(call.method()).equals(property));
+  }
+
   /** Returns whether each new instance schedules one more job. */
   public static boolean schedulesWhenCreated(Class<?> type) {
-    Set<Call> calls = callsOf(type, MethodCalls.CREATION, "afterPropertiesSet");
+    Set<Call> calls = MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet");
     return has(calls, SCHEDULES) && !has(calls, CANCELS);
   }
 
@@ -118,16 +138,6 @@ public final class SideEffects {
                 Modifier.isStatic(field.getModifiers())
                     && ClassUtils.hasAtLeastOneMethodWithName(
                         type, "set" + StringUtils.capitalize(field.getName())));
-  }
-
-  private static Set<Call> callsOf(Class<?> type, String... methods) {
-    Set<Call> calls = new HashSet<>();
-    for (Class<?> each = ClassUtils.getUserClass(type);
-        each != null && each.getClassLoader() != null;
-        each = each.getSuperclass()) {
-      calls.addAll(MethodCalls.from(each, methods));
-    }
-    return calls;
   }
 
   private static boolean isLasting(Class<?> type, Set<Call> calls) {

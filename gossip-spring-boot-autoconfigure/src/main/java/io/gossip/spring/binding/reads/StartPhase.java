@@ -20,7 +20,7 @@ import org.springframework.util.ReflectionUtils;
 public enum StartPhase {
   /** Beans are created and asked for their configuration, with the values of the file. */
   CREATION(
-      "InitializingBean|SmartInitializingSingleton|FactoryBean|ServletContextInitializer|(?!Scheduling)\\w*Configurer|WebServerFactoryCustomizer"),
+      "InitializingBean|SmartInitializingSingleton|FactoryBean|ServletContextInitializer|(?!Scheduling)\\w*Configurer|\\w*Customizer"),
   /** Beans begin their work, with the values of the cluster. */
   LAUNCH("ApplicationRunner|CommandLineRunner|SchedulingConfigurer");
 
