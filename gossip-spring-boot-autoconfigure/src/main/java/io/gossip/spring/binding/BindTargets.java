@@ -34,6 +34,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -270,12 +271,17 @@ public final class BindTargets {
     Value value = element.getAnnotation(Value.class);
     if (value != null) {
       TypeDescriptor target = type.get();
+      boolean expectsNull = value.value().endsWith(":}") || value.value().endsWith(":#{null}}");
       ofCurrentBean.add(
           new Injection(
               value.value(),
               "a value of type " + target.getType().getSimpleName(),
               text ->
-                  factory.getTypeConverter().convertIfNecessary(text, target.getType(), target)));
+                  Assert.isTrue(
+                      factory.getTypeConverter().convertIfNecessary(text, target.getType(), target)
+                              != null
+                          || expectsNull,
+                      "it is empty")));
     }
   }
 }

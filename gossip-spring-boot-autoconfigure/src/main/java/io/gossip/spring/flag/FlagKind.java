@@ -8,7 +8,9 @@ public enum FlagKind {
   INTEGER("a whole number of 32 bits"),
   LONG("a whole number of 64 bits"),
   NUMBER("a number"),
-  TEXT("a text");
+  TEXT("a text"),
+  LIST("a list; for a single element, configure the flag as []"),
+  OBJECT("an object, with a key for each of its fields");
 
   private static final Pattern LEADING_ZERO = Pattern.compile("0\\d.*");
 
@@ -34,6 +36,8 @@ public enum FlagKind {
       case LONG -> FlagValues.toLong(value) != null;
       case NUMBER -> FlagValues.toDouble(value) != null;
       case TEXT -> true;
+      case LIST -> value.isEmpty() || value.contains(",");
+      case OBJECT -> value.strip().equals("{}");
     };
   }
 

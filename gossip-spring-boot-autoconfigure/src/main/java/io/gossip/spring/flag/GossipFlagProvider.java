@@ -91,7 +91,11 @@ public final class GossipFlagProvider extends EventProvider {
   @Override
   public ProviderEvaluation<Value> getObjectEvaluation(
       String key, Value fallback, @Nullable EvaluationContext context) {
-    Object structure = property(key).structure();
+    FlagProperty property = property(key);
+    Object structure = property.structure();
+    if (structure != null) {
+      reads.note(property.name, structure instanceof Map ? FlagKind.OBJECT : FlagKind.LIST, null);
+    }
     return structure == null
         ? typed(key, text(key, FlagKind.TEXT), fallback, any -> null, "a list or nested properties")
         : constant(FlagValues.toValue(structure, leaf -> isOn(leaf, context)));

@@ -61,6 +61,21 @@ final class ConfiguredValues {
         : environment.resolvePlaceholders(configured.getValue().toString());
   }
 
+  /** Returns whether there are properties below a name that are no elements of a list. */
+  boolean hasFields(ConfigurationPropertyName name) {
+    return byName.keySet().stream()
+        .anyMatch(
+            each -> name.isAncestorOf(each) && !each.isNumericIndex(name.getNumberOfElements()));
+  }
+
+  /** Returns whether a property is a list, which then may also have a single element. */
+  boolean isList(ConfigurationPropertyName name) {
+    String text = valueOf(name);
+    return text == null
+        ? byName.keySet().stream().anyMatch(name::isAncestorOf) && !hasFields(name)
+        : text.isEmpty() || text.contains(",");
+  }
+
   /** Returns the values as they are written, with their placeholders. */
   Map<ConfigurationPropertyName, String> texts() {
     return byName.entrySet().stream()

@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -79,8 +81,12 @@ final class FlagRules {
               : ", like its configured value");
     }
     Set<FlagKind> read = FlagReads.kindsOf(name, context.context.getBeanFactory());
-    if (read.size() > 1 && kind != FlagKind.TEXT) {
-      read.remove(FlagKind.TEXT); // a number may also be shown as a text
+    if (read.contains(FlagKind.LIST) && configured.isList(name)) {
+      return null;
+    }
+    boolean isStructure = read.contains(FlagKind.LIST) || read.contains(FlagKind.OBJECT);
+    if (isStructure || (read.size() > 1 && kind != FlagKind.TEXT)) {
+      read.remove(FlagKind.TEXT); // any value may also be shown as a text
     }
     if (!read.isEmpty()) {
       return read.stream().anyMatch(each -> each.accepts(value))
@@ -88,9 +94,26 @@ final class FlagRules {
           : read.iterator().next().need() + ", because the application reads it as that";
     }
     // Before its first read, a member relies on those that have read the flag.
-    boolean wasWhole = kind == FlagKind.NUMBER && model != null && FlagKind.INTEGER.accepts(model);
-    return wasWhole && !FlagKind.INTEGER.accepts(value) && records.isRefused(key, value)
-        ? FlagKind.INTEGER.need() + ", because another member has refused this value"
-        : null;
+    if (model == null
+        && !FlagKind.OBJECT.accepts(value)
+        && (records.isRefused(key, value) || isInObject(name))
+        && configured.hasFields(name)) {
+      return FlagKind.OBJECT.need() + ", like its configured value";
+    }
+    return Stream.of(FlagKind.INTEGER, FlagKind.LIST)
+        .filter(each -> model != null && each.accepts(model) && !each.accepts(value))
+        .filter(each -> each == FlagKind.LIST ? !configured.isList(name) : kind == FlagKind.NUMBER)
+        .filter(each -> records.isRefused(key, value))
+        .map(each -> each.need() + ", because another member has refused this value")
+        .findFirst()
+        .orElse(null);
+  }
+
+  private boolean isInObject(ConfigurationPropertyName name) {
+    return IntStream.range(2, name.getNumberOfElements())
+        .anyMatch(
+            length ->
+                FlagReads.kindsOf(name.chop(length), context.context.getBeanFactory())
+                    .contains(FlagKind.OBJECT));
   }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
@@ -171,5 +172,23 @@ class InjectedValuesTest {
       }
     }
     return Beans.class;
+  }
+
+  @Test
+  void emptyNumberIsRefusedUnlessTheDefaultIsNone() {
+    record Beans() {
+      @Bean
+      String limits(
+          @Value("${shop.least:0}") Integer least, @Value("${shop.most:}") @Nullable Integer most) {
+        return least + " to " + most;
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.least", ""))
+                  .hasMessageContaining("Integer");
+              assertThat(set(context, "shop.most", "").refused()).isEmpty();
+            });
   }
 }

@@ -388,4 +388,46 @@ class RefusedValuesTest {
                 Cluster.node(member).settings().entries().stream()
                     .anyMatch(entry -> entry.key().equals(LastGoodValues.recordOf(key))));
   }
+
+  @Test
+  void objectFlagTakesNoSingleValueInThePlaceOfItsFields() {
+    Applications.local()
+        .withInitializer(
+            Applications.configured(
+                Map.of(
+                    "feature.beta.enabled",
+                    true,
+                    "feature.beta.limits.day",
+                    5,
+                    "feature.other.limit",
+                    1)))
+        .run(
+            context -> {
+              context.getBean(Client.class).getObjectValue("beta", new dev.openfeature.sdk.Value());
+
+              assertThatThrownBy(() -> set(context, "feature.beta", "off"))
+                  .hasMessageContaining("an object");
+              assertThatThrownBy(() -> set(context, "feature.beta.limits", "6"))
+                  .hasMessageContaining("an object");
+              assertThat(set(context, "feature.beta.enabled", "off").applied()).isOne();
+              assertThat(set(context, "feature.other", "on").refused()).isEmpty();
+            });
+  }
+
+  @Test
+  void listFlagTakesASingleElementOnlyIfItStaysAList() {
+    Applications.local()
+        .withInitializer(Applications.configured(Map.of("feature.testers", "")))
+        .run(
+            context -> {
+              for (String flag : List.of("testers", "users")) {
+                set(context, "feature." + flag, "ada,bob");
+                context.getBean(Client.class).getObjectValue(flag, new dev.openfeature.sdk.Value());
+              }
+
+              assertThat(set(context, "feature.testers", "ada").applied()).isOne();
+              assertThatThrownBy(() -> set(context, "feature.users", "ada"))
+                  .hasMessageContaining("configure the flag as []");
+            });
+  }
 }
