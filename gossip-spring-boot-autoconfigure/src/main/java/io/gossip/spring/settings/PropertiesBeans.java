@@ -8,14 +8,13 @@ import io.gossip.spring.binding.reads.CreationCalls;
 import io.gossip.spring.settings.live.LiveBean;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,13 +23,17 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindMethod;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The singletons of a context that follow settings through their setters. Thread-safe. */
 final class PropertiesBeans {
   private static final Logger log = LoggerFactory.getLogger(PropertiesBeans.class);
+
+  /** An init method may call these again and again: they parse or check, and keep nothing. */
+  private static final Pattern TOOLS =
+      Pattern.compile(
+          ".*\\.jackson\\..*Mapper|com\\.google\\.gson\\.Gson|java\\.time\\..*|org\\.springframework\\..*(ConversionService|ValidatorFactoryBean)");
 
   private record Change(String bean, String key, ConfigurationPropertyName property) {}
 
@@ -82,13 +85,19 @@ final class PropertiesBeans {
     if (live != null) {
       ConfigurableListableBeanFactory factory = context.getBeanFactory();
       String maker = factory.getMergedBeanDefinition(name).getFactoryBeanName();
+      List<String> others = List.of(factory.getDependenciesForBean(name));
       live.beforeInit(
           bean,
-          Arrays.stream(factory.getDependenciesForBean(name))
+          others.stream()
+              .filter(factory::containsSingleton)
+              .flatMap(other -> Stream.ofNullable(factory.getSingleton(other)))
+              .toList(),
+          others.stream()
               .anyMatch(
                   other ->
                       !other.equals(maker)
                           && !beans.containsKey(other)
+                          && !isTool(other)
                           && !other.equals(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME)));
     }
   }
@@ -140,9 +149,10 @@ final class PropertiesBeans {
   /** Returns why a singleton does not follow a property; {@code null} if it does. */
   @Nullable String whyOnlyAtStart(String bean, String key, ConfigurationPropertyName property) {
     LiveBean live = beans.get(bean);
-    return live == null || putOff.contains(new Change(bean, key, property))
+    String why = live == null ? null : live.whyOnlyAtStart(property);
+    return why == null && (live == null || putOff.contains(new Change(bean, key, property)))
         ? "is bound only at the start"
-        : live.whyOnlyAtStart(property);
+        : why;
   }
 
   boolean keepsDeleted(String bean, ConfigurationPropertyName property) {
@@ -183,46 +193,32 @@ final class PropertiesBeans {
     live.useTargetOf(context.getBeanFactory().getSingleton(bean.name()));
     changes.forEach(putOff::remove);
     changes.removeIf(change -> !has(bean, change.property));
-    // A setter may take a value only after another one, as with the two sizes of a pool.
-    Map<Change, Throwable> failed = set(live, set(live, changes).keySet());
-    List<LateRefusal> refusals = new ArrayList<>();
-    failed.forEach(
-        (change, failure) -> {
-          if (failure instanceof UnsupportedOperationException
-              || (failure instanceof IllegalStateException
-                  && live.whyOnlyAtStart(change.property) != null)) {
-            putOff.add(change);
-          } else {
-            refusals.addAll(
-                LateRefusal.of(List.of(change.key), true, bean.name(), failure, before));
-          }
-        });
+    if (changes.isEmpty()) {
+      return List.of();
+    }
+    Map<ConfigurationPropertyName, Throwable> failed;
     try {
-      if (changes.size() > failed.size()) {
-        live.derive();
-      }
+      failed = live.change(changes.stream().map(Change::property).toList(), trial.binder());
     } catch (RuntimeException | LinkageError | AssertionError e) {
-      refusals.addAll(
-          LateRefusal.of(
-              changes.stream().map(Change::key).distinct().toList(),
-              false,
-              bean.name(),
-              e,
-              before));
+      return LateRefusal.of(
+          changes.stream().map(Change::key).distinct().toList(), false, bean.name(), e, before);
+    }
+    List<LateRefusal> refusals = new ArrayList<>();
+    for (Change change : changes) {
+      Throwable failure = failed.get(change.property);
+      if (failure instanceof UnsupportedOperationException
+          || (failure instanceof IllegalStateException
+              && live.whyOnlyAtStart(change.property) != null)) {
+        putOff.add(change);
+      } else if (failure != null) {
+        refusals.addAll(LateRefusal.of(List.of(change.key), true, bean.name(), failure, before));
+      }
     }
     return refusals;
   }
 
-  private Map<Change, Throwable> set(LiveBean live, Collection<Change> changes) {
-    Binder binder = trial.binder();
-    Map<Change, Throwable> failed = new LinkedHashMap<>();
-    for (Change change : changes) {
-      try {
-        live.change(change.property, binder);
-      } catch (RuntimeException | LinkageError | AssertionError e) {
-        failed.put(change, e);
-      }
-    }
-    return failed;
+  private boolean isTool(String bean) {
+    Class<?> type = context.containsBean(bean) ? context.getType(bean, false) : null;
+    return type != null && TOOLS.matcher(type.getName()).matches();
   }
 }

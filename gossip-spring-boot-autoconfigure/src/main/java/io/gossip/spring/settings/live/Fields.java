@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.CollectionFactory;
@@ -64,28 +65,51 @@ final class Fields {
                     && field.trySetAccessible());
   }
 
-  /** Returns the values of the fields, with copies of the usual collections. */
-  static Map<Field, @Nullable Object> snapshot(Object bean) {
-    Map<Field, @Nullable Object> values = new HashMap<>();
-    of(bean.getClass())
-        .forEach(field -> values.put(field, copyOf(ReflectionUtils.getField(field, bean))));
-    return values;
+  /**
+   * Returns whether {@link #of} has all instance fields, which is not so for a subclass of a map.
+   */
+  static boolean areAllOpen(Class<?> type) {
+    List<Field> all = new ArrayList<>();
+    ReflectionUtils.doWithFields(type, all::add, field -> !Modifier.isStatic(field.getModifiers()));
+    return !type.isHidden() && all.stream().allMatch(Field::trySetAccessible);
   }
 
   /** Returns a copy of a usual collection or map, and any other value itself. */
   static @Nullable Object copyOf(@Nullable Object value) {
+    return withElements(value, UnaryOperator.identity());
+  }
+
+  /**
+   * Returns what lies in the usual collections and maps, at any depth, or any other value itself.
+   */
+  static Stream<Object> elementsOf(@Nullable Object value) {
     if (value == null || !COPIED.contains(value.getClass())) {
-      return value;
+      return Stream.ofNullable(value);
+    }
+    Collection<?> elements = value instanceof Map<?, ?> map ? map.values() : (Collection<?>) value;
+    return Stream.of(elements.toArray()).flatMap(Fields::elementsOf);
+  }
+
+  /** Returns a copy in which the {@linkplain #elementsOf elements} are replaced. */
+  static @Nullable Object withElements(@Nullable Object value, UnaryOperator<Object> replacement) {
+    if (value == null) {
+      return null;
+    }
+    if (!COPIED.contains(value.getClass())) {
+      return replacement.apply(value);
     }
     if (value instanceof Collection<?> elements) {
       Collection<Object> copy =
-          value instanceof CopyOnWriteArrayList
-              ? new CopyOnWriteArrayList<>()
+          value instanceof List
+              ? CollectionFactory.createCollection(value.getClass(), elements.size())
               : CollectionFactory.createApproximateCollection(elements, elements.size());
-      copy.addAll(elements);
+      copy.addAll(
+          Stream.of(elements.toArray()).map(each -> withElements(each, replacement)).toList());
       return copy;
     }
-    return copyOfMap((Map<?, ?>) value);
+    Map<Object, Object> copy = copyOfMap((Map<?, ?>) value);
+    copy.replaceAll((key, each) -> withElements(each, replacement));
+    return copy;
   }
 
   /** Returns a copy that can be changed, of the same kind. */

@@ -1,7 +1,7 @@
 package io.gossip.spring.settings.live;
 
 import io.gossip.spring.binding.reads.SideEffects;
-import java.lang.invoke.VarHandle;
+import io.gossip.spring.settings.live.BeanState.Slot;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.security.Key;
@@ -9,7 +9,6 @@ import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +29,14 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.context.Lifecycle;
-import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The init methods of a bean, and the fields that they have derived. They are repeated on a copy of
- * the bean, so that no reader sees their work half done.
+ * The init methods of a bean, and the fields that they have derived. A change is made on a copy of
+ * the bean, and they are repeated there, so that no reader sees a value before they have completed
+ * it.
  */
 final class InitMethods {
   private static final List<Class<?>> RESOURCES =
@@ -53,14 +53,16 @@ final class InitMethods {
       List.of(String.class, Integer.class, UUID.class, byte[].class, char[].class, Key.class);
 
   private Object bean;
+  private final Parts parts;
   private final Set<Method> methods = new LinkedHashSet<>();
   private final boolean hasDestroyMethod;
   private final boolean startsSomething;
-  private Map<Field, @Nullable Object> before = new HashMap<>();
-  private Map<Field, @Nullable Object> after = new HashMap<>();
+  private BeanState before;
+  private BeanState after;
 
   /** Notes the state of a bean whose init methods are about to run. */
-  InitMethods(Object bean, BeanDefinition definition) {
+  InitMethods(Object bean, BeanDefinition definition, List<Object> otherBeans) {
+    this.parts = new Parts(bean.getClass(), otherBeans);
     this.bean = bean;
     methods.addAll(annotated("PostConstruct"));
     Stream.of(
@@ -78,20 +80,21 @@ final class InitMethods {
                     .anyMatch(name -> ReflectionUtils.findMethod(bean.getClass(), name) != null));
     startsSomething =
         methods.stream().anyMatch(method -> SideEffects.inInitMethod(bean.getClass(), method));
-    if (canBeRepeated()) {
-      before = Fields.snapshot(bean);
-    }
+    after = new BeanState(bean, parts);
+    before = canBeRepeated() ? BeanState.of(bean, parts) : after;
   }
 
   /** Notes the state after Spring has called them. */
   void haveRun() {
     if (canBeRepeated()) {
-      after = Fields.snapshot(bean);
+      after = BeanState.of(bean, parts);
     }
   }
 
   void moveTo(Object replacement) {
     bean = replacement;
+    before = before.movedTo(replacement);
+    after = after.movedTo(replacement);
   }
 
   boolean exist() {
@@ -108,65 +111,82 @@ final class InitMethods {
             .noneMatch(field -> isResource(ReflectionUtils.getField(field, bean)));
   }
 
+  /** Returns whether they read a property of the bean itself. */
+  boolean read(BeanProperty property) {
+    Field field = property.field();
+    return field != null
+        && methods.stream().anyMatch(method -> SideEffects.reads(bean.getClass(), method, field));
+  }
+
   /**
-   * Derives the state again. The bean stays as it is if a method throws, or if it would lose
-   * something.
+   * Makes a change, and derives the state again. The bean stays as it is if a method throws, or if
+   * it would lose something.
    *
+   * @param change gets a copy of the bean on which the methods have not run
    * @return whether the bean has the new state
    */
-  boolean repeat() {
-    Map<Field, @Nullable Object> present = Fields.snapshot(bean);
-    Map<Field, @Nullable Object> input = new HashMap<>(present);
-    input.replaceAll(
-        (field, value) ->
-            after.containsKey(field) && Objects.equals(value, after.get(field))
-                ? before.get(field)
-                : value);
-    Object copy = runOnCopy(input);
-    List<Field> generated = generated(input, copy);
+  boolean repeatAfter(Consumer<Object> change) {
+    BeanState present = BeanState.of(bean, parts);
+    BeanState input = new BeanCopy(withoutDerived(present), change).result;
+    BeanCopy copy = runOnCopy(input);
+    List<Slot> generated = generated(present, input, copy.result);
     if (!generated.isEmpty()) { // such as a secret that fills a gap in the configuration
-      generated.forEach(field -> input.put(field, present.get(field)));
+      generated.forEach(slot -> input.values.put(slot, present.values.get(slot)));
       copy = runOnCopy(input);
-      if (!generated(input, copy).isEmpty()) {
+      if (!generated(present, input, copy.result).isEmpty()) {
         return false;
       }
     }
-    if (losesCollected(copy)) {
+    if (losesCollected(present, copy.result)) {
       return false;
     }
+    copy.copyBack(present);
     before = input;
-    copyBack(copy, present);
+    after = copy.result;
     return true;
   }
 
-  private Object runOnCopy(Map<Field, @Nullable Object> input) {
-    Object copy = new SpringObjenesis().newInstance(bean.getClass());
-    input.forEach((field, value) -> ReflectionUtils.setField(field, copy, Fields.copyOf(value)));
-    try {
-      for (Method method : methods) {
-        ReflectionUtils.makeAccessible(method);
-        ReflectionUtils.invokeMethod(method, copy);
-      }
-    } finally { // undoes "INSTANCE = this"
-      Fields.staticOf(bean.getClass())
-          .filter(field -> ReflectionUtils.getField(field, null) == copy)
-          .forEach(field -> ReflectionUtils.setField(field, null, bean));
-    }
-    return copy;
+  /** Undoes the last run, but for fields that the application has changed since. */
+  private BeanState withoutDerived(BeanState present) {
+    BeanState undone = new BeanState(bean, parts);
+    undone.values.putAll(before.values);
+    present.values.forEach(
+        (slot, value) -> {
+          if (!before.values.containsKey(slot) || !after.has(slot, value)) {
+            undone.values.put(slot, value);
+          }
+        });
+    return undone;
+  }
+
+  private BeanCopy runOnCopy(BeanState input) {
+    return new BeanCopy(
+        input,
+        copy -> {
+          for (Method method : methods) {
+            ReflectionUtils.makeAccessible(method);
+            ReflectionUtils.invokeMethod(method, copy);
+          }
+        });
   }
 
   /** Returns the changed fields to which a second run with the same input gives another value. */
-  private List<Field> generated(Map<Field, @Nullable Object> input, Object copy) {
-    Supplier<Object> second = SingletonSupplier.of(() -> runOnCopy(input));
-    return input.keySet().stream()
-        .filter(field -> differs(field, copy, bean) && differs(field, copy, second.get()))
+  private List<Slot> generated(BeanState present, BeanState input, BeanState result) {
+    Supplier<BeanState> second = SingletonSupplier.of(() -> runOnCopy(input).result);
+    return input.values.keySet().stream()
+        .filter(present.values::containsKey)
+        .filter(
+            slot ->
+                differs(slot, result, present)
+                    && differs(slot, result, input)
+                    && differs(slot, result, second.get()))
         .toList();
   }
 
   /** Only ids and secrets count: a time may change, and most other objects cannot be compared. */
-  private static boolean differs(Field field, Object one, Object other) {
-    Object value = ReflectionUtils.getField(field, one);
-    Object otherValue = ReflectionUtils.getField(field, other);
+  private static boolean differs(Slot slot, BeanState one, BeanState other) {
+    Object value = one.values.get(slot);
+    Object otherValue = other.values.get(slot);
     if (value instanceof KeyPair pair && otherValue instanceof KeyPair otherPair) {
       return !pair.getPublic().equals(otherPair.getPublic());
     }
@@ -175,13 +195,13 @@ final class InitMethods {
   }
 
   /** Returns whether the copy begins again with something that the application has filled. */
-  private boolean losesCollected(Object copy) {
-    return after.keySet().stream()
+  private boolean losesCollected(BeanState present, BeanState result) {
+    return after.values.keySet().stream()
         .anyMatch(
-            field ->
-                isBlank(ReflectionUtils.getField(field, copy))
-                    && !isBlank(ReflectionUtils.getField(field, bean))
-                    && (isCounter(after.get(field)) || isBlank(after.get(field))));
+            slot ->
+                isBlank(result.values.get(slot))
+                    && !isBlank(present.values.get(slot))
+                    && (isCounter(after.values.get(slot)) || isBlank(after.values.get(slot))));
   }
 
   private static boolean isBlank(@Nullable Object value) {
@@ -194,17 +214,6 @@ final class InitMethods {
     return value instanceof AtomicInteger
         || value instanceof AtomicLong
         || value instanceof LongAdder;
-  }
-
-  private void copyBack(Object copy, Map<Field, @Nullable Object> present) {
-    after = Fields.snapshot(copy);
-    VarHandle.releaseFence(); // the fields need not be volatile
-    after.forEach(
-        (field, value) -> {
-          if (!Objects.equals(value, present.get(field))) {
-            ReflectionUtils.setField(field, bean, ReflectionUtils.getField(field, copy));
-          }
-        });
   }
 
   /** Those of superclasses come first. */

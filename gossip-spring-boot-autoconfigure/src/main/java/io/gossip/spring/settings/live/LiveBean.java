@@ -1,12 +1,17 @@
 package io.gossip.spring.settings.live;
 
+import io.gossip.spring.binding.reads.SideEffects;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +78,10 @@ public final class LiveBean {
 
   /** Notes the value from code of a property that a setting is about to replace. */
   public void remember(ConfigurationPropertyName property) {
-    Place place = find(property);
+    remember(find(bean, property));
+  }
+
+  private void remember(@Nullable Place place) {
     if (place != null && place.isReadable()) {
       replaced.putIfAbsent(place.name(), Optional.ofNullable(Fields.copyOf(place.get())));
     }
@@ -82,12 +90,13 @@ public final class LiveBean {
   /**
    * Notes that the init methods are about to run, as they do again in a refresh of Spring Cloud.
    *
-   * @param usesOtherBeans whether they could call other beans
+   * @param injected the other beans that it has
+   * @param usesOtherBeans whether a call of one of them could have a lasting effect
    */
-  public void beforeInit(Object instance, boolean usesOtherBeans) {
+  public void beforeInit(Object instance, List<Object> injected, boolean usesOtherBeans) {
     bean = instance;
     hasCollaborators = usesOtherBeans;
-    init = new InitMethods(instance, definition);
+    init = new InitMethods(instance, definition, injected);
   }
 
   /**
@@ -118,23 +127,76 @@ public final class LiveBean {
 
   /** Returns whether the bean has a place for this property. */
   public boolean has(ConfigurationPropertyName property) {
-    return find(property) != null;
+    return find(bean, property) != null;
   }
 
   /**
-   * Gives one property its present value. Throws what the setter throws.
+   * Gives properties their present values, and lets the bean derive its state again where that is
+   * safe. Throws what an init method throws.
    *
-   * @throws UnsupportedOperationException if only a new bean can get the value
+   * @return what setters have thrown; an {@link UnsupportedOperationException} if only a new bean
+   *     can get the value
    */
-  public void change(ConfigurationPropertyName property, Binder binder) {
-    Place place = find(property);
+  public Map<ConfigurationPropertyName, Throwable> change(
+      Collection<ConfigurationPropertyName> properties, Binder binder) {
+    Map<ConfigurationPropertyName, Throwable> failed = new HashMap<>();
+    InitMethods methods = init;
+    if (methods != null
+        && !hasCollaborators
+        && !(bean instanceof FactoryBean)
+        && methods.canBeRepeated()) {
+      keepsOldState = !changeCopy(methods, copy -> failed.putAll(setAll(copy, properties, binder)));
+      if (!keepsOldState) {
+        return failed;
+      }
+    }
+    return setAll(bean, properties, binder);
+  }
+
+  private boolean changeCopy(InitMethods methods, Consumer<Object> change) {
+    Map<ConfigurationPropertyName, Optional<Object>> defaults = Map.copyOf(replaced);
+    boolean isChanged = false;
+    try {
+      isChanged = methods.repeatAfter(change);
+      return isChanged;
+    } finally {
+      if (!isChanged) { // a deletion has used up its default only on the copy
+        replaced.putAll(defaults);
+      }
+    }
+  }
+
+  /** A setter may take a value only after another one, as with the two sizes of a pool. */
+  private Map<ConfigurationPropertyName, Throwable> setAll(
+      Object target, Collection<ConfigurationPropertyName> properties, Binder binder) {
+    return setEach(target, setEach(target, properties, binder).keySet(), binder);
+  }
+
+  private Map<ConfigurationPropertyName, Throwable> setEach(
+      Object target, Collection<ConfigurationPropertyName> properties, Binder binder) {
+    Map<ConfigurationPropertyName, Throwable> failed = new LinkedHashMap<>();
+    for (ConfigurationPropertyName property : properties) {
+      try {
+        set(target, property, binder);
+      } catch (RuntimeException | LinkageError | AssertionError e) {
+        failed.put(property, e);
+      }
+    }
+    return failed;
+  }
+
+  private void set(Object target, ConfigurationPropertyName property, Binder binder) {
+    if (target == bean && needsInit(property)) {
+      throw new UnsupportedOperationException("the init method would not see " + property);
+    }
+    Place place = find(target, property);
     if (place == null) {
       return;
     }
     Object value = place.bind(binder);
-    DependencyDescriptor injected = injectionPointOf(place);
+    DependencyDescriptor injected = injectionPointOf(target, place);
     if (value != null) {
-      remember(property);
+      remember(place);
       place.set(value);
       withoutDefault.remove(property);
     } else if (injected != null) {
@@ -150,16 +212,17 @@ public final class LiveBean {
   }
 
   /**
-   * Lets the bean derive its state again, where that is safe. Throws what an init method throws.
+   * Returns whether an init method may check or complete a value, or build something that must
+   * match it. Pools, and setters that do more than to store, are made for changes in use.
    */
-  public void derive() {
+  private boolean needsInit(ConfigurationPropertyName property) {
     InitMethods methods = init;
-    if (methods != null
-        && !hasCollaborators
-        && !(bean instanceof FactoryBean)
-        && methods.canBeRepeated()) {
-      keepsOldState = !methods.repeat();
-    }
+    return methods != null
+        && !isKnownPool()
+        && !ConnectionTrial.appliesTo(bean)
+        && find(bean, property.chop(prefix.getNumberOfElements() + 1)) instanceof BeanProperty top
+        && methods.read(top)
+        && (top.setter() == null || SideEffects.onlyStores(top.setter()));
   }
 
   /** Returns why a property may have no effect although it is set; {@code null} if it has one. */
@@ -172,11 +235,11 @@ public final class LiveBean {
       return isFollowed ? null : "reads it only when the pool starts";
     }
     if (keepsOldState) {
-      return "has the value, but its init method is not repeated, because generated or collected state would be lost";
+      return "has an init method that is not repeated, because generated or collected state would be lost";
     }
     InitMethods methods = init;
     return methods != null && methods.exist() && (hasCollaborators || !methods.canBeRepeated())
-        ? "has the value, but its init method is not repeated, because it uses other beans or resources"
+        ? "has an init method that is not repeated, because it uses other beans or resources"
         : null;
   }
 
@@ -197,21 +260,21 @@ public final class LiveBean {
 
   /** Returns the getter whose result a change of this property replaces. */
   public @Nullable Method getterOf(ConfigurationPropertyName property) {
-    Place place = find(property);
+    Place place = find(bean, property);
     while (place instanceof MapEntry entry) {
       place = entry.parent();
     }
     return place instanceof BeanProperty found ? found.getter() : null;
   }
 
-  private @Nullable DependencyDescriptor injectionPointOf(Place place) {
-    return place instanceof BeanProperty property && property.owner() == bean
+  private static @Nullable DependencyDescriptor injectionPointOf(Object target, Place place) {
+    return place instanceof BeanProperty property && property.owner() == target
         ? property.injectionPoint()
         : null;
   }
 
   /** Returns the deepest place on the way to a property that can be replaced by itself. */
-  private @Nullable Place find(ConfigurationPropertyName property) {
+  private @Nullable Place find(Object target, ConfigurationPropertyName property) {
     if (!prefix.isAncestorOf(property)) {
       return null;
     }
@@ -220,7 +283,7 @@ public final class LiveBean {
         new Root(
             prefix,
             declared.resolve() == null ? Bindable.of(bean.getClass()) : Bindable.of(declared),
-            bean);
+            target);
     while (place != null
         && place.name().isAncestorOf(property)
         && !replaced.containsKey(place.name())) {
