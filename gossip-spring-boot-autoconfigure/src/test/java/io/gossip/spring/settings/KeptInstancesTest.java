@@ -25,6 +25,9 @@ import org.springframework.cloud.context.scope.GenericScope;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.event.EventListener;
+import org.springframework.messaging.SubscribableChannel;
+import org.springframework.messaging.support.ExecutorSubscribableChannel;
+import org.springframework.messaging.support.GenericMessage;
 import org.springframework.util.Assert;
 
 /** Beans of the refresh scope whose old instance must stay. */
@@ -253,5 +256,59 @@ class KeptInstancesTest {
                       Assert.state(!isDown, "the database is down");
                       return creation.apply(limit);
                     }));
+  }
+
+  static class Subscriber {
+    Subscriber(SubscribableChannel channel, String greeting) {
+      channel.subscribe(message -> ((StringBuilder) message.getPayload()).append(greeting));
+    }
+  }
+
+  @Test
+  void beanThatSubscribesByHandIsNotDoubled() {
+    record Beans() {
+      @Bean
+      SubscribableChannel channel() {
+        return new ExecutorSubscribableChannel();
+      }
+
+      @Bean
+      @RefreshScope
+      Subscriber subscriber(
+          SubscribableChannel channel, @Value("${shop.greeting:old}") String greeting) {
+        return new Subscriber(channel, greeting);
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              SettingOutcome outcome = set(context, "shop.greeting", "new");
+              StringBuilder handled = new StringBuilder();
+              context.getBean(SubscribableChannel.class).send(new GenericMessage<>(handled));
+
+              assertThat(handled).hasToString("old");
+              assertThat(outcome.needRestart().get("local")).contains("subscription");
+            });
+  }
+
+  static class Worker {
+    Worker(String name) {
+      new Thread(() -> {}, name).start();
+    }
+  }
+
+  @Test
+  void norIsOneThatStartsAThread() {
+    record Beans() {
+      @Bean
+      @RefreshScope
+      Worker worker(@Value("${shop.name:old}") String name) {
+        return new Worker(name);
+      }
+    }
+    local(Beans.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.name", "new").needRestart()).containsKey("local"));
   }
 }

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.Timer;
 import java.util.concurrent.Executor;
@@ -38,8 +39,13 @@ public final class SideEffects {
       Pattern.compile(
           "java\\.util\\..*\\.(<init>|clear|remove.*|retainAll)|.*\\.(new\\w*(List|Set)|clone)");
   private static final Pattern SCHEDULES =
-      Pattern.compile(".*(TaskScheduler\\.schedule|\\.schedule(AtFixedRate|WithFixedDelay))");
-  private static final Pattern CANCELS = Pattern.compile(".*\\.(cancel|shutdown.*)");
+      Pattern.compile(
+          ".*((TaskScheduler|Timer)\\.schedule|Thread\\.start|\\.schedule(AtFixedRate|WithFixedDelay))");
+  private static final Pattern CANCELS =
+      Pattern.compile(".*\\.(cancel|shutdown.*)|java\\.lang\\.Thread\\.join");
+  private static final Pattern SUBSCRIBES =
+      Pattern.compile(
+          ".*\\.(subscribe\\w*|(add|register)\\w*(Listener|Observer|Subscriber))|.*EventBus\\.register");
 
   private SideEffects() {}
 
@@ -117,10 +123,19 @@ public final class SideEffects {
                     && CreationCalls.propertyOf(call.method()).equals(property));
   }
 
-  /** Returns whether each new instance schedules one more job. */
+  /** Returns whether each new instance starts one more job or thread. */
   public static boolean schedulesWhenCreated(Class<?> type) {
     Set<Call> calls = MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet");
     return has(calls, SCHEDULES) && !has(calls, CANCELS);
+  }
+
+  /** Returns whether each new instance adds one more listener to one of these objects. */
+  public static boolean subscribesWhenCreated(Class<?> type, List<Class<?>> publishers) {
+    ClassLoader loader = type.getClassLoader();
+    return MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet").stream()
+        .filter(call -> has(Set.of(call), SUBSCRIBES) && ClassUtils.isPresent(call.owner(), loader))
+        .map(call -> ClassUtils.resolveClassName(call.owner(), loader))
+        .anyMatch(owner -> publishers.stream().anyMatch(owner::isAssignableFrom));
   }
 
   private static boolean has(Set<Call> calls, Pattern method) {

@@ -3,6 +3,7 @@ package io.gossip.spring.settings.scope;
 import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.binding.reads.StartPhase;
 import java.lang.reflect.AnnotatedElement;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.Lifecycle;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -47,8 +49,9 @@ public final class KeptBeans {
     }
     if (instances.isWithoutDestruction(bean)
         && !Lifecycle.class.isAssignableFrom(type)
-        && SideEffects.schedulesWhenCreated(type)) {
-      return "its job, which no destroy method cancels,";
+        && (SideEffects.schedulesWhenCreated(type)
+            || SideEffects.subscribesWhenCreated(type, singletonsOf(bean)))) {
+      return "its job or subscription, which no destroy method cancels,";
     }
     if (ScopedProxyUtils.isScopedTarget(bean)) {
       return null;
@@ -65,6 +68,16 @@ public final class KeptBeans {
   /** Returns whether nothing would set up an instance that is built after the start. */
   public boolean isSetUpAtLaunch(String bean) {
     return SideEffects.inLaunch(typeOf(bean));
+  }
+
+  /** Returns the classes of what a bean can use and that outlives it, the context included. */
+  private List<Class<?>> singletonsOf(String bean) {
+    return Stream.<Class<?>>concat(
+            Stream.of(GenericApplicationContext.class),
+            Stream.of(factory.getDependenciesForBean(bean))
+                .filter(factory::containsSingleton)
+                .flatMap(name -> Stream.ofNullable(factory.getType(name, false))))
+        .toList();
   }
 
   private Class<?> typeOf(String bean) {
