@@ -7,8 +7,10 @@ import io.gossip.spring.calls.Standing;
 import io.gossip.spring.clients.Attempt;
 import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.clients.Attempts;
+import io.gossip.spring.clients.Requests;
 import io.gossip.spring.clients.RoutedCall;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,6 @@ import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 
 /** Records the start and the end of each load-balanced call to one service. */
@@ -67,7 +68,7 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     Callee callee = instances.identities().callee(instance);
     Call call = calls.begin(callee, request, isOfSession(request, instance));
     Attempt attempt = new Attempt(calls, call, rules, thrown -> bodyFailed(call, thrown));
-    Map<String, Object> attributes = attributes(request);
+    Map<String, Object> attributes = Requests.attributes(request);
     Attempts attempts = Attempts.of(attributes);
     if (attempts != null) {
       attempts.began(attempt);
@@ -79,7 +80,7 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
   @Override
   public void onComplete(CompletionContext<Object, ServiceInstance, Object> completion) {
     Request<Object> request = completion.getLoadBalancerRequest();
-    Map<String, Object> attributes = attributes(request);
+    Map<String, Object> attributes = Requests.attributes(request);
     Attempts attempts = Attempts.of(attributes);
     if (attempts != null) {
       attempts.stopWatching();
@@ -96,7 +97,7 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
       calls.end(call, Call.End.ANSWERED, "");
     } else {
       Throwable thrown = completion.getThrowable();
-      RequestData data = data(request);
+      RequestData data = Requests.data(request);
       boolean mayHaveArrived = data != null && mayHaveArrived(call, thrown, data);
       calls.end(
           call,
@@ -137,23 +138,11 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
 
   /** Returns whether a cookie names the instance. */
   private boolean isOfSession(Request<?> request, ServiceInstance instance) {
-    RequestData data = data(request);
-    if (data == null || data.getCookies() == null || data.getCookies().isEmpty()) {
+    Map<String, List<String>> cookies = RequestCookies.of(request);
+    if (cookies.isEmpty()) {
       return false;
     }
     String id = instances.instanceId(instance);
-    return id != null
-        && data.getCookies().values().stream().anyMatch(values -> values.contains(id));
-  }
-
-  private static Map<String, Object> attributes(@Nullable Request<?> request) {
-    RequestData data = data(request);
-    return data == null || data.getAttributes() == null ? Map.of() : data.getAttributes();
-  }
-
-  private static @Nullable RequestData data(@Nullable Request<?> request) {
-    return request != null && request.getContext() instanceof RequestDataContext context
-        ? context.getClientRequest()
-        : null;
+    return id != null && cookies.values().stream().anyMatch(values -> values.contains(id));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplierBuilder;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
@@ -56,7 +57,10 @@ enum Decoration {
           case ZONE_PREFERENCE -> builder.withZonePreference();
           case WEIGHTED -> builder.with((unused, base) -> new WeightedList(base));
           case SAME_INSTANCE_PREFERENCE -> builder.withSameInstancePreference();
-          case REQUEST_BASED_STICKY_SESSION -> builder.withRequestBasedStickySession();
+          case REQUEST_BASED_STICKY_SESSION ->
+              builder.with(
+                  (unused, base) ->
+                      new SessionList(base, context.getBean(LoadBalancerClientFactory.class)));
           case SUBSET -> builder.withSubset();
           case HINT -> builder.withHints();
           case API_VERSION ->

@@ -7,6 +7,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,16 +23,22 @@ import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.HintRequestContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.http.HttpMethod;
+import org.springframework.web.reactive.function.client.ClientRequest;
 
 /** Checks how Spring Cloud's load balancer options change the choice from the live view. */
 class DecorationsTest {
 
+  private static final String SESSIONS =
+      "spring.cloud.loadbalancer.configurations=request-based-sticky-session";
   private static final Member SELF = Members.member("self", Map.of());
   private static final Member NEAR =
       Members.inZone(Members.with(Members.serving("near", "stock", 81), "meta.hint", "blue"), "a");
@@ -173,6 +180,40 @@ class DecorationsTest {
   }
 
   @Test
+  void aSessionStaysWhateverOtherCookiesItsHeaderHas() {
+    VIEW.set(Members.view(SELF, NEAR, FAR));
+    runner
+        .withPropertyValues(SESSIONS)
+        .run(
+            context -> {
+              for (String header :
+                  List.of(
+                      "sc-lb-instance-id=far",
+                      "JSESSIONID=a==; sc-lb-instance-id=far",
+                      "sc-lb-instance-id=\"far\";flag; JSESSIONID=a")) {
+                assertThat(forCookies(context, header)).as(header).containsExactly("far");
+              }
+              assertThat(forCookies(context, "my-sc-lb-instance-id=far")).hasSize(2);
+            });
+  }
+
+  @Test
+  void anInstanceThatWantsNoNewSessionsKeepsItsOwnAndTakesOthersOnlyIfItIsAlone() {
+    Member draining = Members.with(FAR, "meta.new-sessions", "false");
+    VIEW.set(Members.view(SELF, NEAR, draining));
+    runner
+        .withPropertyValues(SESSIONS)
+        .run(
+            context -> {
+              assertThat(forCookies(context, "sc-lb-instance-id=far")).containsExactly("far");
+              assertThat(forCookies(context, "sc-lb-instance-id=gone")).containsExactly("near");
+              assertThat(picks(context, 4)).containsOnly("near");
+              VIEW.set(Members.view(SELF, draining));
+              assertThat(picks(context, 2)).containsOnly("far");
+            });
+  }
+
+  @Test
   void theSameInstanceIsPreferred() {
     VIEW.set(Members.view(SELF, NEAR, FAR));
     runner
@@ -210,6 +251,20 @@ class DecorationsTest {
             .getInstance("stock", ServiceInstanceListSupplier.class);
     assertThat(supplier).isNotNull();
     return supplier;
+  }
+
+  private static List<String> forCookies(ApplicationContext context, String header) {
+    ClientRequest call =
+        ClientRequest.create(HttpMethod.GET, URI.create("http://stock/"))
+            .header("Cookie", header)
+            .build();
+    return Objects.requireNonNull(
+            supplier(context)
+                .get(new DefaultRequest<>(new RequestDataContext(new RequestData(call))))
+                .blockFirst())
+        .stream()
+        .map(each -> String.valueOf(each.getInstanceId()))
+        .toList();
   }
 
   private static List<String> picks(ApplicationContext context, int count) {

@@ -1,0 +1,24 @@
+package io.gossip.spring.clients;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+
+/** Reads what a client tells the load balancer about a call. Each part may be missing. */
+public final class Requests {
+
+  private Requests() {}
+
+  public static @Nullable RequestData data(@Nullable Request<?> request) {
+    return request != null && request.getContext() instanceof RequestDataContext context
+        ? context.getClientRequest()
+        : null;
+  }
+
+  public static Map<String, Object> attributes(@Nullable Request<?> request) {
+    RequestData data = data(request);
+    return data == null || data.getAttributes() == null ? Map.of() : data.getAttributes();
+  }
+}

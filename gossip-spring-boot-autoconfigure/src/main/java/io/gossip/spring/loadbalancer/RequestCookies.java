@@ -1,0 +1,44 @@
+package io.gossip.spring.loadbalancer;
+
+import io.gossip.spring.clients.Requests;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.http.HttpHeaders;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import org.springframework.util.StringUtils;
+
+/**
+ * Reads the cookies of a call. Spring Cloud understands a header only if it has a single cookie,
+ * and does not look at that of Feign or {@code WebClient}.
+ */
+final class RequestCookies {
+
+  private RequestCookies() {}
+
+  /** Returns the values by name, those that Spring Cloud has found first. */
+  static Map<String, List<String>> of(@Nullable Request<?> request) {
+    RequestData data = Requests.data(request);
+    if (data == null) {
+      return Map.of();
+    }
+    Map<String, List<String>> known = data.getCookies() == null ? Map.of() : data.getCookies();
+    List<String> headers =
+        data.getHeaders() == null ? List.of() : data.getHeaders().getOrEmpty(HttpHeaders.COOKIE);
+    if (headers.isEmpty()) {
+      return known;
+    }
+    MultiValueMap<String, String> cookies = new LinkedMultiValueMap<>();
+    known.forEach(cookies::addAll);
+    for (String pair : String.join(";", headers).split(";", -1)) {
+      String[] parts = StringUtils.split(pair, "=");
+      if (parts != null) {
+        cookies.add(parts[0].strip(), parts[1].strip().replace("\"", ""));
+      }
+    }
+    return cookies;
+  }
+}
