@@ -42,6 +42,12 @@ public class FluxGateway {
                     .path("/gateway/{service}")
                     .filters(all -> all.filter(toService, order))
                     .uri("lb://any"))
+        .route(
+            route ->
+                route
+                    .path("/retried/{service}")
+                    .filters(all -> all.retry(1).filter(toService, order))
+                    .uri("lb://any"))
         .build();
   }
 }

@@ -6,10 +6,12 @@ import common.Members;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
+import org.springframework.cloud.gateway.server.mvc.filter.RetryFilterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
 import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.web.servlet.function.HandlerFilterFunction;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
@@ -24,12 +26,18 @@ public class MvcGateway {
 
   @Bean
   RouterFunction<ServerResponse> routes() {
+    HandlerFilterFunction<ServerResponse, ServerResponse> toService =
+        (request, next) ->
+            LoadBalancerFilterFunctions.lb(request.pathVariable("service")).filter(request, next);
     return GatewayRouterFunctions.route("any")
         .POST("/mvc-gateway/{service}", HandlerFunctions.http())
-        .filter(
-            (request, next) ->
-                LoadBalancerFilterFunctions.lb(request.pathVariable("service"))
-                    .filter(request, next))
-        .build();
+        .filter(toService)
+        .build()
+        .and(
+            GatewayRouterFunctions.route("retried")
+                .GET("/retried/{service}", HandlerFunctions.http())
+                .filter(RetryFilterFunctions.retry(2))
+                .filter(toService)
+                .build());
   }
 }

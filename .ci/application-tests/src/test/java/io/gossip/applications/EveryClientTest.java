@@ -245,6 +245,19 @@ class EveryClientTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"GATEWAY", "MVC_GATEWAY"})
+  void theRetryOfAGatewayGoesToAnotherInstanceEvenInAnotherZone(Client client) {
+    Service service = services(Set.of(client), Source.MEMBERS, "near", "far").get(0);
+    service.first().mode = Mode.ERROR;
+    for (int call = 0; call < 4; call++) {
+      service.first().received.clear();
+      assertThat(service.caller().get("/retried/" + service.name))
+          .startsWith(service.servers.get(1).id);
+      assertThat(service.first().received).hasSizeLessThan(2);
+    }
+  }
+
   @Test
   void aZoneWhoseLastInstanceFailsIsLeft() {
     for (Service service : services(Source.OTHER_REGISTRY, "near", "far")) {

@@ -40,7 +40,9 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
       return chain.filter(exchange);
     }
     ReactiveAttempts attempts = new ReactiveAttempts();
-    exchange.getAttributes().put(Attempts.ATTRIBUTE, attempts);
+    if (exchange.getAttributes().put(Attempts.ATTRIBUTE, attempts) instanceof Attempts former) {
+      GatewayRetry.note(exchange.getAttributes(), former.last());
+    }
     AtomicBoolean wasRead = new AtomicBoolean();
     ServerWebExchange watched = notingRead(exchange, wasRead);
     Mono<Void> call =

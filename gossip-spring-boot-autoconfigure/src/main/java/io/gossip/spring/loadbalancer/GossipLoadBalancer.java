@@ -3,6 +3,7 @@ package io.gossip.spring.loadbalancer;
 import io.gossip.membership.Identity;
 import io.gossip.spring.calls.LeastBusy;
 import io.gossip.spring.calls.ServiceCalls;
+import io.gossip.spring.clients.GatewayRetry;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +61,12 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Mono<Response<ServiceInstance>> choose(Request request) {
-    return list.obtain().get(request).next().map(this::chooseFrom);
+    Identity failed = GatewayRetry.formerInstance(request);
+    return list.obtain().get(request).next().map(selection -> chooseFrom(selection, failed));
   }
 
-  private Response<ServiceInstance> chooseFrom(List<ServiceInstance> selection) {
+  private Response<ServiceInstance> chooseFrom(
+      List<ServiceInstance> selection, @Nullable Identity failed) {
     if (selection.isEmpty()) {
       log.warn("No servers available for service: {}{}", service, adviceForHost());
       return new EmptyResponse();
@@ -71,7 +74,8 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
     if (!hasHadInstances) { // spares each call a write to shared memory
       hasHadInstances = true;
     }
-    List<ServiceInstance> rest = choice.preferred(selection);
+    List<ServiceInstance> preferred = choice.preferred(selection);
+    List<ServiceInstance> rest = failed == null ? preferred : choice.without(failed, preferred);
     ServiceCalls calls = choice.calls();
     ServiceInstance chosen =
         calls

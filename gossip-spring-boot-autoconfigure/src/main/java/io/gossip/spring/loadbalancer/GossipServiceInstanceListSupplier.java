@@ -1,5 +1,7 @@
 package io.gossip.spring.loadbalancer;
 
+import io.gossip.membership.Identity;
+import io.gossip.spring.clients.GatewayRetry;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -59,16 +61,18 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Flux<List<ServiceInstance>> get(Request request) {
-    return narrowed(
-        list -> list.get(request),
+    ServiceInstance failed =
         request != null && request.getContext() instanceof RetryableRequestContext retry
             ? retry.getPreviousServiceInstance()
-            : null);
+            : null;
+    return narrowed(
+        list -> list.get(request),
+        failed == null ? GatewayRetry.formerInstance(request) : choice.identities().of(failed));
   }
 
   private Flux<List<ServiceInstance>> narrowed(
       Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> read,
-      @Nullable ServiceInstance failed) {
+      @Nullable Identity failed) {
     Flux<List<ServiceInstance>> selection = read.apply(selected);
     ServiceInstanceListSupplier second = selectedOfOpen;
     if (second != null) {

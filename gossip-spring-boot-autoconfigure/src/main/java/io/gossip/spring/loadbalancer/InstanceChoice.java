@@ -128,13 +128,11 @@ final class InstanceChoice {
    */
   @SuppressWarnings("ReferenceEquality") // each change creates new objects
   NarrowedList narrow(
-      List<ServiceInstance> selection,
-      @Nullable ZonePreference zone,
-      @Nullable ServiceInstance failed) {
+      List<ServiceInstance> selection, @Nullable ZonePreference zone, @Nullable Identity failed) {
     Reasons now = reasons();
     Result result = last;
     if (zone != null && failed != null) {
-      result = narrow(selection, now, zone, identities.of(failed));
+      result = narrow(selection, now, zone, failed);
     } else if (result == null
         || result.selection != selection
         || result.zone != zone
@@ -176,6 +174,18 @@ final class InstanceChoice {
     }
     return new Result(
         selection, now, zone, isZoneWorse, zone.apply(selection, open, isSound), preferred);
+  }
+
+  /** Leaves out the instance at which a call has just failed, if another one is sound. */
+  List<ServiceInstance> without(Identity failed, List<ServiceInstance> instances) {
+    Map<Identity, Standing> standings = calls.standings();
+    List<ServiceInstance> others =
+        instances.stream()
+            .filter(each -> !identities.of(each).equals(failed))
+            .filter(
+                each -> standings.getOrDefault(identities.of(each), Standing.NEW) == Standing.NEW)
+            .toList();
+    return others.isEmpty() ? instances : others;
   }
 
   /** Returns the instances that accept connections, as far as is known. */
