@@ -348,10 +348,14 @@ class RefreshScopeTest {
     local(Discounts.class)
         .run(
             context -> {
-              assertThat(set(context, "shop.discount", "2").applied()).isOne();
-              context.getBean(Strategies.class).byName().remove("discount");
+              Map<String, IntSupplier> byName = context.getBean(Strategies.class).byName();
+              assertThat(set(context, "shop.discount", "2").needRestart().get("local"))
+                  .contains("strategies");
+              byName.replaceAll((name, wrapped) -> wrapped::getAsInt);
               assertThat(set(context, "shop.discount", "3").needRestart().get("local"))
                   .contains("strategies");
+              byName.keySet().retainAll(List.of("discount"));
+              assertThat(set(context, "shop.discount", "4").applied()).isOne();
             });
   }
 }

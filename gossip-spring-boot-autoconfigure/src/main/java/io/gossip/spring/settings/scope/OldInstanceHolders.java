@@ -1,27 +1,32 @@
 package io.gossip.spring.settings.scope;
 
+import io.gossip.spring.binding.reads.Origins;
 import java.lang.reflect.Field;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the singletons that have a replaced instance in a field, instead of its proxy. {@code
- * getBeansOfType} returns both, and Spring keeps no record of that.
+ * Finds the singletons that keep a replaced instance. {@code getBeansOfType} returns it beside its
+ * proxy, and Spring has no record of that.
  */
 public record OldInstanceHolders(
     ConfigurableListableBeanFactory factory, ScopedInstances instances) {
 
-  /** A larger collection holds data, not beans. */
+  /** More objects than these are data, not beans. */
   private static final int MOST_ELEMENTS = 1000;
 
   /** Returns their names. */
@@ -30,57 +35,58 @@ public record OldInstanceHolders(
     if (former.isEmpty() || !ScopedProxyUtils.isScopedTarget(bean)) {
       return List.of();
     }
-    Object proxy = factory.getBean(ScopedProxyUtils.getOriginalBeanName(bean));
+    Map<String, Object> singletons = new LinkedHashMap<>();
     BeanDependencies origins = new BeanDependencies(factory);
-    return Stream.of(factory.getBeanDefinitionNames())
-        .filter(name -> factory.containsSingleton(name) && !origins.isOfFramework(name))
-        .filter(
-            name ->
-                contentOfEachField(factory.getSingleton(name)).stream()
-                    .anyMatch(
-                        held ->
-                            !has(held, proxy) && former.stream().anyMatch(old -> has(held, old))))
-        .toList();
+    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    seen.add(instances); // they have those that wait for their end
+
+    for (String name : factory.getBeanDefinitionNames()) {
+      Object singleton = factory.containsSingleton(name) ? factory.getSingleton(name) : null;
+      if (singleton != null && seen.add(singleton) && !origins.isOfFramework(name)) {
+        singletons.put(
+            name,
+            Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(singleton), singleton));
+      }
+    }
+    singletons.values().removeIf(singleton -> !keeps(singleton, former, seen));
+    return List.copyOf(singletons.keySet());
   }
 
-  private static boolean has(List<?> held, Object instance) {
-    return held.stream().anyMatch(each -> each == instance);
-  }
-
-  private static List<List<?>> contentOfEachField(@Nullable Object singleton) {
-    if (singleton == null) {
-      return List.of();
+  /** Looks into collections and into the objects of the singleton's project, the nearest first. */
+  private static boolean keeps(Object singleton, List<Object> former, Set<Object> seen) {
+    String project = singleton.getClass().getName();
+    Deque<Object> open = new ArrayDeque<>(List.of(singleton));
+    for (int looked = 0; looked < MOST_ELEMENTS && !open.isEmpty(); looked++) {
+      for (Object held : contentOf(open.remove(), project)) {
+        if (former.stream().anyMatch(old -> old == held)) {
+          return true;
+        }
+        if (held != null && open.size() < MOST_ELEMENTS && seen.add(held)) {
+          open.add(held);
+        }
+      }
     }
-    Object target =
-        Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(singleton), singleton);
-    try {
-      List<List<?>> held = new ArrayList<>();
-      held.add(elementsOf(target));
-      ReflectionUtils.doWithFields(
-          target.getClass(),
-          field -> held.add(elementsOf(field.get(target))),
-          Field::trySetAccessible);
-      return held;
-    } catch (LinkageError e) {
-      return List.of(); // a field of a missing class
-    }
+    return false;
   }
 
   /** Collections of libraries are left alone, because they may ask a server. */
-  private static List<?> elementsOf(@Nullable Object value) {
-    if (value == null) {
-      return List.of();
-    }
-    if (!value.getClass().getName().startsWith("java.util.")) {
-      return List.of(value);
-    }
+  private static List<?> contentOf(Object value, String project) {
+    String type = value.getClass().getName();
     try {
-      Object values = value instanceof Map<?, ?> map ? map.values() : value;
-      return values instanceof Collection<?> all && all.size() <= MOST_ELEMENTS
-          ? Arrays.asList(all.toArray())
-          : List.of();
-    } catch (RuntimeException e) {
-      return List.of(); // another thread is changing it
+      if (type.startsWith("java.util.")) {
+        Object values = value instanceof Map<?, ?> map ? map.values() : value;
+        return values instanceof Collection<?> all && all.size() <= MOST_ELEMENTS
+            ? Arrays.asList(all.toArray())
+            : List.of();
+      }
+      List<Object> held = new ArrayList<>();
+      if (Origins.areOfOneProject(type, project)) {
+        ReflectionUtils.doWithFields(
+            value.getClass(), field -> held.add(field.get(value)), Field::trySetAccessible);
+      }
+      return held;
+    } catch (RuntimeException | LinkageError e) {
+      return List.of(); // a collection that is changing, or a field of a missing class
     }
   }
 }
