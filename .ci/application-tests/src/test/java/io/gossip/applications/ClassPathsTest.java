@@ -6,6 +6,8 @@ import static io.gossip.applications.Pom.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -111,6 +113,29 @@ class ClassPathsTest {
   @Test
   void gatewayWithWebFlux() {
     routes("webflux");
+  }
+
+  @Test
+  void aRouteOfThatGatewayHasASettingWhenItIsAppliedAndRefusesAWrongOne() {
+    String route = "--spring.cloud.gateway.server.webflux.routes[0].";
+    Application empty =
+        Application.compile("empty.Empty", ALONE.with(cloud("gateway-server-webflux")));
+    try (ApplicationProcess gateway =
+        empty.start(
+            "set-routes",
+            route + "uri=" + partner.url(""),
+            route + "predicates[0]=Path=${shop.path:/old}",
+            route + "filters[0]=SetPath=/call/partner",
+            "--gossip.settings.keys=shop.*",
+            "--gossip.settings.refresh-scope=false", // so that no wave helps
+            "--management.endpoints.web.exposure.include=*",
+            "--management.endpoint.gossipsettings.access=unrestricted")) {
+      assertThat(set(gateway.awaitStarted(), "shop.path", "/new")).contains("\"applied\":1");
+      assertThat(gateway.get("/new")).isEqualTo("partner");
+
+      assertThat(set(gateway, "shop.path", "/{id")).contains("PatternParseException");
+      assertThat(gateway.get("/new")).isEqualTo("partner");
+    }
   }
 
   @Test
@@ -385,6 +410,17 @@ class ClassPathsTest {
     return application
         .withJvmOptions(PATIENT)
         .start(name, Stream.concat(joining, Stream.of(more)).toArray(String[]::new));
+  }
+
+  private static String set(ApplicationProcess process, String key, String value) {
+    return process
+        .send(
+            HttpRequest.newBuilder(URI.create(process.url("/actuator/gossipsettings")))
+                .header("Content-Type", "application/json")
+                .POST(
+                    HttpRequest.BodyPublishers.ofString(
+                        "{\"key\":\"" + key + "\",\"value\":\"" + value + "\"}")))
+        .body();
   }
 
   private static void stops(ApplicationProcess process) {

@@ -25,6 +25,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.function.SingletonSupplier;
 
 /** The singletons of a context that follow settings through their setters. Thread-safe. */
 final class PropertiesBeans {
@@ -39,6 +40,7 @@ final class PropertiesBeans {
 
   private final ConfigurableApplicationContext context;
   private final TrialBinding trial;
+  private final SingletonSupplier<GatewayRoutes> routes;
 
   private final Map<String, LiveBean> beans = new ConcurrentHashMap<>();
   private final Set<Change> putOff = ConcurrentHashMap.newKeySet();
@@ -46,6 +48,7 @@ final class PropertiesBeans {
   PropertiesBeans(ConfigurableApplicationContext context, TrialBinding trial) {
     this.context = context;
     this.trial = trial;
+    this.routes = SingletonSupplier.of(() -> new GatewayRoutes(context));
   }
 
   /** Notes a bean before Spring Boot binds it with the settings that have these keys. */
@@ -199,6 +202,9 @@ final class PropertiesBeans {
     Map<ConfigurationPropertyName, Throwable> failed;
     try {
       failed = live.change(changes.stream().map(Change::property).toList(), trial.binder());
+      if (bean.type().getName().equals(GatewayRoutes.PROPERTIES)) {
+        routes.obtain().refresh();
+      }
     } catch (RuntimeException | LinkageError | AssertionError e) {
       return LateRefusal.of(
           changes.stream().map(Change::key).distinct().toList(), false, bean.name(), e, before);
