@@ -3,6 +3,8 @@ package io.gossip.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,7 +72,7 @@ class ReadmeTest {
     ManualPage page = ManualPage.read("docs/CALL-SERVICES.md");
     String source =
         Files.readString(Build.MODULE.resolve("src/test/resources/call-services-application.txt"))
-            .formatted(String.join("\n", page.examples("java").subList(0, 5))); // the clients
+            .formatted(String.join("\n", page.examples("java").subList(0, 6))); // clients, cookie
     Pom pom =
         Pom.of(
             Pom.STARTER,
@@ -88,6 +90,13 @@ class ReadmeTest {
                 .start("shop", stock.asSeed());
         ApplicationProcess edge = gateway.start("edge", stock.asSeed())) {
       shop.awaitThat(() -> assertThat(shop.get("/all")).isEqualTo("42 42 42 42 42"));
+      assertThat(
+              shop.send(HttpRequest.newBuilder(URI.create(shop.url("/all"))))
+                  .headers()
+                  .allValues("Set-Cookie"))
+          .singleElement()
+          .asString()
+          .startsWith("sc-lb-instance-id-shop=shop-");
       edge.awaitThat(() -> assertThat(edge.get("/apples")).isEqualTo("42"));
     }
   }

@@ -1,10 +1,11 @@
 package io.gossip.spring.loadbalancer;
 
-import static org.springframework.cloud.loadbalancer.support.LoadBalancerEnvironmentPropertyUtils.equalToForClientOrDefault;
-import static org.springframework.cloud.loadbalancer.support.LoadBalancerEnvironmentPropertyUtils.equalToOrMissingForClientOrDefault;
-
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplierBuilder;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -14,32 +15,50 @@ import org.springframework.core.env.Environment;
 /**
  * The values of {@code spring.cloud.loadbalancer.configurations} that can be applied to any list of
  * instances, for one service or for all. Values that need their own list, such as {@code
- * health-check}, are left to Spring.
+ * health-check}, are left to Spring. Several are applied in the order of these constants.
  */
 enum Decoration {
   DEFAULT,
-  ZONE_PREFERENCE,
-  WEIGHTED,
-  SAME_INSTANCE_PREFERENCE,
-  REQUEST_BASED_STICKY_SESSION,
-  SUBSET,
+  API_VERSION,
   HINT,
-  API_VERSION;
+  REQUEST_BASED_STICKY_SESSION,
+  ZONE_PREFERENCE,
+  SUBSET,
+  WEIGHTED,
+  SAME_INSTANCE_PREFERENCE;
 
-  private static final String PROPERTY = "configurations";
-
-  /** Returns the decoration that the environment asks for; {@code null} if it is none of these. */
-  static @Nullable Decoration of(Environment environment) {
-    if (equalToOrMissingForClientOrDefault(environment, PROPERTY, "default")) {
-      return DEFAULT;
-    }
-    for (Decoration each : values()) {
-      String value = each.name().toLowerCase(Locale.ROOT).replace('_', '-');
-      if (equalToForClientOrDefault(environment, PROPERTY, value)) {
-        return each;
+  /** Returns the decorations that the environment asks for; none if it asks for anything else. */
+  static Set<Decoration> of(Environment environment) {
+    String names =
+        environment.getProperty(
+            "spring.cloud.loadbalancer.clients."
+                + LoadBalancerClientFactory.getName(environment)
+                + ".configurations",
+            environment.getProperty("spring.cloud.loadbalancer.configurations", "default"));
+    Set<Decoration> found = EnumSet.noneOf(Decoration.class);
+    for (String name : names.split("\\s*,\\s*", -1)) {
+      Optional<Decoration> known =
+          Stream.of(values())
+              .filter(each -> each.name().replace('_', '-').equalsIgnoreCase(name))
+              .findFirst();
+      if (known.isEmpty()) {
+        return Set.of();
       }
+      found.add(known.get());
     }
-    return null;
+    return found;
+  }
+
+  /** Returns what applies these one after the other. */
+  static UnaryOperator<ServiceInstanceListSupplier> chain(
+      List<Decoration> decorations, ConfigurableApplicationContext context, boolean reactive) {
+    return base -> {
+      ServiceInstanceListSupplier list = base;
+      for (Decoration each : decorations) {
+        list = each.apply(list, context, reactive);
+      }
+      return list;
+    };
   }
 
   /** Returns whether it selects instances before any are avoided. The others choose after that. */
@@ -47,7 +66,7 @@ enum Decoration {
     return this != DEFAULT && this != WEIGHTED && this != SAME_INSTANCE_PREFERENCE;
   }
 
-  ServiceInstanceListSupplier apply(
+  private ServiceInstanceListSupplier apply(
       ServiceInstanceListSupplier list, ConfigurableApplicationContext context, boolean reactive) {
     ServiceInstanceListSupplierBuilder builder =
         ServiceInstanceListSupplier.builder().withBase(list);

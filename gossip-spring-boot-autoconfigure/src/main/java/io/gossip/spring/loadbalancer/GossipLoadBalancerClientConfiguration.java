@@ -4,7 +4,9 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.portcheck.PortProbe;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,7 +34,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * The default list of instances in the load balancer's context of each service: the instances in
- * the node's current view, with the decoration that the properties ask for. A list that the
+ * the node's current view, with the decorations that the properties ask for. A list that the
  * application defines has priority.
  */
 public final class GossipLoadBalancerClientConfiguration {
@@ -74,24 +76,29 @@ public final class GossipLoadBalancerClientConfiguration {
       InstanceChoices choices,
       GossipProperties properties) {
     boolean reactive = isReactive(context);
-    Decoration decoration = Objects.requireNonNull(Decoration.of(context.getEnvironment()));
-    UnaryOperator<ServiceInstanceListSupplier> decorate =
-        list -> decoration.apply(list, context, reactive);
+    Set<Decoration> decorations = Decoration.of(context.getEnvironment());
     ServiceInstanceListSupplier fallback =
         choices.instances().hasOthers()
             ? emptySupplier(context)
             : discoveryClientSupplier(context, reactive);
     if (properties.loadbalancer().avoidInLists()
-        || decoration == Decoration.SAME_INSTANCE_PREFERENCE) { // which leaves no choice
+        || decorations.contains(Decoration.SAME_INSTANCE_PREFERENCE)) { // which leaves no choice
       choices.of(fallback.getServiceId()).avoidInLists();
     }
-    if (decoration == Decoration.ZONE_PREFERENCE && properties.loadbalancer().zoneSpillOver()) {
-      ZonePreference zone = new ZonePreference(context.getBean(LoadBalancerZoneConfig.class));
-      return new GossipServiceInstanceListSupplier(fallback, choices, null, zone);
-    }
-    return decoration.selects()
-        ? new GossipServiceInstanceListSupplier(fallback, choices, decorate, null)
-        : decorate.apply(new GossipServiceInstanceListSupplier(fallback, choices, null, null));
+    ZonePreference zone =
+        decorations.contains(Decoration.ZONE_PREFERENCE)
+                && properties.loadbalancer().zoneSpillOver()
+            ? new ZonePreference(context.getBean(LoadBalancerZoneConfig.class))
+            : null;
+    List<Decoration> selecting =
+        decorations.stream()
+            .filter(each -> each.selects() && (zone == null || each != Decoration.ZONE_PREFERENCE))
+            .toList();
+    List<Decoration> choosing = decorations.stream().filter(each -> !each.selects()).toList();
+    UnaryOperator<ServiceInstanceListSupplier> selection =
+        selecting.isEmpty() ? null : Decoration.chain(selecting, context, reactive);
+    return Decoration.chain(choosing, context, reactive)
+        .apply(new GossipServiceInstanceListSupplier(fallback, choices, selection, zone));
   }
 
   @Bean
@@ -156,7 +163,7 @@ public final class GossipLoadBalancerClientConfiguration {
         ConditionContext context, AnnotatedTypeMetadata metadata) {
       Environment environment = context.getEnvironment();
       ConditionMessage.Builder message = ConditionMessage.forCondition("Gossip load balancing");
-      return Decoration.of(environment) == null
+      return Decoration.of(environment).isEmpty()
           ? ConditionOutcome.noMatch(
               message.because(
                   "spring.cloud.loadbalancer.configurations needs its own list of instances"))

@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,9 +35,17 @@ final class SessionList extends DelegatingServiceInstanceListSupplier {
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Flux<List<ServiceInstance>> get(Request request) {
-    List<String> ids =
-        RequestCookies.of(request)
-            .getOrDefault(properties.getStickySession().getInstanceIdCookieName(), List.of());
+    Map<String, List<String>> cookies = RequestCookies.of(request);
+    String name = properties.getStickySession().getInstanceIdCookieName();
+    List<String> ids = new ArrayList<>();
+    // A browser has one cookie of a name for all services behind a gateway.
+    cookies.forEach(
+        (cookie, values) -> {
+          if (cookie.equalsIgnoreCase(name + "-" + getServiceId())) {
+            ids.addAll(values);
+          }
+        });
+    ids.addAll(cookies.getOrDefault(name, List.of()));
     return delegate.get(request).map(all -> select(all, ids));
   }
 

@@ -41,6 +41,9 @@ class WeightedList extends WeightedServiceInstanceListSupplier {
   }
 
   private Mono<List<ServiceInstance>> weigh(List<ServiceInstance> list) {
+    if (list.size() == 1) { // as for a session, which must not replace the result that is kept
+      return Mono.just(list);
+    }
     List<ServiceInstance> rest =
         list instanceof NarrowedList narrowed ? narrowed.preferred() : list;
     Last known = last;

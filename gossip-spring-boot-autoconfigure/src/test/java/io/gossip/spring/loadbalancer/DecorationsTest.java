@@ -214,6 +214,39 @@ class DecorationsTest {
   }
 
   @Test
+  void eachServiceCanHaveACookieOfItsOwn() {
+    VIEW.set(Members.view(SELF, NEAR, FAR));
+    runner
+        .withPropertyValues(SESSIONS)
+        .run(
+            context ->
+                assertThat(
+                        forCookies(
+                            context, "sc-lb-instance-id-shop=near; sc-lb-instance-id-stock=far"))
+                    .containsExactly("far"));
+  }
+
+  @Test
+  void newSessionsFollowZoneAndWeightsWhileOthersStayInAnyZone() {
+    Member heavy =
+        Members.with(
+            Members.inZone(Members.serving("heavy", "stock", 83), "a"), "service.weight", "3");
+    VIEW.set(Members.view(SELF, NEAR, heavy, FAR));
+    for (boolean spillsOver : List.of(true, false)) {
+      runner
+          .withPropertyValues(
+              SESSIONS + ", weighted,zone-preference",
+              "gossip.loadbalancer.zone-spill-over=" + spillsOver)
+          .run(
+              context -> {
+                assertThat(picks(context, 4))
+                    .containsExactlyInAnyOrder("near", "heavy", "heavy", "heavy");
+                assertThat(forCookies(context, "sc-lb-instance-id=far")).containsExactly("far");
+              });
+    }
+  }
+
+  @Test
   void theSameInstanceIsPreferred() {
     VIEW.set(Members.view(SELF, NEAR, FAR));
     runner
