@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -342,6 +343,54 @@ class LiveBeansTest {
               assertThat(LoggerFactory.getLogger("shop.Till").isTraceEnabled()).isTrue();
               context.publishEvent(new EnvironmentChangeEvent(Set.of("logging.level.shop.Till")));
               assertThat(LoggerFactory.getLogger("shop.Till").isInfoEnabled()).isFalse();
+            });
+  }
+
+  public static class Database {
+    private String url = "first";
+    private @Nullable String readUrl;
+    private long timeout = 60_000;
+
+    public void setUrl(String url) {
+      this.url = url;
+    }
+
+    public String getReadUrl() {
+      return readUrl == null ? url : readUrl;
+    }
+
+    public void setReadUrl(String readUrl) {
+      this.readUrl = readUrl.strip();
+    }
+
+    public long getTimeout() {
+      return timeout;
+    }
+
+    public void setTimeout(long seconds) {
+      timeout = seconds * 1000;
+    }
+  }
+
+  @Test
+  void deletionUndoesASettingAlthoughGetterOrSetterComputeTheValue() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Database database() {
+        return new Database();
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              settings(context).update(Map.of("shop.read-url", "replica", "shop.timeout", "5"));
+              settings(context).values().keySet().forEach(settings(context)::remove);
+              settings(context).set("shop.url", "second");
+
+              assertThat(context.getBean(Database.class))
+                  .returns("second", Database::getReadUrl)
+                  .returns(60_000L, Database::getTimeout);
             });
   }
 }

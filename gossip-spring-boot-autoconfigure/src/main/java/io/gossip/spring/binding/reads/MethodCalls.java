@@ -36,7 +36,7 @@ final class MethodCalls {
   /** Stands for an assignment to a static field. */
   static final String STATIC_WRITE = "<static write>";
 
-  /** Stands for an assignment to a field of an object. */
+  /** Stands for an assignment to a field of an object, whose name follows. */
   static final String FIELD_WRITE = "<field write>";
 
   /** The interfaces of lambdas that configure something once, such as those of Spring Security. */
@@ -157,7 +157,7 @@ final class MethodCalls {
           } else if (opcode == Opcodes.PUTSTATIC) {
             callsOf(name).add(new Call(type, STATIC_WRITE));
           } else if (opcode == Opcodes.PUTFIELD) {
-            callsOf(name).add(new Call(type, FIELD_WRITE));
+            callsOf(name).add(new Call(type, FIELD_WRITE + field));
           }
         }
 

@@ -31,7 +31,7 @@ public final class SideEffects {
 
   private static final Pattern FILLS =
       Pattern.compile(
-          "(put|add|set|register|subscribe|start)(\\p{Lu}.*)?|" + MethodCalls.FIELD_WRITE);
+          "(put|add|set|register|subscribe|start)(\\p{Lu}.*)?|" + MethodCalls.FIELD_WRITE + ".*");
 
   private static final Pattern ADDS =
       Pattern.compile("java\\.util\\..*(List|Set|Collections?)\\.add(All)?");
@@ -46,6 +46,10 @@ public final class SideEffects {
   private static final Pattern SUBSCRIBES =
       Pattern.compile(
           ".*\\.(subscribe\\w*|(add|register)\\w*(Listener|Observer|Subscriber))|.*EventBus\\.register");
+
+  private static final Pattern COMPUTES =
+      Pattern.compile(
+          "java\\.lang\\.(String|Math|Integer|Long)|java\\.util\\.(Objects|Arrays|\\w*(List|Set|Map))|(java\\.time|kotlin)\\..*|.*\\.(StringUtils|Assert)");
 
   private SideEffects() {}
 
@@ -109,8 +113,15 @@ public final class SideEffects {
     return MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName()).stream()
         .allMatch(
             call ->
-                call.method().equals(MethodCalls.FIELD_WRITE)
+                call.method().startsWith(MethodCalls.FIELD_WRITE)
                     || call.owner().startsWith("kotlin."));
+  }
+
+  /** Returns whether all that a setter leaves behind is in this field. */
+  public static boolean onlyWrites(Method setter, Field field) {
+    Set<Call> calls = MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName());
+    return calls.removeIf(call -> call.method().equals(MethodCalls.FIELD_WRITE + field.getName()))
+        && calls.stream().allMatch(call -> COMPUTES.matcher(call.owner()).matches());
   }
 
   /** Returns whether a method of a bean reads one of its fields, or calls the getter. */

@@ -104,6 +104,30 @@ record BeanProperty(
     }
   }
 
+  /**
+   * Prefers the field, because a getter may compute its result, and a setter may convert it again.
+   */
+  @Override
+  public @Nullable Object save() {
+    Field only = onlyField();
+    return only == null ? get() : ReflectionUtils.getField(only, owner);
+  }
+
+  @Override
+  public void restore(@Nullable Object saved) {
+    Field only = onlyField();
+    if (only == null) {
+      set(saved);
+    } else {
+      VarHandle.releaseFence();
+      ReflectionUtils.setField(only, owner, saved);
+    }
+  }
+
+  private @Nullable Field onlyField() {
+    return setter != null && field != null && SideEffects.onlyWrites(setter, field) ? field : null;
+  }
+
   /** Returns the field or the setter's parameter that Spring fills for {@code @Value}. */
   @Nullable DependencyDescriptor injectionPoint() {
     if (setter != null && setter.isAnnotationPresent(Value.class)) {

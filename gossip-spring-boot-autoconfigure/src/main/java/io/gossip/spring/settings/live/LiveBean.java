@@ -83,7 +83,7 @@ public final class LiveBean {
 
   private void remember(@Nullable Place place) {
     if (place != null && place.isReadable()) {
-      replaced.putIfAbsent(place.name(), Optional.ofNullable(Fields.copyOf(place.get())));
+      replaced.putIfAbsent(place.name(), Optional.ofNullable(Fields.copyOf(place.save())));
     }
   }
 
@@ -203,7 +203,7 @@ public final class LiveBean {
       place.set(injection.apply(injected));
       replaced.remove(place.name());
     } else if (replaced.containsKey(place.name())) {
-      place.set(replaced.get(place.name()).orElse(null));
+      place.restore(replaced.get(place.name()).orElse(null));
       replaced.remove(place.name());
     } else if (!place.isReadable()) {
       withoutDefault.add(property);

@@ -34,4 +34,13 @@ interface Place {
    * @throws UnsupportedOperationException if there is no way to do that
    */
   void set(@Nullable Object value);
+
+  /** Returns what {@link #restore} needs to bring the present value back. */
+  default @Nullable Object save() {
+    return get();
+  }
+
+  default void restore(@Nullable Object saved) {
+    set(saved);
+  }
 }
