@@ -123,6 +123,10 @@ public final class BindTargets {
 
   private final List<BeanReference> references = new ArrayList<>();
   private final Set<ConfigurationPropertyName> fixed = new HashSet<>();
+
+  /** Spring resolves these for each request, so no bean keeps their values. */
+  private final List<Injection> inRequests = new ArrayList<>();
+
   private final PropertyResolver environment;
 
   private final List<Injection> ofCurrentBean = new ArrayList<>();
@@ -144,7 +148,10 @@ public final class BindTargets {
 
   /** Returns the texts of annotations that refer to a property. */
   public List<Injection> injectionsOf(ConfigurationPropertyName property) {
-    return usesOf(property).map(Use::injection).toList();
+    return Stream.concat(
+            usesOf(property).map(Use::injection),
+            inRequests.stream().filter(each -> each.properties().anyMatch(property::equals)))
+        .toList();
   }
 
   /**
@@ -248,6 +255,7 @@ public final class BindTargets {
 
   private void inspectMethod(Method method) {
     inspect(method);
+    Stream.of(method.getParameters()).flatMap(Injection::ofRequestDefault).forEach(inRequests::add);
     if (method.getParameterCount() == 1) {
       add(method, () -> new TypeDescriptor(new MethodParameter(method, 0)));
     }

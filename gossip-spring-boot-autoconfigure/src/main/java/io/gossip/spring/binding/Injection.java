@@ -1,6 +1,7 @@
 package io.gossip.spring.binding;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Parameter;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -12,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -57,6 +60,29 @@ public record Injection(String text, String need, Consumer<String> reader) {
                 value instanceof String[] texts ? Stream.of(texts) : Stream.of(value.toString()))
         .map(Injection::ofText)
         .toList();
+  }
+
+  /**
+   * Returns the default of a number or boolean in a request. The web may have its own converters
+   * for other types.
+   */
+  static Stream<Injection> ofRequestDefault(Parameter parameter) {
+    Class<?> type = parameter.getType();
+    return Stream.of(parameter.getAnnotations())
+        .filter(
+            each ->
+                ClassUtils.isPrimitiveOrWrapper(type)
+                    && each.annotationType().getName().startsWith("org.springframework.web.bind."))
+        .map(
+            each ->
+                String.valueOf(AnnotationUtils.getAnnotationAttributes(each).get("defaultValue")))
+        .filter(text -> text.contains("${"))
+        .map(
+            text ->
+                new Injection(
+                    text,
+                    "a value of type " + type.getSimpleName(),
+                    value -> DefaultConversionService.getSharedInstance().convert(value, type)));
   }
 
   /** Returns one that takes any value. */

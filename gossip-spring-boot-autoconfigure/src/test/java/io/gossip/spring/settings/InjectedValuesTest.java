@@ -19,6 +19,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 
 /** Values that reach a bean through placeholders. */
 class InjectedValuesTest {
@@ -189,6 +191,24 @@ class InjectedValuesTest {
               assertThatThrownBy(() -> set(context, "shop.least", ""))
                   .hasMessageContaining("Integer");
               assertThat(set(context, "shop.most", "").refused()).isEmpty();
+            });
+  }
+
+  record Pages() {
+    @GetMapping
+    int size(@RequestParam(defaultValue = "${shop.page:10}") int size) {
+      return size;
+    }
+  }
+
+  @Test
+  void defaultOfARequestParameterIsCheckedAndNeedsNoRestart() {
+    local(Pages.class)
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.page", "2O"))
+                  .hasMessageContaining("type int");
+              assertThat(set(context, "shop.page", "20").complete()).isTrue();
             });
   }
 }
