@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -81,8 +82,11 @@ class ReadmeTest {
             Pom.boot("webclient"),
             Pom.cloud("openfeign"));
     Application gateway =
-        Application.compile(
-            "empty.Empty", Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")));
+        Application.compileText(
+            "calls.Edge",
+            Files.readString(Build.MODULE.resolve("src/test/resources/call-services-gateway.txt"))
+                .formatted(page.examples("java").get(6)),
+            Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")).classPath());
     Files.writeString(gateway.classes().resolve("application.yml"), page.firstExample("yaml"));
     try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
         ApplicationProcess shop =
@@ -90,15 +94,20 @@ class ReadmeTest {
                 .start("shop", stock.asSeed());
         ApplicationProcess edge = gateway.start("edge", stock.asSeed())) {
       shop.awaitThat(() -> assertThat(shop.get("/all")).isEqualTo("42 42 42 42 42"));
-      assertThat(
-              shop.send(HttpRequest.newBuilder(URI.create(shop.url("/all"))))
-                  .headers()
-                  .allValues("Set-Cookie"))
-          .singleElement()
-          .asString()
-          .startsWith("sc-lb-instance-id-shop=shop-");
+
       edge.awaitThat(() -> assertThat(edge.get("/apples")).isEqualTo("42"));
+      assertThat(cookiesOf(shop, "/all"))
+          .anyMatch(each -> each.startsWith("sc-lb-instance-id-shop=shop-"));
+      assertThat(cookiesOf(edge, "/apples"))
+          .anyMatch(each -> each.startsWith("sc-lb-instance-id-stock=stock-"));
     }
+  }
+
+  private static List<String> cookiesOf(ApplicationProcess process, String path) {
+    return process
+        .send(HttpRequest.newBuilder(URI.create(process.url(path))))
+        .headers()
+        .allValues("Set-Cookie");
   }
 
   private static Application gettingStarted() throws IOException {
