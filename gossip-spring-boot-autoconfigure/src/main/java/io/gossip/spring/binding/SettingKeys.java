@@ -74,7 +74,7 @@ public final class SettingKeys {
   public @Nullable String whyRefused(String key, @Nullable String value) {
     if (!isName(key)) {
       return "the name of the property is not valid: write it like shop.max-items or shop.prices[any text],"
-          + " with at most "
+          + " without braces and with at most "
           + MAX_NAME_LENGTH
           + " characters";
     }

@@ -29,6 +29,10 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 final class SettingsBinding {
 
   private static final long LISTENER_MILLIS = 500;
+
+  /** OpenFeature calls the listeners of flags on threads of its own. */
+  private static final String FLAG_HANDLERS = "openfeature-";
+
   final SettingKeys keys;
   final SettingsSource source = new SettingsSource(this::noteRead);
   final AcceptedValues accepted;
@@ -136,7 +140,8 @@ final class SettingsBinding {
   void noteRead(ConfigurationPropertyName name) {
     if (keys.concerns(name)) {
       KeyReads.note(name, hasBeans ? readLater : readAtStart);
-      if (telling.isHeldByCurrentThread()) {
+      if (telling.isHeldByCurrentThread()
+          || Thread.currentThread().getName().startsWith(FLAG_HANDLERS)) {
         KeyReads.note(name, readByListeners);
       } else if (!hasBeans && !KeyReads.hasReader()) {
         ReadSite site = ReadSite.current();

@@ -4,7 +4,10 @@ import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.openfeature.sdk.Client;
+import io.gossip.spring.Cluster;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.FilterConfig;
@@ -78,6 +81,32 @@ class CopiedAtStartTest {
   void listenerThatReadsTheKeyIsTrustedToPassItOn() {
     local(InConstructor.class, Updater.class)
         .run(context -> assertThat(set(context, "shop.queue", "new").applied()).isOne());
+  }
+
+  static class WithFlag {
+    volatile boolean isOn;
+
+    WithFlag(Client flags) {
+      isOn = flags.getBooleanValue("sale", false);
+    }
+  }
+
+  @Test
+  void copyOfAFlagNeedsARestartUntilAHandlerReadsItAgain() {
+    local(WithFlag.class)
+        .run(
+            context -> {
+              Client flags = context.getBean(Client.class);
+              WithFlag bean = context.getBean(WithFlag.class);
+              assertThat(flags.getBooleanValue("sale", false)).isFalse();
+              assertThat(set(context, "feature.sale", "off").needRestart()).containsKey("local");
+
+              flags.onProviderConfigurationChanged(
+                  event -> bean.isOn = flags.getBooleanValue("sale", false));
+              set(context, "feature.sale", "on");
+              await().atMost(Cluster.PATIENCE).until(() -> bean.isOn);
+              assertThat(Applications.settings(context).outcome("feature.sale").applied()).isOne();
+            });
   }
 
   @Test

@@ -27,10 +27,14 @@ public enum ReadSite {
   OTHER;
 
   private static final Set<String> SOURCES =
-      Set.of(AbstractEnvironment.class.getName(), Binder.class.getName());
+      Set.of(
+          AbstractEnvironment.class.getName(),
+          Binder.class.getName(),
+          "dev.openfeature.sdk.OpenFeatureClient");
   private static final Pattern PASSES_ON =
       Pattern.compile(
-          "java\\..*|.*SpringCGLIB.*|org\\.springframework\\.(core|boot|cglib|util|context\\.annotation)\\..*");
+          "java\\..*|.*SpringCGLIB.*|org\\.springframework\\.(core|boot|cglib|util|context\\.annotation)\\..*"
+              + "|dev\\.openfeature\\..*|io\\.gossip\\.spring\\.flag\\.(FlagProperty|PropertyTree|GossipFlagProvider)");
 
   /** Returns the kind of the look-up that this thread is making. */
   public static ReadSite current() {
