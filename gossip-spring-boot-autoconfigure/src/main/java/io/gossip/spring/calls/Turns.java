@@ -4,6 +4,7 @@ import io.gossip.membership.Identity;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -16,12 +17,21 @@ public final class Turns {
   /** One instance at a time misses turns, because two shifts may undo each other. */
   private record Skip(Identity instance, int since, int turns) {}
 
+  /** Tells the selections of an application apart, such as the instances of two versions. */
+  private record Selection(Identity first, int size) {}
+
   private static final int MOST_SKIPPED = 3;
+  private static final int MOST_SELECTIONS = 1024;
 
   private final ServiceCalls service;
   private final AtomicInteger next;
   private final Random random;
   private final AtomicReference<@Nullable Skip> skipped = new AtomicReference<>();
+
+  /**
+   * With one position for all, calls that alternate between two selections would skip half of each.
+   */
+  private final Map<Selection, AtomicInteger> positions = new ConcurrentHashMap<>();
 
   /** Guarded by the service. */
   private @Nullable Identity lastSkipped;
@@ -37,25 +47,34 @@ public final class Turns {
   /**
    * Returns the instance to call.
    *
-   * @param among at least one
+   * @param selection what the application has asked for
+   * @param among at least one of them
    * @param order returns the instance that has the next turn; {@code null} to take them in order
    */
-  public <T> T choose(List<T> among, Function<T, Identity> identity, @Nullable Supplier<T> order) {
+  public <T> T choose(
+      List<T> selection,
+      List<T> among,
+      Function<T, Identity> identity,
+      @Nullable Supplier<T> order) {
     if (among.size() == 1) {
       return among.get(0);
     }
-    T first = order == null ? inOrder(among) : order.get();
+    Supplier<T> turn =
+        order == null
+            ? inOrder(among, new Selection(identity.apply(selection.get(0)), selection.size()))
+            : order;
+    T first = turn.get();
     if (order == null && skipped.get() != null && isSkipped(identity.apply(first))) {
-      first = inOrder(among);
+      first = turn.get();
     }
     if (service.passesTurn(first, identity)) {
-      first = order == null ? inOrder(among) : order.get();
+      first = turn.get();
     }
     if (service.lastStandings().isEmpty() || takesTurn(identity.apply(first))) {
       return first;
     }
     for (int i = 0; i < among.size(); i++) {
-      T other = order == null ? inOrder(among) : order.get();
+      T other = turn.get();
       if (takesTurn(identity.apply(other))) {
         return other;
       }
@@ -119,8 +138,16 @@ public final class Turns {
     };
   }
 
-  private <T> T inOrder(List<T> among) {
-    return among.get((next.getAndIncrement() & Integer.MAX_VALUE) % among.size());
+  private <T> Supplier<T> inOrder(List<T> among, Selection selection) {
+    if (positions.size() > MOST_SELECTIONS) {
+      positions.clear();
+    }
+    AtomicInteger position =
+        positions.computeIfAbsent(selection, any -> new AtomicInteger(next.get()));
+    return () -> {
+      next.incrementAndGet();
+      return among.get((position.getAndIncrement() & Integer.MAX_VALUE) % among.size());
+    };
   }
 
   private boolean takesTurn(Identity instance) {

@@ -81,6 +81,7 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
         calls
             .turns()
             .choose(
+                selection,
                 rest,
                 identity,
                 leastBusy == null ? null : () -> leastBusy.choose(calls, rest, identity));

@@ -247,6 +247,31 @@ class DecorationsTest {
   }
 
   @Test
+  void callsThatAlternateBetweenTwoSelectionsReachAllInstancesOfEach() {
+    VIEW.set(
+        Members.view(
+            SELF,
+            NEAR,
+            Members.with(FAR, "meta.hint", "blue"),
+            Members.with(Members.serving("lime", "stock", 83), "meta.hint", "green"),
+            Members.with(Members.serving("mint", "stock", 84), "meta.hint", "green")));
+    runner
+        .withPropertyValues("spring.cloud.loadbalancer.configurations=hint")
+        .run(
+            context -> {
+              LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
+              assertThat(List.of("blue", "green", "blue", "green"))
+                  .map(
+                      hint ->
+                          Objects.requireNonNull(
+                                  client.choose(
+                                      "stock", new DefaultRequest<>(new HintRequestContext(hint))))
+                              .getInstanceId())
+                  .containsExactlyInAnyOrder("near", "far", "lime", "mint");
+            });
+  }
+
+  @Test
   void theSameInstanceIsPreferred() {
     VIEW.set(Members.view(SELF, NEAR, FAR));
     runner
