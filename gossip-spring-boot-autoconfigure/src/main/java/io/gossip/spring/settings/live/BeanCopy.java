@@ -12,8 +12,8 @@ import org.springframework.util.ReflectionUtils;
 
 /** A copy of a bean and its parts, on which code runs unseen by the readers of the bean. */
 final class BeanCopy {
-  private final Map<Object, Object> copies = new IdentityHashMap<>();
-  private final Map<Object, Object> originals = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Object> originals = new IdentityHashMap<>();
 
   /** The state after the code has run. */
   final BeanState result;
