@@ -266,7 +266,7 @@ class KeptInstancesTest {
 
   @Test
   void beanThatSubscribesByHandIsNotDoubled() {
-    record Beans() {
+    record Subscribed() {
       @Bean
       SubscribableChannel channel() {
         return new ExecutorSubscribableChannel();
@@ -279,7 +279,7 @@ class KeptInstancesTest {
         return new Subscriber(channel, greeting);
       }
     }
-    local(Beans.class)
+    local(Subscribed.class)
         .run(
             context -> {
               SettingOutcome outcome = set(context, "shop.greeting", "new");
@@ -299,14 +299,14 @@ class KeptInstancesTest {
 
   @Test
   void norIsOneThatStartsAThread() {
-    record Beans() {
+    record Working() {
       @Bean
       @RefreshScope
       Worker worker(@Value("${shop.name:old}") String name) {
         return new Worker(name);
       }
     }
-    local(Beans.class)
+    local(Working.class)
         .run(
             context ->
                 assertThat(set(context, "shop.name", "new").needRestart()).containsKey("local"));

@@ -351,7 +351,7 @@ class RefreshScopeTest {
               Map<String, IntSupplier> byName = context.getBean(Strategies.class).byName();
               assertThat(set(context, "shop.discount", "2").needRestart().get("local"))
                   .contains("strategies");
-              byName.replaceAll((name, wrapped) -> wrapped::getAsInt);
+              byName.replaceAll((name, wrapped) -> () -> 2 * wrapped.getAsInt());
               assertThat(set(context, "shop.discount", "3").needRestart().get("local"))
                   .contains("strategies");
               byName.keySet().retainAll(List.of("discount"));
