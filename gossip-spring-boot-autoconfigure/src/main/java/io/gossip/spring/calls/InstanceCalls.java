@@ -399,8 +399,9 @@ final class InstanceCalls {
     }
   }
 
+  /** A late error does not show that it was only slow: it may be a time-out in the instance. */
   private void waitEnded(long now, End end) {
-    if (end.hasAnswer()) {
+    if (end.hasAnswer() && (end != End.FAILED || !rules.errors())) {
       release(now);
       lateInARow = LATE_IN_A_ROW; // it works, and has a queue until a quick answer shows otherwise
       lateAt = now;

@@ -57,9 +57,7 @@ enum CallFailure {
       if (isUnreachable(cause)) {
         return wasSentBefore(cause) ? BROKEN : UNREACHABLE;
       }
-      if (cause instanceof IOException
-          || cause instanceof TimeoutException
-          || cause.getClass().getName().endsWith(".ReadTimeoutException")) { // Netty's
+      if (cause instanceof IOException || isTimeout(cause)) {
         found = BROKEN;
       }
       cause = cause.getCause();
@@ -173,8 +171,8 @@ enum CallFailure {
 
   private static boolean isTimeout(Throwable cause) {
     return cause instanceof TimeoutException
-        // By its name, because a runtime need not have the module java.net.http.
-        || cause.getClass().getName().equals("java.net.http.HttpTimeoutException");
+        // Those of Netty, of the gateway and of java.net.http have no common class.
+        || cause.getClass().getName().endsWith("TimeoutException");
   }
 
   private static boolean isUnreachable(Throwable cause) {

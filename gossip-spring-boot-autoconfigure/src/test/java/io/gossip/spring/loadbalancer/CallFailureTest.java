@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutException;
+import io.netty.handler.timeout.WriteTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -73,6 +74,8 @@ class CallFailureTest {
         Arguments.of(new IOException(new InterruptedException()), CallFailure.CANCELLED),
         Arguments.of(new CancellationException(), CallFailure.CANCELLED),
         Arguments.of(ReadTimeoutException.INSTANCE, CallFailure.BROKEN),
+        Arguments.of(WriteTimeoutException.INSTANCE, CallFailure.BROKEN),
+        Arguments.of(new GatewayTimeoutException(), CallFailure.BROKEN),
         Arguments.of(new IllegalStateException("a bug"), CallFailure.OTHER),
         Arguments.of(
             new HttpServerErrorException(HttpStatus.INTERNAL_SERVER_ERROR), CallFailure.OTHER),
@@ -157,5 +160,10 @@ class CallFailureTest {
     IllegalStateException one = new IllegalStateException("one");
     one.initCause(new IllegalStateException("two", one));
     assertThat(CallFailure.of(one)).isEqualTo(CallFailure.OTHER);
+  }
+
+  /** Like that of the reactive gateway, it extends no time-out of the JDK. */
+  private static final class GatewayTimeoutException extends Exception {
+    private static final long serialVersionUID = 1;
   }
 }

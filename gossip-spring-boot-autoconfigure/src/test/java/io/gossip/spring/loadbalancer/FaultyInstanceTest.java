@@ -133,6 +133,19 @@ class FaultyInstanceTest {
   }
 
   @Test
+  void anErrorAfterALongWaitDoesNotBringTheInstanceBack() {
+    Fleet.play(
+        3,
+        fleet -> {
+          fleet.timeOut = Duration.ofMinutes(1);
+          fleet.warmUp();
+          fleet.first().always(new Reply(Call.End.FAILED, 30_000)); // its pool has no connection
+          fleet.steadily(20, 6000);
+          assertThat(fleet.failed).isBetween(2, 12);
+        });
+  }
+
+  @Test
   void slowFirstAnswersDoNotDelayThat() {
     Fleet fleet = new Fleet(1, 3);
     fleet.orders = number -> new Order(Reply.after(1500), null);
