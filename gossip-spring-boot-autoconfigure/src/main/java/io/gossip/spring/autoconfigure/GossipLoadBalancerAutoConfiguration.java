@@ -27,6 +27,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /** Lets the load balancer choose from the current view. */
 @AutoConfiguration(
@@ -50,9 +51,8 @@ public final class GossipLoadBalancerAutoConfiguration {
   @ConditionalOnMissingBean
   LoadBalancerZoneConfig gossipLoadBalancerZoneConfig(
       GossipInstanceProperties instance, Environment environment) {
-    String zone = instance.zone();
-    return new LoadBalancerZoneConfig(
-        zone == null ? environment.getProperty("spring.cloud.loadbalancer.zone") : zone);
+    String preferred = environment.getProperty("spring.cloud.loadbalancer.zone");
+    return new LoadBalancerZoneConfig(StringUtils.hasText(preferred) ? preferred : instance.zone());
   }
 
   @Bean

@@ -270,6 +270,19 @@ class GossipAutoConfigurationTest {
   }
 
   @Test
+  void aCallerMayPreferAnotherZoneThanItsOwn() {
+    application
+        .withPropertyValues("gossip.instance.zone=eu-1a", "spring.cloud.loadbalancer.zone=eu-1b")
+        .run(
+            context -> {
+              assertThat(context.getBean(LoadBalancerZoneConfig.class).getZone())
+                  .isEqualTo("eu-1b");
+              assertThat(context.getBean(GossipNode.class).members().self().zone())
+                  .isEqualTo("eu-1a");
+            });
+  }
+
+  @Test
   void theLoadBalancersZoneIsTheZoneOfTheMember() {
     application
         .withPropertyValues("spring.cloud.loadbalancer.zone=eu-1b")

@@ -15,7 +15,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -221,6 +225,32 @@ class StartUpTest {
   }
 
   @Test
+  void oneFailedHealthCheckLeavesTheInstanceItsCalls() {
+    ConfigurableApplicationContext stock =
+        cluster.web(
+            WithHealth.class,
+            "stock",
+            "management.endpoint.health.group.calls.include=switch",
+            "gossip.status.health-group=calls",
+            "gossip.status.health-interval=1s");
+    Cluster.awaitInstances(stock, "stock", 1);
+    CompletableFuture<Map<String, String>> afterFailure = new CompletableFuture<>();
+    stock
+        .getBean(WithHealth.class)
+        .next
+        .addAll(
+            List.of(
+                () -> Health.up().build(),
+                () -> Health.down().build(),
+                () -> {
+                  afterFailure.complete(Cluster.node(stock).state());
+                  return Health.up().build();
+                }));
+
+    assertThat(afterFailure.join()).containsEntry("service.status", "UP");
+  }
+
+  @Test
   void registrationLifecyclesAreCalledAroundTheAnnouncement() {
     ConfigurableApplicationContext stock = cluster.web(Calls.class, "stock");
     Calls calls = stock.getBean(Calls.class);
@@ -244,10 +274,11 @@ class StartUpTest {
   static class WithHealth {
 
     private final AtomicReference<Health> health = new AtomicReference<>(Health.up().build());
+    private final Queue<HealthIndicator> next = new ConcurrentLinkedQueue<>();
 
     @Bean
     HealthIndicator switchHealthIndicator() {
-      return health::get;
+      return () -> next.isEmpty() ? health.get() : next.remove().health();
     }
   }
 
