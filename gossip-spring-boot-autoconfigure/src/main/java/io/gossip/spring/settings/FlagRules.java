@@ -73,7 +73,7 @@ final class FlagRules {
     ConfigurationPropertyName name = SettingKeys.parse(key);
     String inFile = configured.valueOf(name);
     String model = inFile == null ? lastGood : inFile;
-    FlagKind kind = model == null ? FlagKind.TEXT : FlagKind.of(model);
+    FlagKind kind = kindOf(model);
     if (!kind.accepts(value)) {
       return kind.need()
           + (inFile == null
@@ -81,6 +81,13 @@ final class FlagRules {
               : ", like its configured value");
     }
     Set<FlagKind> read = FlagReads.kindsOf(name, context.context.getBeanFactory());
+    return read.isEmpty()
+        ? needOfOtherMembers(key, value, model)
+        : needOfReaders(name, value, kind, read);
+  }
+
+  private @Nullable String needOfReaders(
+      ConfigurationPropertyName name, String value, FlagKind kind, Set<FlagKind> read) {
     if (read.contains(FlagKind.LIST) && configured.isList(name)) {
       return null;
     }
@@ -88,12 +95,14 @@ final class FlagRules {
     if (isStructure || (read.size() > 1 && kind != FlagKind.TEXT)) {
       read.remove(FlagKind.TEXT); // any value may also be shown as a text
     }
-    if (!read.isEmpty()) {
-      return read.stream().anyMatch(each -> each.accepts(value))
-          ? null
-          : read.iterator().next().need() + ", because the application reads it as that";
-    }
-    // Before its first read, a member relies on those that have read the flag.
+    return read.stream().anyMatch(each -> each.accepts(value))
+        ? null
+        : read.iterator().next().need() + ", because the application reads it as that";
+  }
+
+  /** Before its first read, a member relies on those that have read the flag. */
+  private @Nullable String needOfOtherMembers(String key, String value, @Nullable String model) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
     if (model == null
         && !FlagKind.OBJECT.accepts(value)
         && (records.isRefused(key, value) || isInObject(name))
@@ -102,11 +111,17 @@ final class FlagRules {
     }
     return Stream.of(FlagKind.INTEGER, FlagKind.LIST)
         .filter(each -> model != null && each.accepts(model) && !each.accepts(value))
-        .filter(each -> each == FlagKind.LIST ? !configured.isList(name) : kind == FlagKind.NUMBER)
+        .filter(
+            each ->
+                each == FlagKind.LIST ? !configured.isList(name) : kindOf(model) == FlagKind.NUMBER)
         .filter(each -> records.isRefused(key, value))
         .map(each -> each.need() + ", because another member has refused this value")
         .findFirst()
         .orElse(null);
+  }
+
+  private static FlagKind kindOf(@Nullable String model) {
+    return model == null ? FlagKind.TEXT : FlagKind.of(model);
   }
 
   private boolean isInObject(ConfigurationPropertyName name) {

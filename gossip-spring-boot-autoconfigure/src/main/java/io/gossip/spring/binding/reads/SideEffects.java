@@ -1,10 +1,8 @@
 package io.gossip.spring.binding.reads;
 
 import io.gossip.spring.binding.reads.MethodCalls.Call;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.Timer;
@@ -33,11 +31,6 @@ public final class SideEffects {
       Pattern.compile(
           "(put|add|set|register|subscribe|start)(\\p{Lu}.*)?|" + MethodCalls.FIELD_WRITE + ".*");
 
-  private static final Pattern ADDS =
-      Pattern.compile("java\\.util\\..*(List|Set|Collections?)\\.add(All)?");
-  private static final Pattern RENEWS =
-      Pattern.compile(
-          "java\\.util\\..*\\.(<init>|clear|remove.*|retainAll)|.*\\.(new\\w*(List|Set)|clone)");
   private static final Pattern SCHEDULES =
       Pattern.compile(
           ".*((TaskScheduler|Timer)\\.schedule|Thread\\.start|\\.schedule(AtFixedRate|WithFixedDelay))");
@@ -46,10 +39,6 @@ public final class SideEffects {
   private static final Pattern SUBSCRIBES =
       Pattern.compile(
           ".*\\.(subscribe\\w*|(add|register)\\w*(Listener|Observer|Subscriber))|.*EventBus\\.register");
-
-  private static final Pattern COMPUTES =
-      Pattern.compile(
-          "java\\.lang\\.(String|Math|Integer|Long)|java\\.util\\.(Objects|Arrays|\\w*(List|Set|Map))|(java\\.time|kotlin)\\..*|.*\\.(StringUtils|Assert)");
 
   private SideEffects() {}
 
@@ -93,47 +82,6 @@ public final class SideEffects {
             .anyMatch(call -> !call.isField() && FILLS.matcher(call.method()).matches());
   }
 
-  /**
-   * Returns whether a setter adds to a collection of its bean without emptying it, so that old
-   * values would stay.
-   */
-  public static boolean accumulates(Method setter) {
-    Class<?> type = ClassUtils.getUserClass(setter.getDeclaringClass());
-    Set<Call> calls = MethodCalls.withInherited(type, setter.getName());
-    return has(calls, ADDS)
-        && !has(calls, RENEWS)
-        && calls.stream()
-            .filter(Call::isField)
-            .map(read -> ReflectionUtils.findField(type, read.method()))
-            .anyMatch(field -> field != null && Collection.class.isAssignableFrom(field.getType()));
-  }
-
-  /** Returns whether a setter does nothing but to write fields. */
-  public static boolean onlyStores(Method setter) {
-    return MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName()).stream()
-        .allMatch(
-            call ->
-                call.method().startsWith(MethodCalls.FIELD_WRITE)
-                    || call.owner().startsWith("kotlin."));
-  }
-
-  /** Returns whether all that a setter leaves behind is in this field. */
-  public static boolean onlyWrites(Method setter, Field field) {
-    Set<Call> calls = MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName());
-    return calls.removeIf(call -> call.method().equals(MethodCalls.FIELD_WRITE + field.getName()))
-        && calls.stream().allMatch(call -> COMPUTES.matcher(call.owner()).matches());
-  }
-
-  /** Returns whether a method of a bean reads one of its fields, or calls the getter. */
-  public static boolean reads(Class<?> type, Method method, Field field) {
-    String property = CreationCalls.propertyOf(field.getName());
-    return MethodCalls.withInherited(type, method.getName()).stream()
-        .anyMatch(
-            call ->
-                call.owner().equals(method.getDeclaringClass().getName())
-                    && CreationCalls.propertyOf(call.method()).equals(property));
-  }
-
   /** Returns whether each new instance starts one more job or thread. */
   public static boolean schedulesWhenCreated(Class<?> type) {
     Set<Call> calls = MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet");
@@ -149,7 +97,7 @@ public final class SideEffects {
         .anyMatch(owner -> publishers.stream().anyMatch(owner::isAssignableFrom));
   }
 
-  private static boolean has(Set<Call> calls, Pattern method) {
+  static boolean has(Set<Call> calls, Pattern method) {
     return calls.stream()
         .anyMatch(
             call ->

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.reads.SideEffects;
+import io.gossip.spring.binding.reads.FieldAccess;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -90,7 +90,7 @@ record BeanProperty(
 
   @Override
   public void set(@Nullable Object value) {
-    if (setter != null && SideEffects.accumulates(setter)) {
+    if (setter != null && FieldAccess.accumulates(setter)) {
       throw new UnsupportedOperationException(
           "the setter of " + name + " would keep the old value too");
     }
@@ -125,7 +125,7 @@ record BeanProperty(
   }
 
   private @Nullable Field onlyField() {
-    return setter != null && field != null && SideEffects.onlyWrites(setter, field) ? field : null;
+    return setter != null && field != null && FieldAccess.onlyWrites(setter, field) ? field : null;
   }
 
   /** Returns the field or the setter's parameter that Spring fills for {@code @Value}. */

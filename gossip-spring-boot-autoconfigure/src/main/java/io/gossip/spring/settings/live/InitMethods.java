@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.live;
 
+import io.gossip.spring.binding.reads.FieldAccess;
 import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.settings.live.BeanState.Slot;
 import java.lang.reflect.Field;
@@ -115,7 +116,7 @@ final class InitMethods {
   boolean read(BeanProperty property) {
     Field field = property.field();
     return field != null
-        && methods.stream().anyMatch(method -> SideEffects.reads(bean.getClass(), method, field));
+        && methods.stream().anyMatch(method -> FieldAccess.reads(bean.getClass(), method, field));
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.reads.SideEffects;
+import io.gossip.spring.binding.reads.FieldAccess;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
@@ -222,7 +222,7 @@ public final class LiveBean {
         && !ConnectionTrial.appliesTo(bean)
         && find(bean, property.chop(prefix.getNumberOfElements() + 1)) instanceof BeanProperty top
         && methods.read(top)
-        && (top.setter() == null || SideEffects.onlyStores(top.setter()));
+        && (top.setter() == null || FieldAccess.onlyStores(top.setter()));
   }
 
   /** Returns why a property may have no effect although it is set; {@code null} if it has one. */

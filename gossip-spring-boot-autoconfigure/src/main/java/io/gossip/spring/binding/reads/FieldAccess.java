@@ -1,0 +1,66 @@
+package io.gossip.spring.binding.reads;
+
+import io.gossip.spring.binding.reads.MethodCalls.Call;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Tells from the byte code what a method does with the fields of its bean. */
+public final class FieldAccess {
+
+  private static final Pattern ADDS =
+      Pattern.compile("java\\.util\\..*(List|Set|Collections?)\\.add(All)?");
+  private static final Pattern RENEWS =
+      Pattern.compile(
+          "java\\.util\\..*\\.(<init>|clear|remove.*|retainAll)|.*\\.(new\\w*(List|Set)|clone)");
+  private static final Pattern COMPUTES =
+      Pattern.compile(
+          "java\\.lang\\.(String|Math|Integer|Long)|java\\.util\\.(Objects|Arrays|\\w*(List|Set|Map))|(java\\.time|kotlin)\\..*|.*\\.(StringUtils|Assert)");
+
+  private FieldAccess() {}
+
+  /**
+   * Returns whether a setter adds to a collection of its bean without emptying it, so that old
+   * values would stay.
+   */
+  public static boolean accumulates(Method setter) {
+    Class<?> type = ClassUtils.getUserClass(setter.getDeclaringClass());
+    Set<Call> calls = MethodCalls.withInherited(type, setter.getName());
+    return SideEffects.has(calls, ADDS)
+        && !SideEffects.has(calls, RENEWS)
+        && calls.stream()
+            .filter(Call::isField)
+            .map(read -> ReflectionUtils.findField(type, read.method()))
+            .anyMatch(field -> field != null && Collection.class.isAssignableFrom(field.getType()));
+  }
+
+  /** Returns whether a setter does nothing but to write fields. */
+  public static boolean onlyStores(Method setter) {
+    return MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName()).stream()
+        .allMatch(
+            call ->
+                call.method().startsWith(MethodCalls.FIELD_WRITE)
+                    || call.owner().startsWith("kotlin."));
+  }
+
+  /** Returns whether all that a setter leaves behind is in this field. */
+  public static boolean onlyWrites(Method setter, Field field) {
+    Set<Call> calls = MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName());
+    return calls.removeIf(call -> call.method().equals(MethodCalls.FIELD_WRITE + field.getName()))
+        && calls.stream().allMatch(call -> COMPUTES.matcher(call.owner()).matches());
+  }
+
+  /** Returns whether a method of a bean reads one of its fields, or calls the getter. */
+  public static boolean reads(Class<?> type, Method method, Field field) {
+    String property = CreationCalls.propertyOf(field.getName());
+    return MethodCalls.withInherited(type, method.getName()).stream()
+        .anyMatch(
+            call ->
+                call.owner().equals(method.getDeclaringClass().getName())
+                    && CreationCalls.propertyOf(call.method()).equals(property));
+  }
+}
