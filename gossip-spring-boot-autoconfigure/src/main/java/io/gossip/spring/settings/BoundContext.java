@@ -55,7 +55,6 @@ final class BoundContext {
   final CreationCalls creationCalls;
   final CreationCalls launchCalls;
   final ChildrenWithoutSettings children = new ChildrenWithoutSettings(this);
-  private final SingletonSupplier<Set<ConfigurationPropertyName>> inConditions;
   private final SingletonSupplier<ParentsWithoutSettings> parents;
   volatile @Nullable RefreshedBeans refreshed;
 
@@ -79,7 +78,6 @@ final class BoundContext {
     this.launchCalls = new CreationCalls(context.getBeanFactory(), StartPhase.LAUNCH);
     this.beans = new PropertiesBeans(context, trial);
     this.binding = binding;
-    this.inConditions = SingletonSupplier.of(() -> PropertyConditions.of(context.getBeanFactory()));
     this.parents = SingletonSupplier.of(() -> new ParentsWithoutSettings(context));
     this.hasCloud =
         ClassUtils.isPresent(
@@ -263,7 +261,7 @@ final class BoundContext {
 
   /** Returns whether Spring reads a property before even the settings of the file are there. */
   boolean isReadBeforeSettings(ConfigurationPropertyName property) {
-    return inConditions.obtain().contains(property)
+    return ConditionReads.include(context, property)
         || inDefinitions.contains(property)
         || targets().isFixed(property)
         || parents.obtain().use(property);

@@ -137,10 +137,16 @@ public final class GossipSettingsEndpoint {
   private WebEndpointResponse<?> write(String key, @Nullable String value) {
     try {
       OutcomeQuery query = new OutcomeQuery(service, key, null);
+      Setting before = query.lastWrite();
 
       CompletionStage<ClusterSettings.Receipt> kept =
           service.settings().update(Collections.singletonMap(key, value));
       SettingOutcome outcome = query.ask(value, OutcomeQuery.ROUND);
+      if (value == null && (before == null || before.value() == null)) {
+        outcome =
+            outcome.withWarning(
+                key + " was not set here, and a deletion never removes a configured value");
+      }
 
       ClusterSettings.Receipt receipt = kept.toCompletableFuture().join();
       return new WebEndpointResponse<>(

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param notAnswered those whose answer has not come in time
  * @param notUsing those where nothing has read the key so far
  * @param tooOld those whose version cannot answer
- * @param warning points out a key that no member uses, or a value that is not the expected one
+ * @param warning points out a key that no member uses, a deletion without effect, or a value that
+ *     is not the expected one
  */
 public record SettingOutcome(
     String key,
@@ -65,6 +66,22 @@ public record SettingOutcome(
     return new SettingOutcome(
         key, value, false, 0, 0, Map.of(), Map.of(), List.of(), List.of(), List.of(), List.of(),
         warning);
+  }
+
+  SettingOutcome withWarning(String text) {
+    return new SettingOutcome(
+        key,
+        value,
+        complete,
+        members,
+        applied,
+        refused,
+        needRestart,
+        waiting,
+        notAnswered,
+        notUsing,
+        tooOld,
+        text);
   }
 
   private static List<String> ids(Map<NodeId, SettingUse> uses, State... states) {

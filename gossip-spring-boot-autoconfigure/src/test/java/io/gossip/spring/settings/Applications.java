@@ -21,6 +21,7 @@ final class Applications {
   static ApplicationContextRunner local(Class<?>... beans) {
     return new ApplicationContextRunner()
         .withInitializer(context -> ConfigurationPropertySources.attach(context.getEnvironment()))
+        .withInitializer(new ConditionReads())
         .withConfiguration(
             AutoConfigurations.of(
                 GossipSettingsAutoConfiguration.class,

@@ -28,7 +28,11 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 class SettingOutcomeTest {
   static class Cart {
@@ -171,6 +175,48 @@ class SettingOutcomeTest {
               assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
                   .contains("bean most");
               assertThat(set(context, "shop.tags", "a").applied()).isOne();
+            });
+  }
+
+  @Test
+  void conditionOfTheApplicationsOwnClassIsNamed() {
+    record IsWholesale() implements Condition {
+      @Override
+      public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+        return context.getEnvironment().getProperty("shop.limit", int.class, 1) > 3;
+      }
+    }
+    record Beans() {
+      @Bean
+      @Conditional(IsWholesale.class)
+      String pallets() {
+        return "";
+      }
+    }
+    local(Shop.bean(), Beans.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                  .contains("a condition");
+              assertThat(set(context, "shop.tags", "a").complete()).isTrue();
+            });
+  }
+
+  @Test
+  void deletionOfAKeyThatIsOnlyConfiguredIsPointedOut() {
+    member("shop", Shop.bean())
+        .withInitializer(configured(Map.of("shop.limit", 3)))
+        .run(
+            context -> {
+              var endpoint = new GossipSettingsEndpoint(context.getBean(SettingsService.class));
+              assertThat(endpoint.remove("shop.limit").getBody())
+                  .extracting("outcome.warning")
+                  .asString()
+                  .contains("was not set");
+              endpoint.set("shop.limit", "5");
+              assertThat(endpoint.remove("shop.limit").getBody())
+                  .extracting("outcome.warning")
+                  .isNull();
             });
   }
 
