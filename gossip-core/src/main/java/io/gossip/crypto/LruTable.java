@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A table of limited size that evicts the entry that was not used for the longest time. Unlike
  * {@code LinkedHashMap} in access order, it does not count a {@link #peek} as a use: a packet whose
- * tag has not been checked must not change the order of eviction.
+ * tag has not been checked must not change the order of eviction. To remove an entry and put it
+ * again would allocate for each packet.
  */
 final class LruTable<K, V> {
 

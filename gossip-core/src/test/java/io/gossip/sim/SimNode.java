@@ -164,7 +164,7 @@ public final class SimNode {
 
   /** Returns whether it has found that large datagrams do not arrive. */
   public boolean hasNarrowPaths() {
-    return swim.hasNarrowPaths();
+    return report().narrowPaths() > 0;
   }
 
   /** Returns what is wrong at it. Call it about once a second. */

@@ -128,16 +128,16 @@ class AddressChangeTest {
     SingleNodeHarness.Actor b = harness.member("b");
 
     for (int i = 0; i < 10; i++) {
-      assertThat(harness.swim.isUnreachable(harness.now())).isEqualTo(i > 5);
       assertThat(harness.swim.problems(harness.now()))
           .filteredOn(problem -> problem.kind() == Problem.Kind.ADDRESS_UNREACHABLE)
           .hasSize(i > 5 ? 1 : 0);
       b.says(new Update.Dead(harness.self(), i, List.of()));
       harness.advanceTime(Duration.ofSeconds(1));
     }
-    harness.advanceTime(Duration.ofSeconds(5));
+    harness.advanceTime(Duration.ofSeconds(15)); // a problem is shown for 10 s after its end
 
-    assertThat(harness.swim.isUnreachable(harness.now())).isFalse();
+    assertThat(harness.swim.problems(harness.now()))
+        .noneMatch(problem -> problem.kind() == Problem.Kind.ADDRESS_UNREACHABLE);
   }
 
   @Test

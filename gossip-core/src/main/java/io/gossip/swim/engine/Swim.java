@@ -425,16 +425,6 @@ public final class Swim {
     return components.diagnosis.check(now);
   }
 
-  /** Returns whether others declared this node dead and do not reach it at its address. */
-  public boolean isUnreachable(long now) {
-    return components.deathClaims.showUnreachable(now);
-  }
-
-  /** Returns whether large datagrams do not reach some member, though small ones do. */
-  public boolean hasNarrowPaths() {
-    return components.packetSizes.narrowCount() > 0;
-  }
-
   /** Returns the counters; always the same object. */
   public SwimStats stats() {
     return stats;

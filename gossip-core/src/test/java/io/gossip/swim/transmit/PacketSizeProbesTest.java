@@ -96,7 +96,6 @@ class PacketSizeProbesTest {
 
     sim.run(TEN_SECONDS);
 
-    assertThat(behind.hasNarrowPaths()).isTrue();
     assertThat(behind.report().narrowPaths()).isPositive();
   }
 
