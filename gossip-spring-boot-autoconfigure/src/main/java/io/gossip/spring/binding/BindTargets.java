@@ -1,12 +1,8 @@
 package io.gossip.spring.binding;
 
 import io.gossip.spring.binding.reads.CreationCalls;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,13 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -28,13 +22,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.context.annotation.Bean;
-import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.env.PropertyResolver;
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -124,25 +113,29 @@ public final class BindTargets {
   private final List<BeanReference> references = new ArrayList<>();
   private final Set<ConfigurationPropertyName> fixed = new HashSet<>();
 
-  /** Spring resolves these for each request, so no bean keeps their values. */
   private final List<Injection> inRequests = new ArrayList<>();
+  private final UndefinedBeans undefined;
 
   private final PropertyResolver environment;
 
-  private final List<Injection> ofCurrentBean = new ArrayList<>();
   private final ConfigurableListableBeanFactory factory;
 
-  BindTargets(ConfigurableListableBeanFactory factory, PropertyResolver environment) {
+  BindTargets(
+      ConfigurableListableBeanFactory factory,
+      PropertyResolver environment,
+      UndefinedBeans undefined) {
+    this.undefined = undefined;
     this.environment = environment;
     this.factory = factory;
     for (String name : factory.getBeanDefinitionNames()) {
+      Injections injections = new Injections(factory);
       try {
-        inspect(name);
+        inspect(name, injections);
       } catch (RuntimeException | LinkageError e) {
         log.debug("Settings are not checked against bean {}", name, e);
       }
-      ofCurrentBean.forEach(injection -> index(new Use(name, injection)));
-      ofCurrentBean.clear();
+      injections.atCreation.forEach(injection -> index(new Use(name, injection)));
+      inRequests.addAll(injections.inRequests);
     }
   }
 
@@ -150,7 +143,8 @@ public final class BindTargets {
   public List<Injection> injectionsOf(ConfigurationPropertyName property) {
     return Stream.concat(
             usesOf(property).map(Use::injection),
-            inRequests.stream().filter(each -> each.properties().anyMatch(property::equals)))
+            Stream.concat(inRequests.stream(), undefined.injections())
+                .filter(each -> each.properties().anyMatch(property::equals)))
         .toList();
   }
 
@@ -219,14 +213,14 @@ public final class BindTargets {
     }
   }
 
-  private void inspect(String name) {
+  private void inspect(String name, Injections injections) {
     BeanDefinition definition = factory.getMergedBeanDefinition(name);
     Class<?> found = definition.isAbstract() ? null : factory.getType(name, false);
     if (found == null || factory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name))) {
       return;
     }
     Class<?> type = ClassUtils.getUserClass(found);
-    FeignPlaceholders.injections(name, type).forEach(ofCurrentBean::add);
+    FeignPlaceholders.injections(name, type).forEach(injections.atCreation::add);
     FeignPlaceholders.fixed(type).forEach(fixed::add);
     ConfigurationProperties annotation = annotationOf(factory, name);
     if (annotation != null) {
@@ -242,54 +236,8 @@ public final class BindTargets {
               definition.isSingleton()));
     }
     if (definition instanceof RootBeanDefinition root && root.getResolvedFactoryMethod() != null) {
-      inspect(root.getResolvedFactoryMethod());
+      injections.inspect(root.getResolvedFactoryMethod());
     }
-    Arrays.stream(type.getDeclaredConstructors()).forEach(this::inspect);
-    ReflectionUtils.doWithFields(type, field -> add(field, () -> new TypeDescriptor(field)));
-    ReflectionUtils.doWithMethods(
-        type,
-        this::inspectMethod,
-        method ->
-            method.getDeclaredAnnotations().length > 0 && !method.isAnnotationPresent(Bean.class));
-  }
-
-  private void inspectMethod(Method method) {
-    inspect(method);
-    Stream.of(method.getParameters()).flatMap(Injection::ofRequestDefault).forEach(inRequests::add);
-    if (method.getParameterCount() == 1) {
-      add(method, () -> new TypeDescriptor(new MethodParameter(method, 0)));
-    }
-    for (Scheduled task : method.getAnnotationsByType(Scheduled.class)) {
-      ofCurrentBean.addAll(Injection.of(task));
-    }
-    for (Annotation annotation : method.getDeclaredAnnotations()) {
-      if (annotation.annotationType().getSimpleName().endsWith("Listener")) {
-        ofCurrentBean.addAll(Injection.ofListener(annotation));
-      }
-    }
-  }
-
-  private void inspect(Executable creator) {
-    for (Parameter parameter : creator.getParameters()) {
-      add(parameter, () -> new TypeDescriptor(MethodParameter.forParameter(parameter)));
-    }
-  }
-
-  private void add(AnnotatedElement element, Supplier<TypeDescriptor> type) {
-    Value value = element.getAnnotation(Value.class);
-    if (value != null) {
-      TypeDescriptor target = type.get();
-      boolean expectsNull = value.value().endsWith(":}") || value.value().endsWith(":#{null}}");
-      ofCurrentBean.add(
-          new Injection(
-              value.value(),
-              "a value of type " + target.getType().getSimpleName(),
-              text ->
-                  Assert.isTrue(
-                      factory.getTypeConverter().convertIfNecessary(text, target.getType(), target)
-                              != null
-                          || expectsNull,
-                      "it is empty")));
-    }
+    injections.inspectClass(type);
   }
 }

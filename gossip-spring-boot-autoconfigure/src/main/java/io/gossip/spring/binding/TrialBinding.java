@@ -55,6 +55,7 @@ public final class TrialBinding {
 
   private final ConfigurableApplicationContext context;
   private final SingletonSupplier<BindTargets> targets;
+  private final UndefinedBeans undefined;
   private final Map<String, TrialCopies> copiesByBean = new ConcurrentHashMap<>();
   private final SingletonSupplier<ApplicationConversionService> conversion =
       SingletonSupplier.of(this::createConversion);
@@ -64,9 +65,10 @@ public final class TrialBinding {
   /** Creates a trial for the beans of this context. */
   public TrialBinding(ConfigurableApplicationContext context) {
     this.context = context;
+    this.undefined = new UndefinedBeans(context.getBeanFactory());
     this.targets =
         SingletonSupplier.of(
-            () -> new BindTargets(context.getBeanFactory(), context.getEnvironment()));
+            () -> new BindTargets(context.getBeanFactory(), context.getEnvironment(), undefined));
   }
 
   /**
@@ -137,6 +139,10 @@ public final class TrialBinding {
 
   public BindTargets targets() {
     return targets.obtain();
+  }
+
+  public UndefinedBeans undefined() {
+    return undefined;
   }
 
   public ConversionService conversion() {

@@ -142,16 +142,9 @@ final class LocalUse {
 
   /** Finds what keeps the old value although this bean is built again. */
   private void inspectRebuilt(BoundContext context, RefreshedBeans scope, String bean, String key) {
-    String holder = scope.kept.holderOf(bean);
-    if (holder != null && context.hasChangedSinceStart(key)) {
-      add(
-          key,
-          restart(
-              "bean "
-                  + bean
-                  + " is not built again, because "
-                  + holder
-                  + " would go on with the old instance"));
+    String harm = scope.kept.whyKept(bean);
+    if (harm != null && context.hasChangedSinceStart(key)) {
+      add(key, restart("bean " + bean + " is not built again, because " + harm));
     }
     if (context.hasConfiguredWithOlder(bean, key)) {
       add(key, restart("bean " + bean + " configures Spring only at the start"));

@@ -190,7 +190,7 @@ final class RefreshedBeans {
                 users(BoundContext.differences(held, bound.values()))
                     .getOrDefault(bean, Set.of())));
     Predicate<String> stays =
-        bean -> kept.holderOf(bean) != null || (!isStarting && kept.isSetUpAtLaunch(bean));
+        bean -> kept.whyKept(bean) != null || (!isStarting && kept.isSetUpAtLaunch(bean));
     stale.keySet().removeIf(stays);
     inTrial.putAll(stale);
     replace(stale.keySet(), builtWith);

@@ -87,6 +87,7 @@ public final class SettingsStart
   public boolean postProcessAfterInstantiation(Object bean, String name) {
     if (hasKeys()) {
       context.beans.created(name, bean, binding.source.values().keySet());
+      context.trial.undefined().note(name, bean); // one that is only autowired ends here
     }
     return true;
   }
@@ -103,6 +104,7 @@ public final class SettingsStart
   public Object postProcessAfterInitialization(Object bean, String name) {
     if (hasKeys()) {
       context.beans.afterInit(name);
+      context.trial.undefined().note(name, bean);
     }
     return bean;
   }

@@ -211,4 +211,21 @@ class InjectedValuesTest {
               assertThat(set(context, "shop.page", "20").complete()).isTrue();
             });
   }
+
+  @Test
+  void valueIsTriedAgainstAnObjectThatSpringCreatesWithoutADefinition() {
+    local()
+        .run(
+            context -> {
+              context.getAutowireCapableBeanFactory().createBean(BatchJob.class);
+              assertThatThrownBy(() -> set(context, "shop.batch", "6O"))
+                  .hasMessageContaining("type int");
+              assertThat(set(context, "shop.batch", "60").complete()).isTrue();
+            });
+  }
+
+  static class BatchJob {
+    @Value("${shop.batch:5}")
+    int batch;
+  }
 }

@@ -9,13 +9,18 @@ import io.gossip.spring.Cluster;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.CommandLineRunner;
@@ -310,5 +315,56 @@ class KeptInstancesTest {
         .run(
             context ->
                 assertThat(set(context, "shop.name", "new").needRestart()).containsKey("local"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void beanThatWouldCloseASingletonIsNotBuiltAgain(boolean closesPool) {
+    record Beans() {
+      @Bean
+      ExecutorService pool() {
+        return Executors.newSingleThreadExecutor();
+      }
+
+      @Bean
+      @RefreshScope
+      PoolClient client(
+          ExecutorService pool,
+          @Value("${closes}") boolean closes,
+          @Value("${shop.limit:1}") int unused) {
+        return new PoolClient(pool, closes);
+      }
+    }
+    local(Beans.class)
+        .withPropertyValues("closes=" + closesPool)
+        .run(
+            context -> {
+              SettingOutcome outcome = set(context, "shop.limit", "2");
+              assertThat(context.getBean(PoolClient.class).works()).isTrue();
+              assertThat(outcome.complete()).isEqualTo(!closesPool);
+              assertThat(outcome.needRestart().values())
+                  .allMatch(why -> why.contains("would close bean pool"));
+            });
+  }
+
+  static class PoolClient implements AutoCloseable {
+    final ExecutorService pool;
+    final List<ExecutorService> owned;
+
+    PoolClient(ExecutorService pool, boolean ownsIt) {
+      this.pool = pool;
+      owned = List.of(ownsIt ? pool : Executors.newSingleThreadExecutor());
+    }
+
+    boolean works() {
+      return !pool.isShutdown();
+    }
+
+    @Override
+    public void close() {
+      for (ExecutorService each : owned) {
+        each.shutdown();
+      }
+    }
   }
 }

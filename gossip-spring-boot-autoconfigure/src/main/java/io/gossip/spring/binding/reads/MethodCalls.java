@@ -33,6 +33,9 @@ final class MethodCalls {
   /** Stands for the constructors and the annotated methods that Spring calls for a new bean. */
   static final String CREATION = "<creation>";
 
+  /** Stands for the methods with {@code @PreDestroy}. */
+  static final String DESTRUCTION = "<destruction>";
+
   /** Stands for an assignment to a static field. */
   static final String STATIC_WRITE = "<static write>";
 
@@ -144,6 +147,8 @@ final class MethodCalls {
         public @Nullable AnnotationVisitor visitAnnotation(String annotation, boolean isVisible) {
           if (annotation.endsWith("/PostConstruct;") || annotation.endsWith("/Autowired;")) {
             callsOf(CREATION).add(new Call(type, name));
+          } else if (annotation.endsWith("/PreDestroy;")) {
+            callsOf(DESTRUCTION).add(new Call(type, name));
           } else if (annotation.endsWith("/RefreshScope;")) {
             returningProxy.add(name);
           }

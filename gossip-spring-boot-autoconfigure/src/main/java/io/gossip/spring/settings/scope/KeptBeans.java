@@ -1,14 +1,19 @@
 package io.gossip.spring.settings.scope;
 
+import io.gossip.spring.binding.reads.DestroyMethods;
 import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.binding.reads.StartPhase;
 import java.lang.reflect.AnnotatedElement;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyFactoryBean;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.Lifecycle;
@@ -37,8 +42,43 @@ public final class KeptBeans {
     this.instances = instances;
   }
 
+  /** Returns the harm of building a bean again; {@code null} if there is none. */
+  public @Nullable String whyKept(String bean) {
+    String holder = holderOf(bean);
+    if (holder != null) {
+      return holder + " would go on with the old instance";
+    }
+    String shared = singletonClosedBy(bean);
+    return shared == null ? null : "the end of the old instance would close bean " + shared;
+  }
+
+  private @Nullable String singletonClosedBy(String bean) {
+    Object instance = instances.history.newest(bean);
+    if (instance == null
+        || instances.isWithoutDestruction(bean)
+        || !factory.containsBeanDefinition(bean)) {
+      return null;
+    }
+    Set<Object> closed = Collections.newSetFromMap(new IdentityHashMap<>());
+    closed.addAll(
+        DestroyMethods.close(
+            Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(instance), instance),
+            factory.getMergedBeanDefinition(bean).getDestroyMethodName()));
+    return Stream.of(factory.getSingletonNames())
+        .filter(factory::containsSingleton)
+        .filter(name -> closed.contains(exposed(name)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** To close the proxy of another scoped bean would close its newest instance. */
+  private @Nullable Object exposed(String singleton) {
+    Object bean = factory.getSingleton(singleton);
+    return bean instanceof ScopedProxyFactoryBean proxy ? proxy.getObject() : bean;
+  }
+
   /** Returns what would go on using the first instance; {@code null} if nothing would. */
-  public @Nullable String holderOf(String bean) {
+  private @Nullable String holderOf(String bean) {
     Class<?> type = typeOf(bean);
     if (isConsumer(type)) {
       return "its listener";
