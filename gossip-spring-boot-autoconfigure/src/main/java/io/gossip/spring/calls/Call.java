@@ -43,8 +43,8 @@ public final class Call {
   /** The number of answers that the instance had given when the call began. */
   final long answersBefore;
 
-  /** Whether other calls to the instance were under way when it began. */
-  final boolean hadCompany;
+  /** How many other calls to the instance were under way when it began. */
+  final int company;
 
   /** Whether the instance was known to refuse connections, and was called for lack of others. */
   final boolean wasLastResort;
@@ -78,7 +78,7 @@ public final class Call {
     this.key = key;
     this.since = since;
     this.answersBefore = instance.answers;
-    this.hadCompany = !instance.underWay.isEmpty();
+    this.company = instance.underWay.size();
     this.wasLastResort = wasLastResort;
     this.isOfSession = isOfSession;
   }
@@ -91,6 +91,16 @@ public final class Call {
   /** Returns how the call ended; {@code null} while it is under way. */
   public @Nullable End end() {
     return end;
+  }
+
+  /** Notes that the caller waits for more of the body, so that the instance is still busy. */
+  public void beginReading() {
+    instance.openBodies.add(this);
+  }
+
+  /** Notes that it no longer waits. */
+  public void endReading() {
+    instance.openBodies.remove(this);
   }
 
   /** Notes that the body of the answer has ended or is closed, so that it can no longer break. */

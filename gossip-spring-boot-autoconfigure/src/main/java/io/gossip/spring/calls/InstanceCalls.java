@@ -41,6 +41,7 @@ final class InstanceCalls {
   final Busyness busyness;
   final SlowStart slowStart;
   final BrokenBodies brokenBodies = new BrokenBodies();
+  final OpenBodies openBodies = new OpenBodies();
   final RareFailures rareFailures = new RareFailures();
   final Silence silence = new Silence();
   Failures failures = new Failures();
@@ -162,7 +163,7 @@ final class InstanceCalls {
     }
     count(end, hasTimedOut ? phiOfWait(shareAsSlow) : -1);
     firstInARowAt = failures.inARow == 1 ? now : firstInARowAt;
-    if (end == End.ANSWERED && (!isLate || call.hadCompany)) {
+    if (end == End.ANSWERED && (!isLate || call.company > 0)) {
       lateInARow = isLate ? lateInARow + 1 : 0;
       lateAt = now;
     }

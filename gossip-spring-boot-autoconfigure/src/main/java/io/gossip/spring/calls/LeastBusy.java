@@ -12,7 +12,8 @@ import java.util.function.ToDoubleFunction;
  *
  * <p>The first instance has the turn, and loses it only if the second is clearly better. So
  * instances that are about equal share the calls evenly, or by their weights. Between instances
- * with the same mix of quick and long calls, the calls under way decide alone if they differ.
+ * with the same mix of quick and long calls, or with streams that begin about equally fast, the
+ * calls under way decide alone if they differ.
  */
 public final class LeastBusy {
 
@@ -80,14 +81,24 @@ public final class LeastBusy {
         return true; // its failures would lose it each trial
       }
       Busyness first = inTurn.busyness;
-      Busyness second = service.instance(now, secondId).busyness;
-      double firstCost = first.underWay(now) + 1;
+      InstanceCalls rival = service.instance(now, secondId);
+      Busyness second = rival.busyness;
+      // An instance that answers errors has no streams, which must not attract calls.
+      boolean bothServe = hasServedLastCall(inTurn) && hasServedLastCall(rival);
+      int firstBodies = bothServe ? inTurn.openBodies.count(now) : 0;
+      int secondBodies = bothServe ? rival.openBodies.count(now) : 0;
+      double firstCost = first.underWay(now) + firstBodies + 1;
       // Calls count in proportion to the weight, but a greater weight alone wins no further turns.
-      double secondCost = second.underWay(now) * weightRatio + Math.max(1, weightRatio);
+      double secondCost =
+          (second.underWay(now) + secondBodies) * weightRatio + Math.max(1, weightRatio);
       firstCost *= first.wasCalledLately(now) ? 1 : loadFactor(firstLoad, secondLoad);
       secondCost *= second.wasCalledLately(now) ? 1 : loadFactor(secondLoad, firstLoad);
       boolean differByACall = Math.abs(firstCost - secondCost) >= Math.max(1, weightRatio);
-      if (differByACall && first.spread.hasSameMixAs(second.spread)) {
+      boolean streamAlike =
+          Math.min(firstBodies, secondBodies) > 1
+              && Math.abs(first.answerNanos(now) - second.answerNanos(now))
+                  < InstanceCalls.BRIEF_NANOS;
+      if (differByACall && (streamAlike || first.spread.hasSameMixAs(second.spread))) {
         return firstCost < secondCost || first.loseTurn(now, 0);
       }
       firstCost *= first.answerNanos(now);
@@ -95,6 +106,10 @@ public final class LeastBusy {
       return firstCost <= MARGIN * secondCost
           || first.loseTurn(now, MARGIN * secondCost / firstCost);
     }
+  }
+
+  private static boolean hasServedLastCall(InstanceCalls instance) {
+    return instance.failures.inARow == 0 && instance.rejections.inARow == 0;
   }
 
   /** Returns a load relative to the mean of both, from 0.5 to 2; 1 if they cannot be compared. */

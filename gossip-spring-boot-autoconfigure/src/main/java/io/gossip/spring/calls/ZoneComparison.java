@@ -41,6 +41,7 @@ final class ZoneComparison {
   private final RecentTime nearTime = new RecentTime(2 * ANSWERS);
   private final RecentTime farTime = new RecentTime(ANSWERS);
   private final ZoneShares failed = new ZoneShares(0);
+  private final ZoneCapacity capacity = new ZoneCapacity();
   private ZoneShares slow = new ZoneShares(ASSUMED_SLOW);
   private Set<Identity> zone = Set.of();
   private double bestNanos = Double.POSITIVE_INFINITY;
@@ -65,7 +66,13 @@ final class ZoneComparison {
   }
 
   void callBegan(Call call) {
-    if (!isWorse || call.isOfSession) {
+    if (call.isOfSession) {
+      return;
+    }
+    if (!isWorse) {
+      if (zone.contains(call.instance.identity) && capacity.isReachedBy(call)) {
+        judgeWorse(call.since);
+      }
       return;
     }
     if (zone.contains(call.instance.identity)) {
@@ -93,11 +100,22 @@ final class ZoneComparison {
       measureFar(took, end);
     } else if (zone.contains(call.instance.identity)) {
       boolean failsMore = failed.countNear(hasFailed);
-      if (slow.countNear(isSlow && call.hadCompany) || failsMore) {
+      capacity.count(call, isSlow || hasFailed);
+      if (slow.countNear(isSlow && call.company > 0) || failsMore) {
+        capacity.learn();
         judgeWorse(now);
+      } else if (!hasFailed && !hasQueued(took) && capacity.isDisprovedBy(call)) {
+        isWorse = false;
       }
       measureNear(took, end);
     }
+  }
+
+  /** Returns whether a call is at least half way to a slow one. */
+  private boolean hasQueued(double took) {
+    return rules.overload()
+        && 2 * took > 3 * bestNanos + InstanceCalls.BRIEF_NANOS
+        && took < LONG_POLL_NANOS;
   }
 
   private void measureFar(double took, End end) {

@@ -19,6 +19,7 @@ public abstract class Attempts {
 
   private final List<Identity> refused = new ArrayList<>(0);
   private @Nullable Attempt last;
+  private List<Identity> beforeLast = List.of();
   private int count;
   private volatile boolean isWebSocket;
 
@@ -33,6 +34,9 @@ public abstract class Attempts {
 
   /** Notes that an attempt begins. */
   public final synchronized void began(Attempt attempt) {
+    if (last != null) {
+      beforeLast = Retries.with(beforeLast, last.call().callee().identity());
+    }
     last = attempt;
     count++;
     isWebSocket = false;
@@ -56,6 +60,10 @@ public abstract class Attempts {
   }
 
   abstract void watch(Attempt attempt);
+
+  final synchronized List<Identity> beforeLast() {
+    return beforeLast;
+  }
 
   final synchronized @Nullable Attempt last() {
     return last;

@@ -46,6 +46,6 @@ public final class GatewayAnswers implements GlobalFilter, Ordered {
                 .attempts
                 .asFlux()
                 .switchMap(
-                    attempt -> ReactiveAttempts.whenLost(attempt, GatewayLostCalls::badGateway)));
+                    attempt -> ReactiveAttempts.duringBody(attempt, GatewayLostCalls::badGateway)));
   }
 }

@@ -41,7 +41,7 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
     }
     ReactiveAttempts attempts = new ReactiveAttempts();
     if (exchange.getAttributes().put(Attempts.ATTRIBUTE, attempts) instanceof Attempts former) {
-      GatewayRetry.note(exchange.getAttributes(), former.last());
+      Retries.note(exchange.getAttributes(), former.last());
     }
     AtomicBoolean wasRead = new AtomicBoolean();
     ServerWebExchange watched = notingRead(exchange, wasRead);

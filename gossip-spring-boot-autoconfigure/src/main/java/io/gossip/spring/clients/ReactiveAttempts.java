@@ -65,6 +65,13 @@ final class ReactiveAttempts extends Attempts {
         });
   }
 
+  /** Returns the same signal. The body counts as being read while the signal has a subscriber. */
+  static Mono<Void> duringBody(Attempt attempt, Function<InstanceLostException, Throwable> wrap) {
+    return whenLost(attempt, wrap)
+        .doFirst(attempt.call()::beginReading)
+        .doFinally(signal -> attempt.call().endReading());
+  }
+
   /** The application's code must not go on in the thread that watches all calls. */
   static Mono<Void> ending(
       Sinks.Empty<Void> lost, Function<InstanceLostException, Throwable> wrap) {

@@ -31,6 +31,6 @@ public record RoutedCall(
   /** Adds this call to the attributes. */
   public void addTo(Map<String, Object> attributes) {
     attributes.put(ATTRIBUTE, this);
-    GatewayRetry.note(attributes, attempt);
+    Retries.note(attributes, attempt);
   }
 }

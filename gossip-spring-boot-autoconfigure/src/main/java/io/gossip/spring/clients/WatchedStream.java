@@ -40,12 +40,15 @@ final class WatchedStream extends FilterInputStream {
   public int read(byte[] buffer, int offset, int length) throws IOException {
     Interruption interruption = Interruption.begin(attempt, this::closeIfOfTheJdk);
     int count;
+    attempt.call().beginReading();
     try (interruption) {
       count = in.read(buffer, offset, length);
     } catch (IOException | RuntimeException e) {
       throwIfLost(interruption);
       attempt.bodyFailures().accept(e);
       throw e;
+    } finally {
+      attempt.call().endReading();
     }
     throwIfLost(interruption); // a closed stream may look like the end of the answer
     return count;

@@ -103,7 +103,7 @@ public final class WebClientCalls extends SpringCloudProxies {
         .body(
             body ->
                 body.doOnError(attempt.bodyFailures())
-                    .takeUntilOther(ReactiveAttempts.whenLost(attempt, lost -> lost)))
+                    .takeUntilOther(ReactiveAttempts.duringBody(attempt, lost -> lost)))
         .build();
   }
 

@@ -3,7 +3,7 @@ package io.gossip.spring.loadbalancer;
 import io.gossip.membership.Identity;
 import io.gossip.spring.calls.LeastBusy;
 import io.gossip.spring.calls.ServiceCalls;
-import io.gossip.spring.clients.GatewayRetry;
+import io.gossip.spring.clients.Retries;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -61,12 +61,21 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Mono<Response<ServiceInstance>> choose(Request request) {
-    Identity failed = GatewayRetry.formerInstance(request);
-    return list.obtain().get(request).next().map(selection -> chooseFrom(selection, failed));
+    List<Identity> failed = Retries.formerInstances(request, identity);
+    ServiceInstance previous = Retries.previousInstance(request);
+    // With avoid-previous-instance=false, Spring Cloud leaves that instance in the list.
+    return list.obtain()
+        .get(request)
+        .next()
+        .map(
+            selection ->
+                chooseFrom(
+                    selection,
+                    previous != null && selection.contains(previous) ? List.of() : failed));
   }
 
   private Response<ServiceInstance> chooseFrom(
-      List<ServiceInstance> selection, @Nullable Identity failed) {
+      List<ServiceInstance> selection, List<Identity> failed) {
     if (selection.isEmpty()) {
       log.warn("No servers available for service: {}{}", service, adviceForHost());
       return new EmptyResponse();
@@ -75,7 +84,7 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
       hasHadInstances = true;
     }
     List<ServiceInstance> preferred = choice.preferred(selection);
-    List<ServiceInstance> rest = failed == null ? preferred : choice.without(failed, preferred);
+    List<ServiceInstance> rest = choice.without(failed, preferred);
     ServiceCalls calls = choice.calls();
     ServiceInstance chosen =
         calls

@@ -1,14 +1,13 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Identity;
-import io.gossip.spring.clients.GatewayRetry;
+import io.gossip.spring.clients.Retries;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
-import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
@@ -55,24 +54,19 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
 
   @Override
   public Flux<List<ServiceInstance>> get() {
-    return narrowed(ServiceInstanceListSupplier::get, null);
+    return narrowed(ServiceInstanceListSupplier::get, List.of());
   }
 
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Flux<List<ServiceInstance>> get(Request request) {
-    ServiceInstance failed =
-        request != null && request.getContext() instanceof RetryableRequestContext retry
-            ? retry.getPreviousServiceInstance()
-            : null;
     return narrowed(
-        list -> list.get(request),
-        failed == null ? GatewayRetry.formerInstance(request) : choice.identities().of(failed));
+        list -> list.get(request), Retries.formerInstances(request, choice.identities()::of));
   }
 
   private Flux<List<ServiceInstance>> narrowed(
       Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> read,
-      @Nullable Identity failed) {
+      List<Identity> failed) {
     Flux<List<ServiceInstance>> selection = read.apply(selected);
     ServiceInstanceListSupplier second = selectedOfOpen;
     if (second != null) {

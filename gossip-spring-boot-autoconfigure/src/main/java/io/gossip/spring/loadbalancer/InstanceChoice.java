@@ -124,21 +124,21 @@ final class InstanceChoice {
   /**
    * Narrows a selection of the {@linkplain #list listed} instances.
    *
-   * @param failed the instance at which an earlier attempt of the call has failed, if any
+   * @param failed the instances at which earlier attempts of the call have failed
    */
   @SuppressWarnings("ReferenceEquality") // each change creates new objects
   NarrowedList narrow(
-      List<ServiceInstance> selection, @Nullable ZonePreference zone, @Nullable Identity failed) {
+      List<ServiceInstance> selection, @Nullable ZonePreference zone, List<Identity> failed) {
     Reasons now = reasons();
     Result result = last;
-    if (zone != null && failed != null) {
+    if (zone != null && !failed.isEmpty()) {
       result = narrow(selection, now, zone, failed);
     } else if (result == null
         || result.selection != selection
         || result.zone != zone
         || result.isZoneWorse != calls.isZoneWorse()
         || !result.reasons.isSameAs(now)) {
-      result = narrow(selection, now, zone, null);
+      result = narrow(selection, now, zone, List.of());
       last = result;
     }
     return new NarrowedList(avoidsInLists ? result.preferred : result.open, result.preferred);
@@ -148,7 +148,7 @@ final class InstanceChoice {
       List<ServiceInstance> selection,
       Reasons now,
       @Nullable ZonePreference zone,
-      @Nullable Identity failed) {
+      List<Identity> failed) {
     AvoidedInstances avoided = new AvoidedInstances(selection, now, identities::of);
     List<ServiceInstance> open =
         new AvoidedInstances(selection, now.withoutGuesses(), identities::of).rest();
@@ -160,13 +160,13 @@ final class InstanceChoice {
     Predicate<ServiceInstance> isSound =
         each -> {
           Identity identity = identities.of(each);
-          return !identity.equals(failed)
+          return !failed.contains(identity)
               && !(isZoneWorse && zone.isNear(each))
               && avoided.reason(identity) == null
               && now.standings().getOrDefault(identity, Standing.NEW) == Standing.NEW;
         };
     List<ServiceInstance> preferred = zone.apply(selection, avoided.rest(), isSound);
-    if (failed == null && zone.spillsOver(open, preferred) && !hasSpilledOver.getAndSet(true)) {
+    if (failed.isEmpty() && zone.spillsOver(open, preferred) && !hasSpilledOver.getAndSet(true)) {
       log.info(
           "Calls to {} go to other zones too while its instances in {} fail or are slow. If your zones are separate environments, set gossip.loadbalancer.zone-spill-over=false",
           calls.name(),
@@ -176,16 +176,22 @@ final class InstanceChoice {
         selection, now, zone, isZoneWorse, zone.apply(selection, open, isSound), preferred);
   }
 
-  /** Leaves out the instance at which a call has just failed, if another one is sound. */
-  List<ServiceInstance> without(Identity failed, List<ServiceInstance> instances) {
+  /**
+   * Leaves out the instances at which a call has failed, or the latest of them, if another one is
+   * sound.
+   */
+  List<ServiceInstance> without(List<Identity> failed, List<ServiceInstance> instances) {
+    if (failed.isEmpty()) {
+      return instances;
+    }
     Map<Identity, Standing> standings = calls.standings();
     List<ServiceInstance> others =
         instances.stream()
-            .filter(each -> !identities.of(each).equals(failed))
+            .filter(each -> !failed.contains(identities.of(each)))
             .filter(
                 each -> standings.getOrDefault(identities.of(each), Standing.NEW) == Standing.NEW)
             .toList();
-    return others.isEmpty() ? instances : others;
+    return others.isEmpty() ? without(failed.subList(1, failed.size()), instances) : others;
   }
 
   /** Returns the instances that accept connections, as far as is known. */

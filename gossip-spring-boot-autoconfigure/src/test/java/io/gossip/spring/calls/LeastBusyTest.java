@@ -40,6 +40,30 @@ class LeastBusyTest {
         });
   }
 
+  @Test
+  void anInstanceWhoseStreamsLastLongerGetsFewerOfThem() {
+    simulate(
+        traffic -> {
+          traffic.servers.forEach(server -> server.bodyMillis = 1000);
+          traffic.first().bodyMillis = 3000;
+          traffic.atRate(60, 3000);
+          assertThat(traffic.first().mostBodies)
+              .as("36 on average with an equal share")
+              .isLessThan(28);
+        });
+  }
+
+  @Test
+  void quickErrorsAttractNoCallsFromInstancesWithStreams() {
+    simulate(
+        traffic -> {
+          traffic.servers.stream().skip(1).forEach(server -> server.bodyMillis = 10_000);
+          traffic.first().end = () -> Call.End.FAILED;
+          traffic.atRate(60, 3000);
+          assertThat(traffic.share(traffic.first())).isLessThan(0.05);
+        });
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 300", "8, 500", "64, 3000", "512, 20000"})
   void soDoesOneThatIsSlowFromTheFirstCall(int threads, int calls) {

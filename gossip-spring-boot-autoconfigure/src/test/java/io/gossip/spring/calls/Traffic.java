@@ -27,6 +27,9 @@ final class Traffic {
     DoubleSupplier millis = () -> 10;
     Supplier<Call.@Nullable End> end = () -> Call.End.ANSWERED; // null is never reported
     double load = Double.NaN;
+    double bodyMillis;
+    int bodies;
+    int mostBodies;
     int calls;
 
     Server(String name) {
@@ -132,9 +135,23 @@ final class Traffic {
           if (end != null) {
             service.end(call, end, "");
           }
+          if (server.bodyMillis > 0) {
+            stream(server, call);
+          }
           then.run();
         };
     events.add(new Event(elapsed + (long) (server.millis.getAsDouble() * 1e6), ending));
+  }
+
+  private void stream(Server server, Call call) {
+    call.beginReading();
+    server.mostBodies = Math.max(server.mostBodies, ++server.bodies);
+    Runnable ending =
+        () -> {
+          server.bodies--;
+          call.endReading();
+        };
+    events.add(new Event(elapsed + (long) (server.bodyMillis * 1e6), ending));
   }
 
   private void runUntil(long end) {

@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 
 /** How many calls fail in virtual time when an instance is faulty, and how it comes back. */
 class FaultyInstanceTest {
@@ -87,6 +89,18 @@ class FaultyInstanceTest {
     fleet.inWorkers(1, Duration.ofSeconds(30));
 
     assertThat(failedCalls).isNotEmpty().noneMatch(call -> failedCalls.contains(call + 1));
+  }
+
+  @Test
+  void springCloudsRetryGoesToTheOneInstanceThatWorks() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.retryElsewhere();
+    fleet.servers.subList(0, 2).forEach(server -> server.always(Reply.ERROR));
+    fleet.steadily(20, 100);
+    var retry = new RetryableRequestContext(Stock.instance(fleet.first().member));
+
+    assertThat(Stream.generate(() -> fleet.choose(retry).getInstanceId()).limit(6))
+        .containsOnly(fleet.servers.get(2).id());
   }
 
   @Test

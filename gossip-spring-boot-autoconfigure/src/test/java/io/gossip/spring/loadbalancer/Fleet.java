@@ -31,6 +31,7 @@ import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.springframework.cloud.loadbalancer.support.SimpleObjectProvider;
@@ -248,13 +249,21 @@ final class Fleet {
     elapsed = end;
   }
 
+  /** Returns the instance that the balancer chooses for a request. */
+  ServiceInstance choose(Object context) {
+    return Objects.requireNonNull(
+        Objects.requireNonNull(balancer.choose(new DefaultRequest<>(context)).block()).getServer());
+  }
+
+  /** Adds the list with which Spring Cloud's retry leaves out the previous instance. */
+  void retryElsewhere() {
+    balancer = balancer(new RetryAwareServiceInstanceListSupplier(list(null)), null);
+  }
+
   /** Begins one call. */
   void call(Runnable then) {
     Order order = orders.apply(calls++);
-    ServiceInstance instance =
-        Objects.requireNonNull(
-            Objects.requireNonNull(balancer.choose(new DefaultRequest<>(order)).block())
-                .getServer());
+    ServiceInstance instance = choose(order);
     Server server = Objects.requireNonNull(byId.get(instance.getInstanceId()));
     observe(order, server);
     Call call =

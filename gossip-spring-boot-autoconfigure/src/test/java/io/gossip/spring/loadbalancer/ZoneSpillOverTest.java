@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.gossip.spring.calls.Call;
 import io.gossip.spring.loadbalancer.Fleet.Order;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
 import io.gossip.spring.loadbalancer.Fleet.Server;
 import io.gossip.spring.loadbalancer.HealthyFleetTest.Work;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -93,6 +95,34 @@ class ZoneSpillOverTest {
     assertThat(fleet.failed).isZero();
 
     fleet.steadily(10, 300);
+    fleet.steadily(10, 100);
+    assertThat(farCalls(fleet, near)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 30, 0", "1, 30, 30", "1, 30, 1000", "1, 50, 1000", "2, 60, 30", "2, 90, 1000"})
+  void aZoneThatIsTooSmallIsNotOverloadedAgainAndAgain(int near, int rate, int callsBefore) {
+    Fleet fleet = fleet(near, 2 * near);
+    fleet.servers.forEach(
+        server -> {
+          double[] freeAt = new double[4]; // four workers; a call waits a second for one
+          server.replies =
+              order -> {
+                Arrays.sort(freeAt);
+                double wait = Math.max(0, freeAt[0] - fleet.seconds());
+                if (wait > 1) {
+                  return new Reply(Call.End.FAILED, 1000);
+                }
+                freeAt[0] = fleet.seconds() + wait + 0.2;
+                return Reply.after(1000 * wait + 200);
+              };
+        });
+    fleet.steadily(5, callsBefore);
+    fleet.steadily(rate, 30 * rate);
+    fleet.steadily(rate, 600 * rate);
+    assertThat(fleet.failed).isZero();
+
+    fleet.steadily(10, 600);
     fleet.steadily(10, 100);
     assertThat(farCalls(fleet, near)).isZero();
   }
