@@ -44,9 +44,6 @@ final class FlagProperty {
 
   /** Returns the value with its placeholders resolved; {@code null} if there is no single value. */
   @Nullable String text() {
-    if (!isRelaxed) {
-      return environment.getProperty(asked);
-    }
     for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
       String text =
           DefaultConversionService.getSharedInstance().convert(valueIn(source), String.class);
@@ -55,6 +52,13 @@ final class FlagProperty {
       }
     }
     return null;
+  }
+
+  /** Returns the names under which a setting can give the value. */
+  List<ConfigurationPropertyName> names() {
+    return isRelaxed
+        ? List.of(name)
+        : List.of(name, ConfigurationPropertyName.adapt(inBrackets(), '.'));
   }
 
   /** Returns a list or a map; {@code null} if the flag is neither. */
@@ -95,8 +99,23 @@ final class FlagProperty {
     if (exact != null) {
       return exact;
     }
+    if (!isRelaxed) {
+      return source.getUnderlyingSource() instanceof PropertySource<?> raw
+          ? inOtherSpelling(raw)
+          : null;
+    }
     ConfigurationProperty property = source.getConfigurationProperty(name);
     return property == null ? null : property.getValue();
+  }
+
+  /** The key of a setting has other characters only in brackets. */
+  private @Nullable Object inOtherSpelling(PropertySource<?> source) {
+    Object bracketed = source.getProperty(inBrackets());
+    return bracketed == null ? source.getProperty(asked.replace(':', '-')) : bracketed;
+  }
+
+  private String inBrackets() {
+    return PREFIX + '[' + key + ']';
   }
 
   private String spellingAmong(List<String> stored) {

@@ -146,7 +146,7 @@ public final class GossipFlagProvider extends EventProvider {
   private @Nullable String text(String key, FlagKind kind) {
     FlagProperty property = property(key);
     String text = property.text();
-    reads.note(property.name, kind, text);
+    property.names().forEach(name -> reads.note(name, kind, text));
     return text;
   }
 

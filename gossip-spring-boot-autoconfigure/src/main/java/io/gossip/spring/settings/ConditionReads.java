@@ -1,12 +1,15 @@
 package io.gossip.spring.settings;
 
 import io.gossip.spring.binding.SettingKeys;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Condition;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 
@@ -17,8 +20,13 @@ final class ConditionReads
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
   private static final String NAME = "gossipConditionReads";
-  private static final String EVALUATOR =
-      "org.springframework.context.annotation.ConditionEvaluator";
+
+  /**
+   * Spring's other conditions mostly ask whether there is a value, such as the URL of a database.
+   */
+  private static final Pattern DEPENDS_ON_VALUE =
+      Pattern.compile(
+          "(?!org\\.springframework\\.).*|.*\\.On(Property|Expression|Resource)Condition");
 
   private record Found(Set<ConfigurationPropertyName> names) {}
 
@@ -65,10 +73,16 @@ final class ConditionReads
 
     @Override
     public @Nullable Object getProperty(String name) {
-      boolean isForCondition =
-          StackWalker.getInstance()
-              .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(EVALUATOR)));
-      if (isForCondition) {
+      Optional<String> condition =
+          StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+              .walk(
+                  frames ->
+                      frames
+                          .map(StackWalker.StackFrame::getDeclaringClass)
+                          .filter(Condition.class::isAssignableFrom)
+                          .map(Class::getName)
+                          .findFirst());
+      if (condition.filter(DEPENDS_ON_VALUE.asMatchPredicate()).isPresent()) {
         asked.add(SettingKeys.parse(name));
       }
       return null;

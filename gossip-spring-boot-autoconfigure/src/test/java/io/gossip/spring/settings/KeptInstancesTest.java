@@ -11,6 +11,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -25,6 +26,9 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.scope.GenericScope;
 import org.springframework.context.annotation.Bean;
@@ -345,6 +349,45 @@ class KeptInstancesTest {
               assertThat(outcome.needRestart().values())
                   .allMatch(why -> why.contains("would close bean pool"));
             });
+  }
+
+  @Test
+  void beanIsNotBuiltAgainWhileASingletonKeepsAPartOfIt() {
+    local(ScopedCaches.class, CacheKeeper.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
+                  .contains("CacheKeeper");
+              assertThat(context.getBean(CacheManager.class).getCache("prices"))
+                  .isSameAs(context.getBean(CacheKeeper.class).prices);
+            });
+  }
+
+  @Test
+  void itIsIfTheSingletonHasOnlyUsedThatPart() {
+    record Warmer(CacheManager caches) {
+      Warmer {
+        Objects.requireNonNull(caches.getCache("prices")).put("tea", 1);
+      }
+    }
+    local(ScopedCaches.class, Warmer.class)
+        .run(context -> assertThat(set(context, "shop.limit", "2").complete()).isTrue());
+  }
+
+  static class ScopedCaches {
+    @Bean
+    @RefreshScope
+    CacheManager caches(@Value("${shop.limit:1}") int unused) {
+      return new ConcurrentMapCacheManager();
+    }
+  }
+
+  static class CacheKeeper {
+    final Cache prices;
+
+    CacheKeeper(CacheManager caches) {
+      prices = Objects.requireNonNull(caches.getCache("prices"));
+    }
   }
 
   static class PoolClient implements AutoCloseable {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.openfeature.sdk.Client;
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
 import io.gossip.spring.Cluster;
@@ -19,6 +20,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.task.TaskExecutionProperties;
@@ -217,6 +220,26 @@ class SettingOutcomeTest {
               assertThat(endpoint.remove("shop.limit").getBody())
                   .extracting("outcome.warning")
                   .isNull();
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "org:create, feature.org:create, feature.org-create",
+    "org:create, feature.org:create, feature[org:create]",
+    "shop/cart, feature[shop/cart], feature[shop/cart]"
+  })
+  void flagWithOtherCharactersInItsNameIsSwitched(String flag, String inFile, String key) {
+    local()
+        .withInitializer(configured(Map.of(inFile, true)))
+        .run(
+            context -> {
+              Client flags = context.getBean(Client.class);
+              assertThat(flags.getBooleanValue(flag, false)).isTrue();
+              assertThatThrownBy(() -> set(context, key, "flase"))
+                  .hasMessageContaining("percentage");
+              assertThat(set(context, key, "off").applied()).isOne();
+              assertThat(flags.getBooleanValue(flag, true)).isFalse();
             });
   }
 

@@ -74,7 +74,7 @@ public final class CreationCalls {
         .toList();
   }
 
-  private List<String> callers(String bean, Predicate<Call> isRead) {
+  List<String> callers(String bean, Predicate<Call> isRead) {
     return Stream.of(factory.getDependentBeans(bean))
         .flatMap(each -> Stream.concat(Stream.of(each), Stream.of(factory.getDependentBeans(each))))
         .distinct()

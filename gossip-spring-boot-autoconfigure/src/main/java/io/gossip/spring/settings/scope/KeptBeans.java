@@ -1,6 +1,8 @@
 package io.gossip.spring.settings.scope;
 
+import io.gossip.spring.binding.reads.CreationCalls;
 import io.gossip.spring.binding.reads.DestroyMethods;
+import io.gossip.spring.binding.reads.KeptParts;
 import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.binding.reads.StartPhase;
 import java.lang.reflect.AnnotatedElement;
@@ -35,9 +37,12 @@ public final class KeptBeans {
 
   private final ConfigurableListableBeanFactory factory;
   private final ScopedInstances instances;
+  private final KeptParts parts;
 
   /** Looks at these instances. */
-  public KeptBeans(ConfigurableListableBeanFactory factory, ScopedInstances instances) {
+  public KeptBeans(
+      ConfigurableListableBeanFactory factory, ScopedInstances instances, CreationCalls calls) {
+    this.parts = new KeptParts(factory, calls);
     this.factory = factory;
     this.instances = instances;
   }
@@ -94,7 +99,8 @@ public final class KeptBeans {
       return "its job or subscription, which no destroy method cancels,";
     }
     if (ScopedProxyUtils.isScopedTarget(bean)) {
-      return null;
+      String keeper = parts.keeperOf(ScopedProxyUtils.getOriginalBeanName(bean), type);
+      return keeper == null ? null : "bean " + keeper + ", which keeps a part of it,";
     }
     return StartPhase.isServletOrFilter(type)
         ? "the servlet container"
