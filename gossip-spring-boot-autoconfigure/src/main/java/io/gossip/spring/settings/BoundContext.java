@@ -58,6 +58,9 @@ final class BoundContext {
   private final SingletonSupplier<ParentsWithoutSettings> parents;
   volatile @Nullable RefreshedBeans refreshed;
 
+  /** What a listener has thrown at the last change of each key. */
+  final Map<String, String> listenerFailures = new ConcurrentHashMap<>();
+
   private final SettingsBinding binding;
   private final boolean hasCloud;
   private final Set<ConfigurationPropertyName> inDefinitions = ConcurrentHashMap.newKeySet();
@@ -168,6 +171,8 @@ final class BoundContext {
     Map<String, String> values = settled;
     Set<String> keys = differences(told, values);
     told = values;
+    listenerFailures.keySet().removeIf(key -> !values.containsKey(key));
+    listenerFailures.keySet().removeAll(keys);
     if (!keys.isEmpty()) {
       announce(keys);
     }
@@ -177,7 +182,7 @@ final class BoundContext {
       keys.addAll(atStart.keySet());
     }
     if (!keys.isEmpty()) {
-      publish(new SettingsChangedEvent(Collections.unmodifiableSet(keys)));
+      publishChange(keys, new SettingsChangedEvent(Collections.unmodifiableSet(keys)));
     }
   }
 
@@ -196,15 +201,22 @@ final class BoundContext {
 
   /** Tells the listeners of this context only, because its parent gets its own event. */
   void publish(Object event) {
-    if (isStarted) {
-      attempt(
-          "A listener of " + event.getClass().getSimpleName(),
-          () ->
-              multicaster()
-                  .multicastEvent(
-                      event instanceof ApplicationEvent own
-                          ? own
-                          : new PayloadApplicationEvent<>(context, event)));
+    publishChange(Set.of(), event);
+  }
+
+  private void publishChange(Set<String> keys, Object event) {
+    if (!isStarted) {
+      return;
+    }
+    try {
+      multicaster()
+          .multicastEvent(
+              event instanceof ApplicationEvent own
+                  ? own
+                  : new PayloadApplicationEvent<>(context, event));
+    } catch (Throwable e) { // of the application's code
+      keys.forEach(key -> listenerFailures.put(key, e.getClass().getSimpleName()));
+      failed("A listener of " + event.getClass().getSimpleName(), e);
     }
   }
 
@@ -303,10 +315,14 @@ final class BoundContext {
     try {
       action.run();
     } catch (Throwable e) { // of the application's code; the other beans must still follow
-      binding.failures.increment();
-      log.warn(
-          "{} failed after a change of the settings; the change stays", what, OneLine.trace(e));
+      failed(what, e);
     }
+  }
+
+  private void failed(String what, Throwable thrown) {
+    binding.failures.increment();
+    log.warn(
+        "{} failed after a change of the settings; the change stays", what, OneLine.trace(thrown));
   }
 
   private boolean isSet(ConfigurationPropertyName property) {
@@ -315,7 +331,7 @@ final class BoundContext {
 
   private void announce(Set<String> keys) {
     if (hasCloud) {
-      publish(CloudEvents.changed(keys));
+      publishChange(keys, CloudEvents.changed(keys));
     }
   }
 

@@ -110,6 +110,16 @@ final class LocalUse {
               if (!uses.containsKey(key)) {
                 inspectReads(context, key);
               }
+              String thrown = context.listenerFailures.get(key);
+              if (thrown != null) {
+                add(
+                    key,
+                    new SettingUse(
+                        State.NEEDS_RESTART,
+                        "a listener of the change has thrown "
+                            + thrown
+                            + ": see the log, and set another value or restart"));
+              }
               if (binding.isCopiedAtStart(key) && context.hasChangedSinceStart(key)) {
                 add(
                     key,

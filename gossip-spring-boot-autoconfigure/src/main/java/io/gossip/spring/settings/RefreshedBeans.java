@@ -65,7 +65,7 @@ final class RefreshedBeans {
     this.bound = bound;
     this.factory = bound.context.getBeanFactory();
     this.instances = new ScopedInstances(scope, factory, this::hasUntriedValue);
-    this.kept = new KeptBeans(factory, instances, bound.creationCalls);
+    this.kept = new KeptBeans(factory, instances, bound.creationCalls, bound.launchCalls);
     this.holders = new OldInstanceHolders(factory, instances);
     this.binding = binding;
     this.watched = new WatchedScope(scope, factory, instances, this::recover, this::isOutdated);

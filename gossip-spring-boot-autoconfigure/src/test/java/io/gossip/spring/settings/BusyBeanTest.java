@@ -455,4 +455,54 @@ class BusyBeanTest {
     }
     return local(Pools.class).withInitializer(configured(Map.of("pool.jdbc-url", "jdbc:h2:mem:")));
   }
+
+  @Test
+  void synchronizedMethodNeverRunsInTheOldAndTheNewInstanceAtOnce() {
+    local(Ledger.class)
+        .run(
+            context -> {
+              Ledger ledger = context.getBean(Ledger.class);
+              CompletableFuture<Void> entered = new CompletableFuture<>();
+              CompletableFuture<Void> mayLeave = new CompletableFuture<>();
+              new Thread(
+                      () ->
+                          ledger.book(
+                              () -> {
+                                entered.complete(null);
+                                mayLeave.join();
+                              }))
+                  .start();
+              entered.join();
+              Thread change = untilItWaits(() -> set(context, "shop.limit", "2"));
+              CompletableFuture<Boolean> wasAlone = new CompletableFuture<>();
+              untilItWaits(() -> ledger.book(() -> wasAlone.complete(mayLeave.isDone())));
+              assertThat(ledger.limit()).as("other calls go on").isPositive();
+
+              mayLeave.complete(null);
+              change.join();
+              assertThat(wasAlone.join()).isTrue();
+              assertThat(ledger.limit()).isEqualTo(2);
+            });
+  }
+
+  private static Thread untilItWaits(Runnable work) {
+    Thread thread = new Thread(work);
+    thread.start();
+    await().until(() -> thread.getState() != Thread.State.RUNNABLE);
+    return thread;
+  }
+
+  @RefreshScope
+  static class Ledger {
+    @Value("${shop.limit:1}")
+    int limit;
+
+    synchronized void book(Runnable work) {
+      work.run();
+    }
+
+    int limit() {
+      return limit;
+    }
+  }
 }

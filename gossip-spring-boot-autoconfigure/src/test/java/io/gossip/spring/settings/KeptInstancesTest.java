@@ -324,7 +324,7 @@ class KeptInstancesTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void beanThatWouldCloseASingletonIsNotBuiltAgain(boolean closesPool) {
-    record Beans() {
+    record SharedPool() {
       @Bean
       ExecutorService pool() {
         return Executors.newSingleThreadExecutor();
@@ -339,7 +339,7 @@ class KeptInstancesTest {
         return new PoolClient(pool, closes);
       }
     }
-    local(Beans.class)
+    local(SharedPool.class)
         .withPropertyValues("closes=" + closesPool)
         .run(
             context -> {
@@ -365,19 +365,39 @@ class KeptInstancesTest {
 
   @Test
   void itIsIfTheSingletonHasOnlyUsedThatPart() {
-    record Warmer(CacheManager caches) {
-      Warmer {
-        Objects.requireNonNull(caches.getCache("prices")).put("tea", 1);
-      }
-    }
+
     local(ScopedCaches.class, Warmer.class)
         .run(context -> assertThat(set(context, "shop.limit", "2").complete()).isTrue());
+  }
+
+  @Test
+  void beanIsNotBuiltAgainIfASingletonHasSetItUp() {
+    local(ScopedCaches.class, CacheNames.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
+                  .contains("CacheNames");
+              assertThat(context.getBean(CacheManager.class).getCacheNames())
+                  .containsExactly("prices");
+            });
+  }
+
+  static class CacheNames {
+    CacheNames(ConcurrentMapCacheManager caches) {
+      caches.setCacheNames(List.of("prices"));
+    }
+  }
+
+  record Warmer(CacheManager caches) {
+    Warmer {
+      Objects.requireNonNull(caches.getCache("prices")).put("tea", 1);
+    }
   }
 
   static class ScopedCaches {
     @Bean
     @RefreshScope
-    CacheManager caches(@Value("${shop.limit:1}") int unused) {
+    ConcurrentMapCacheManager caches(@Value("${shop.limit:1}") int unused) {
       return new ConcurrentMapCacheManager();
     }
   }

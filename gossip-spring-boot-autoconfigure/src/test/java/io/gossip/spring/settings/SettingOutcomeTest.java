@@ -30,6 +30,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -240,6 +241,24 @@ class SettingOutcomeTest {
                   .hasMessageContaining("percentage");
               assertThat(set(context, key, "off").applied()).isOne();
               assertThat(flags.getBooleanValue(flag, true)).isFalse();
+            });
+  }
+
+  @Test
+  void valueAtWhichAListenerFailsIsNotApplied() {
+    local(Shop.bean())
+        .run(
+            context -> {
+              context.addApplicationListener(
+                  event -> {
+                    if (event instanceof EnvironmentChangeEvent
+                        && "8".equals(context.getEnvironment().getProperty("shop.limit"))) {
+                      throw new IllegalArgumentException("too many");
+                    }
+                  });
+              assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
+                  .contains("listener", "IllegalArgumentException");
+              assertThat(set(context, "shop.limit", "2").complete()).isTrue();
             });
   }
 

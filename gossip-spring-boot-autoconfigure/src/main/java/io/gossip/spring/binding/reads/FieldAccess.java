@@ -21,7 +21,24 @@ public final class FieldAccess {
       Pattern.compile(
           "java\\.lang\\.(String|Math|Integer|Long)|java\\.util\\.(Objects|Arrays|\\w*(List|Set|Map))|(java\\.time|kotlin)\\..*|.*\\.(StringUtils|Assert)");
 
+  private static final Pattern KEEPS =
+      Pattern.compile("java\\.util\\..*\\.(add|put|compute).*|.*" + MethodCalls.FIELD_WRITE + ".*");
+  private static final Pattern LOCKS =
+      Pattern.compile(
+          "java\\.util\\.concurrent\\..*\\.(lock.*|tryLock|acquire.*|tryAcquire)|.*"
+              + MethodCalls.SYNCHRONIZED);
+
   private FieldAccess() {}
+
+  /** Returns whether a method writes a field or fills a collection. */
+  static boolean keepsSomething(Class<?> type, String method) {
+    return SideEffects.has(MethodCalls.withInherited(type, method), KEEPS);
+  }
+
+  /** Returns whether a method takes a lock. */
+  public static boolean locks(Class<?> type, String method) {
+    return SideEffects.has(MethodCalls.withInherited(type, method), LOCKS);
+  }
 
   /**
    * Returns whether a setter adds to a collection of its bean without emptying it, so that old
@@ -44,12 +61,14 @@ public final class FieldAccess {
         .allMatch(
             call ->
                 call.method().startsWith(MethodCalls.FIELD_WRITE)
+                    || call.method().equals(MethodCalls.SYNCHRONIZED)
                     || call.owner().startsWith("kotlin."));
   }
 
   /** Returns whether all that a setter leaves behind is in this field. */
   public static boolean onlyWrites(Method setter, Field field) {
     Set<Call> calls = MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName());
+    calls.removeIf(call -> call.method().equals(MethodCalls.SYNCHRONIZED));
     return calls.removeIf(call -> call.method().equals(MethodCalls.FIELD_WRITE + field.getName()))
         && calls.stream().allMatch(call -> COMPUTES.matcher(call.owner()).matches());
   }

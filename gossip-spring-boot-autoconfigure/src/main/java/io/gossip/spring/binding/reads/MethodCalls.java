@@ -36,6 +36,9 @@ final class MethodCalls {
   /** Stands for the methods with {@code @PreDestroy}. */
   static final String DESTRUCTION = "<destruction>";
 
+  /** Stands for the entry into a synchronized method or block. */
+  static final String SYNCHRONIZED = "<synchronized>";
+
   /** Stands for an assignment to a static field. */
   static final String STATIC_WRITE = "<static write>";
 
@@ -127,6 +130,9 @@ final class MethodCalls {
         String descriptor,
         @Nullable String signature,
         String @Nullable [] exceptions) {
+      if ((access & Opcodes.ACC_SYNCHRONIZED) != 0) {
+        callsOf(name).add(new Call(type, SYNCHRONIZED));
+      }
       return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
         /** The lambdas that are probably arguments of the next call. */
         private final Set<Call> arguments = new HashSet<>();
@@ -153,6 +159,13 @@ final class MethodCalls {
             returningProxy.add(name);
           }
           return null;
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+          if (opcode == Opcodes.MONITORENTER) {
+            callsOf(name).add(new Call(type, SYNCHRONIZED));
+          }
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.gossip.spring.settings.scope;
 import io.gossip.spring.binding.reads.CreationCalls;
 import io.gossip.spring.binding.reads.DestroyMethods;
 import io.gossip.spring.binding.reads.KeptParts;
+import io.gossip.spring.binding.reads.SetUpCalls;
 import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.binding.reads.StartPhase;
 import java.lang.reflect.AnnotatedElement;
@@ -38,11 +39,16 @@ public final class KeptBeans {
   private final ConfigurableListableBeanFactory factory;
   private final ScopedInstances instances;
   private final KeptParts parts;
+  private final SetUpCalls setUp;
 
   /** Looks at these instances. */
   public KeptBeans(
-      ConfigurableListableBeanFactory factory, ScopedInstances instances, CreationCalls calls) {
-    this.parts = new KeptParts(factory, calls);
+      ConfigurableListableBeanFactory factory,
+      ScopedInstances instances,
+      CreationCalls atCreation,
+      CreationCalls atLaunch) {
+    this.setUp = new SetUpCalls(List.of(atCreation, atLaunch));
+    this.parts = new KeptParts(factory, atCreation);
     this.factory = factory;
     this.instances = instances;
   }
@@ -52,6 +58,13 @@ public final class KeptBeans {
     String holder = holderOf(bean);
     if (holder != null) {
       return holder + " would go on with the old instance";
+    }
+    String filler =
+        ScopedProxyUtils.isScopedTarget(bean)
+            ? setUp.callerOf(ScopedProxyUtils.getOriginalBeanName(bean), typeOf(bean))
+            : null;
+    if (filler != null) {
+      return "a new instance would lack what bean " + filler + " has put into it at the start";
     }
     String shared = singletonClosedBy(bean);
     return shared == null ? null : "the end of the old instance would close bean " + shared;

@@ -27,6 +27,7 @@ public final class WatchedScope implements Scope {
   private final Map<String, KeyReads> reads = new ConcurrentHashMap<>();
 
   private final Set<String> withWatchedCalls = ConcurrentHashMap.newKeySet();
+  private final Map<String, LockingCalls> locking = new ConcurrentHashMap<>();
   private final Scope scope;
   private final ConfigurableListableBeanFactory beanFactory;
   private final ScopedInstances instances;
@@ -79,6 +80,9 @@ public final class WatchedScope implements Scope {
                   KeyReads.leave(outer);
                 }
               });
+      LockingCalls calls = new LockingCalls(beanFactory.getMergedBeanDefinition(name));
+      locking.put(name, calls);
+      proxy.addAdvice(0, calls); // before a call counts as work of the old instance
     }
   }
 
@@ -94,7 +98,12 @@ public final class WatchedScope implements Scope {
         return;
       }
     }
-    instances.retire(name);
+    LockingCalls calls = locking.get(name);
+    if (calls == null) {
+      instances.retire(name);
+    } else {
+      calls.between(() -> instances.retire(name));
+    }
   }
 
   @Override
