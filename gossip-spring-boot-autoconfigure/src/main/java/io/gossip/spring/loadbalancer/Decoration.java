@@ -15,7 +15,7 @@ import org.springframework.core.env.Environment;
 /**
  * The values of {@code spring.cloud.loadbalancer.configurations} that can be applied to any list of
  * instances, for one service or for all. Values that need their own list, such as {@code
- * health-check}, are left to Spring. Several are applied in the order of these constants.
+ * health-check}, are not among them. Several are applied in the order of these constants.
  */
 enum Decoration {
   DEFAULT,
@@ -29,14 +29,8 @@ enum Decoration {
 
   /** Returns the decorations that the environment asks for; none if it asks for anything else. */
   static Set<Decoration> of(Environment environment) {
-    String names =
-        environment.getProperty(
-            "spring.cloud.loadbalancer.clients."
-                + LoadBalancerClientFactory.getName(environment)
-                + ".configurations",
-            environment.getProperty("spring.cloud.loadbalancer.configurations", "default"));
     Set<Decoration> found = EnumSet.noneOf(Decoration.class);
-    for (String name : names.split("\\s*,\\s*", -1)) {
+    for (String name : asked(environment).split("\\s*,\\s*", -1)) {
       Optional<Decoration> known =
           Stream.of(values())
               .filter(each -> each.name().replace('_', '-').equalsIgnoreCase(name))
@@ -47,6 +41,15 @@ enum Decoration {
       found.add(known.get());
     }
     return found;
+  }
+
+  /** Returns the value of the property for the service of this environment. */
+  static String asked(Environment environment) {
+    return environment.getProperty(
+        "spring.cloud.loadbalancer.clients."
+            + LoadBalancerClientFactory.getName(environment)
+            + ".configurations",
+        environment.getProperty("spring.cloud.loadbalancer.configurations", "default"));
   }
 
   /** Returns what applies these one after the other. */

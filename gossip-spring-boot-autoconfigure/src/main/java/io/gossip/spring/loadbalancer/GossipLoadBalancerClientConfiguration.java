@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -24,6 +26,7 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Fallback;
@@ -39,6 +42,9 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 public final class GossipLoadBalancerClientConfiguration {
 
+  private static final Logger log =
+      LoggerFactory.getLogger(GossipLoadBalancerClientConfiguration.class);
+
   @Bean
   @Fallback
   @ConditionalOnMissingBean
@@ -47,6 +53,28 @@ public final class GossipLoadBalancerClientConfiguration {
       ConfigurableApplicationContext context,
       InstanceChoices choices,
       GossipProperties properties) {
+    return liveView(context, choices, properties);
+  }
+
+  @Bean
+  @Fallback
+  @ConditionalOnMissingBean
+  @Conditional(OnHealthCheck.class)
+  ServiceInstanceListSupplier gossipHealthCheckedInstances(
+      ConfigurableApplicationContext context,
+      InstanceChoices choices,
+      GossipProperties properties) {
+    ServiceInstanceListSupplier fallback = fallback(context, choices);
+    String service = fallback.getServiceId();
+    CallableList all =
+        new CallableList(fallback, choices.instances(), choices.of(service), list -> list);
+    ServiceInstanceListSupplier checked = HealthChecks.of(all, context, isReactive(context));
+    if (checked != null) {
+      return checked;
+    }
+    log.warn(
+        "spring.cloud.loadbalancer.configurations=health-check needs a WebClient.Builder, RestTemplate or RestClient bean without @LoadBalanced. Until you add one, the instances of {} are called without these checks",
+        service);
     return liveView(context, choices, properties);
   }
 
@@ -77,10 +105,7 @@ public final class GossipLoadBalancerClientConfiguration {
       GossipProperties properties) {
     boolean reactive = isReactive(context);
     Set<Decoration> decorations = Decoration.of(context.getEnvironment());
-    ServiceInstanceListSupplier fallback =
-        choices.instances().hasOthers()
-            ? emptySupplier(context)
-            : discoveryClientSupplier(context, reactive);
+    ServiceInstanceListSupplier fallback = fallback(context, choices);
     if (properties.loadbalancer().avoidInLists()
         || decorations.contains(Decoration.SAME_INSTANCE_PREFERENCE)) { // which leaves no choice
       choices.of(fallback.getServiceId()).avoidInLists();
@@ -129,6 +154,13 @@ public final class GossipLoadBalancerClientConfiguration {
     return new DefaultBalancer(context);
   }
 
+  private static ServiceInstanceListSupplier fallback(
+      ConfigurableApplicationContext context, InstanceChoices choices) {
+    return choices.instances().hasOthers()
+        ? emptySupplier(context)
+        : discoveryClientSupplier(context, isReactive(context));
+  }
+
   private static boolean isReactive(ConfigurableApplicationContext context) {
     return context.getBeanProvider(ReactiveDiscoveryClient.class).getIfAvailable() != null;
   }
@@ -171,6 +203,14 @@ public final class GossipLoadBalancerClientConfiguration {
               message.because(
                   "spring.cloud.loadbalancer.configurations works with the instances of the"
                       + " cluster"));
+    }
+  }
+
+  /** Matches if the properties ask for Spring Cloud's health checks. */
+  static final class OnHealthCheck implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return Decoration.asked(context.getEnvironment()).equalsIgnoreCase("health-check");
     }
   }
 }

@@ -7,21 +7,16 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.WeightedServiceInstanceListSupplier;
-import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /**
- * Spring Cloud's weighted list, which repeats each instance as often as its weight says. That may
- * be a million times, so the result is kept while the instances stay the same. Spring Cloud keeps
- * it in its cache, which would be stale.
+ * Repeats each instance by its weight, and keeps the result while the instances stay the same. It
+ * extends the list that it replaces, so that an application still finds that class.
  */
 class WeightedList extends WeightedServiceInstanceListSupplier {
 
-  private record Weighed(List<ServiceInstance> instances, List<ServiceInstance> repeated) {}
-
   /** All instances of the list, and those that are not avoided. */
-  private record Last(Weighed all, Weighed preferred) {}
+  private record Last(RepeatedByWeight all, RepeatedByWeight preferred) {}
 
   private volatile @Nullable Last last;
 
@@ -31,42 +26,34 @@ class WeightedList extends WeightedServiceInstanceListSupplier {
 
   @Override
   public Flux<List<ServiceInstance>> get() {
-    return delegate.get().concatMap(this::weigh);
+    return delegate.get().map(this::weigh);
   }
 
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Flux<List<ServiceInstance>> get(Request request) {
-    return delegate.get(request).concatMap(this::weigh);
+    return delegate.get(request).map(this::weigh);
   }
 
-  private Mono<List<ServiceInstance>> weigh(List<ServiceInstance> list) {
+  private List<ServiceInstance> weigh(List<ServiceInstance> list) {
     if (list.size() == 1) { // as for a session, which must not replace the result that is kept
-      return Mono.just(list);
+      return list;
     }
     List<ServiceInstance> rest =
         list instanceof NarrowedList narrowed ? narrowed.preferred() : list;
     Last known = last;
-    return weigh(list, known == null ? null : known.all)
-        .zipWhen(
-            all -> weigh(rest, known == null || areSame(list, rest) ? all : known.preferred),
-            (all, preferred) -> {
-              last = new Last(all, preferred);
-              return new NarrowedList(all.repeated, preferred.repeated);
-            });
+    RepeatedByWeight all = weigh(list, known == null ? null : known.all);
+    RepeatedByWeight preferred =
+        weigh(rest, known == null || areSame(list, rest) ? all : known.preferred);
+    last = new Last(all, preferred);
+    return new NarrowedList(all, preferred);
   }
 
-  private Mono<Weighed> weigh(List<ServiceInstance> instances, @Nullable Weighed known) {
-    if (known != null && areSame(instances, known.instances)) {
-      return Mono.just(known);
-    }
-    ServiceInstanceListSupplier fixed =
-        ServiceInstanceListSuppliers.from(
-            getServiceId(), instances.toArray(ServiceInstance[]::new));
-    return new WeightedServiceInstanceListSupplier(fixed)
-        .get()
-        .next()
-        .map(repeated -> new Weighed(instances, repeated));
+  private static RepeatedByWeight weigh(
+      List<ServiceInstance> instances, @Nullable RepeatedByWeight known) {
+    return known != null && areSame(instances, known.instances)
+        ? known
+        : new RepeatedByWeight(instances);
   }
 
   @SuppressWarnings("ReferenceEquality") // equal instances may have other weights

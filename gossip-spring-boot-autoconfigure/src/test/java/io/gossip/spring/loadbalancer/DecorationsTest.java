@@ -1,6 +1,7 @@
 package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
@@ -105,6 +106,28 @@ class DecorationsTest {
     runner
         .withPropertyValues("spring.cloud.loadbalancer.clients.stock.configurations=weighted")
         .run(context -> assertThat(picks(context, 8)).filteredOn("near"::equals).hasSize(6));
+  }
+
+  @Test
+  void aLightInstanceGetsItsShareOfEachFewCalls() {
+    VIEW.set(
+        Members.view(
+            SELF,
+            Members.with(NEAR, "service.weight", "100"),
+            Members.with(FAR, "service.weight", "100"),
+            Members.with(Members.serving("light", "stock", 83), "service.weight", "33")));
+    runner
+        .withPropertyValues("spring.cloud.loadbalancer.configurations=weighted")
+        .run(
+            context -> {
+              List<String> picks = picks(context, 233);
+              assertThat(picks).filteredOn("light"::equals).hasSize(33);
+              for (int i = 21; i < picks.size(); i++) {
+                assertThat(picks.subList(i - 21, i))
+                    .filteredOn("light"::equals)
+                    .hasSizeBetween(2, 4);
+              }
+            });
   }
 
   @Test
@@ -280,7 +303,7 @@ class DecorationsTest {
   }
 
   @Test
-  void optionsThatNeedTheirOwnListAreLeftToSpring() {
+  void healthChecksKeepTheListOfSpringCloud() {
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=health-check")
         .run(
@@ -292,6 +315,21 @@ class DecorationsTest {
                           .getBean(LoadBalancerClientFactory.class)
                           .getInstances("stock", GossipServiceInstanceListSupplier.class))
                   .isEmpty();
+            });
+  }
+
+  @Test
+  void healthChecksFindAnInstanceThatStartsLater() {
+    VIEW.set(Members.view(SELF, NEAR));
+    runner
+        .withPropertyValues(
+            "spring.cloud.loadbalancer.configurations=health-check",
+            "spring.cloud.loadbalancer.health-check.path.stock=")
+        .run(
+            context -> {
+              assertThat(picks(context, 2)).containsOnly("near");
+              VIEW.set(Members.view(SELF, FAR));
+              await().untilAsserted(() -> assertThat(picks(context, 2)).containsOnly("far"));
             });
   }
 
