@@ -95,6 +95,9 @@ final class FlagRules {
     if (isStructure || (read.size() > 1 && kind != FlagKind.TEXT)) {
       read.remove(FlagKind.TEXT); // any value may also be shown as a text
     }
+    if (read.contains(FlagKind.INTEGER)) {
+      read.remove(FlagKind.NUMBER); // a whole number suits both
+    }
     return read.stream().anyMatch(each -> each.accepts(value))
         ? null
         : read.iterator().next().need() + ", because the application reads it as that";

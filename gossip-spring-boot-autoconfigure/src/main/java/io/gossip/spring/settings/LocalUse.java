@@ -90,6 +90,7 @@ final class LocalUse {
         .forEach(
             (key, properties) -> {
               inspectOverrides(context, key);
+              inspectElement(context, key);
               for (ConfigurationPropertyName property : properties) {
                 inspectBeans(context, key, property);
                 String value = context.values().get(key);
@@ -147,6 +148,21 @@ final class LocalUse {
           new SettingUse(
               State.REFUSED,
               "a placeholder configurer of the application overrides it: load its file with spring.config.import instead"));
+    }
+  }
+
+  private void inspectElement(BoundContext context, String key) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    if (context.values().containsKey(key)
+        && name.isNumericIndex(name.getNumberOfElements() - 1)
+        && !context.targets().injectionsOf(name.getParent()).isEmpty()) {
+      add(
+          key,
+          new SettingUse(
+              State.REFUSED,
+              "@Value does not see the elements of a list: set "
+                  + name.getParent()
+                  + ", with commas between them"));
     }
   }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -222,6 +223,21 @@ class InjectedValuesTest {
                   .hasMessageContaining("type int");
               assertThat(set(context, "shop.batch", "60").complete()).isTrue();
             });
+  }
+
+  @Test
+  void elementOfAListThatAnAnnotationReadsAsAWholeIsNotApplied() {
+    local(Blocked.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.blocked[0]", "x").refused().get("local"))
+                    .contains("commas"));
+  }
+
+  @RefreshScope
+  static class Blocked {
+    @Value("${shop.blocked:}")
+    List<String> hosts = List.of();
   }
 
   static class BatchJob {

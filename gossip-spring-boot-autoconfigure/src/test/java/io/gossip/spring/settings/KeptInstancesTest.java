@@ -8,10 +8,13 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.spring.Cluster;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -37,6 +41,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.messaging.SubscribableChannel;
 import org.springframework.messaging.support.ExecutorSubscribableChannel;
 import org.springframework.messaging.support.GenericMessage;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.Assert;
 
 /** Beans of the refresh scope whose old instance must stay. */
@@ -380,6 +385,76 @@ class KeptInstancesTest {
               assertThat(context.getBean(CacheManager.class).getCacheNames())
                   .containsExactly("prices");
             });
+  }
+
+  @Test
+  void beanThatCollectsJobsForItsScheduleKeepsThem() {
+    local(Outbox.class)
+        .run(
+            context -> {
+              context.getBean(Outbox.class).accept("mail");
+              assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
+                  .contains("field jobs");
+              assertThat(context.getBean(Outbox.class).flush()).isEqualTo("mail");
+            });
+    local(ClosingOutbox.class)
+        .run(context -> assertThat(set(context, "shop.limit", "2").complete()).isTrue());
+  }
+
+  @Test
+  void beanThatAddsItselfToAStaticListIsThereOnce() {
+    local(Discount.class)
+        .run(
+            context -> {
+              assertThat(set(context, "shop.limit", "2").needRestart()).containsKey("local");
+              assertThat(Discounts.ALL).hasSize(1);
+            });
+  }
+
+  @RefreshScope
+  static class Outbox {
+    @Value("${shop.limit:1}")
+    int limit;
+
+    private final Queue<String> jobs = new ConcurrentLinkedQueue<>();
+
+    void accept(String job) {
+      jobs.add(job);
+    }
+
+    @Scheduled(cron = "0 0 0 29 2 *")
+    String flush() {
+      return String.valueOf(jobs.poll());
+    }
+  }
+
+  @RefreshScope
+  static class ClosingOutbox extends Outbox implements AutoCloseable {
+    @Override
+    public void close() {
+      flush();
+    }
+  }
+
+  @RefreshScope
+  static class Discount implements InitializingBean {
+    @Value("${shop.limit:1}")
+    int limit;
+
+    @Override
+    public void afterPropertiesSet() {
+      Discounts.add(this);
+    }
+  }
+
+  static final class Discounts {
+    static final List<Discount> ALL = new ArrayList<>();
+
+    private Discounts() {}
+
+    static void add(Discount discount) {
+      ALL.add(discount);
+    }
   }
 
   static class CacheNames {

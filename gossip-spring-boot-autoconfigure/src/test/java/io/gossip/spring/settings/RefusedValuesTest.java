@@ -229,6 +229,7 @@ class RefusedValuesTest {
             context -> {
               Client flags = context.getBean(Client.class);
               flags.getIntegerValue("pageSize", 0);
+              flags.getDoubleValue("pageSize", 0.0);
               flags.getDoubleValue("ratio", 0.0);
               flags.getBooleanValue("unset", false);
               flags.getBooleanValue("color", false); // a mistake of the caller

@@ -40,6 +40,9 @@ public final class SideEffects {
       Pattern.compile(
           ".*\\.(subscribe\\w*|(add|register)\\w*(Listener|Observer|Subscriber))|.*EventBus\\.register");
 
+  private static final Pattern APPENDS =
+      Pattern.compile("java\\.util\\..*(List|Set|Collection)\\.add");
+
   private SideEffects() {}
 
   /** Returns whether a constructor starts or opens something, or writes a static field. */
@@ -95,6 +98,33 @@ public final class SideEffects {
         .filter(call -> has(Set.of(call), SUBSCRIBES) && ClassUtils.isPresent(call.owner(), loader))
         .map(call -> ClassUtils.resolveClassName(call.owner(), loader))
         .anyMatch(owner -> publishers.stream().anyMatch(owner::isAssignableFrom));
+  }
+
+  /**
+   * Returns whether each new instance hands itself to a static method of its project that adds to a
+   * collection.
+   */
+  public static boolean joinsStaticListWhenCreated(Class<?> type) {
+    ClassLoader loader = type.getClassLoader();
+    return MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet").stream()
+        .filter(call -> !call.isField() && FILLS.matcher(call.method()).matches())
+        .filter(
+            call ->
+                Origins.areOfOneProject(call.owner(), type.getName())
+                    && ClassUtils.isPresent(call.owner(), loader))
+        .flatMap(
+            call ->
+                Stream.of(ClassUtils.resolveClassName(call.owner(), loader).getDeclaredMethods())
+                    .filter(method -> method.getName().equals(call.method())))
+        .filter(
+            method ->
+                Modifier.isStatic(method.getModifiers()) && method.getReturnType() == void.class)
+        .filter(
+            method ->
+                Stream.of(method.getParameterTypes())
+                    .anyMatch(each -> each != Object.class && each.isAssignableFrom(type)))
+        .anyMatch(
+            method -> has(MethodCalls.from(method.getDeclaringClass(), method.getName()), APPENDS));
   }
 
   static boolean has(Set<Call> calls, Pattern method) {

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.scope;
 
+import io.gossip.spring.binding.reads.CollectedJobs;
 import io.gossip.spring.binding.reads.CreationCalls;
 import io.gossip.spring.binding.reads.DestroyMethods;
 import io.gossip.spring.binding.reads.KeptParts;
@@ -7,6 +8,7 @@ import io.gossip.spring.binding.reads.SetUpCalls;
 import io.gossip.spring.binding.reads.SideEffects;
 import io.gossip.spring.binding.reads.StartPhase;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -66,6 +68,11 @@ public final class KeptBeans {
     if (filler != null) {
       return "a new instance would lack what bean " + filler + " has put into it at the start";
     }
+    for (Field jobs : CollectedJobs.lostWith(typeOf(bean))) {
+      if (singletonsOf(bean).stream().noneMatch(jobs.getType()::isAssignableFrom)) {
+        return "no destroy method would finish the work in its field " + jobs.getName();
+      }
+    }
     String shared = singletonClosedBy(bean);
     return shared == null ? null : "the end of the old instance would close bean " + shared;
   }
@@ -108,6 +115,7 @@ public final class KeptBeans {
     if (instances.isWithoutDestruction(bean)
         && !Lifecycle.class.isAssignableFrom(type)
         && (SideEffects.schedulesWhenCreated(type)
+            || SideEffects.joinsStaticListWhenCreated(type)
             || SideEffects.subscribesWhenCreated(type, singletonsOf(bean)))) {
       return "its job or subscription, which no destroy method cancels,";
     }
