@@ -74,6 +74,7 @@ final class InstanceCalls {
 
   private final CallRules rules;
   private final LongSupplier callsOfService;
+  private boolean wasCalledUnlisted;
   private long calledAt;
   private long calledAtCall;
   private long answeredCallSince;
@@ -109,6 +110,7 @@ final class InstanceCalls {
 
   void began(Call call) {
     callee = call.callee();
+    wasCalledUnlisted = !isListed;
     calledAt = call.since;
     calledAtCall = callsOfService.getAsLong();
     underWay.add(call);
@@ -251,9 +253,9 @@ final class InstanceCalls {
     return quarantine.cause == Cause.CLOSED;
   }
 
-  /** Returns whether only a list of the application has this instance. */
+  /** Returns whether only a list of the application has this instance, perhaps an outdated one. */
   boolean isOfOwnList() {
-    return !isListed && !hasLeftList;
+    return !isListed && (!hasLeftList || wasCalledUnlisted);
   }
 
   boolean isPeer(long now) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -76,6 +77,11 @@ public final class GossipLoadBalancerClientConfiguration {
         "spring.cloud.loadbalancer.configurations=health-check needs a WebClient.Builder, RestTemplate or RestClient bean without @LoadBalanced. Until you add one, the instances of {} are called without these checks",
         service);
     return liveView(context, choices, properties);
+  }
+
+  @Bean
+  SmartInitializingSingleton gossipHealthCheckWarning(ConfigurableApplicationContext context) {
+    return () -> HealthChecks.warnOfOwnLists(context);
   }
 
   @Bean

@@ -1,13 +1,19 @@
 package io.gossip.spring.loadbalancer;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.DiscoveryClientServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.HealthCheckServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplierBuilder;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -23,6 +29,9 @@ final class HealthChecks {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
+  private static final Duration SLOW_CHECK = Duration.ofSeconds(5);
+  private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
+
   private HealthChecks() {}
 
   /** Returns {@code null} if the application has no client for the checks. */
@@ -30,11 +39,50 @@ final class HealthChecks {
       ServiceInstanceListSupplier instances,
       ConfigurableApplicationContext context,
       boolean reactive) {
-    LoadBalancerProperties properties =
-        context.getBean(LoadBalancerClientFactory.class).getProperties(instances.getServiceId());
-    boolean asksAgain = properties != null && properties.getHealthCheck().getRefetchInstances();
+    LoadBalancerProperties.HealthCheck properties = propertiesOf(instances, context);
+    ServiceInstanceListSupplier checked =
+        check(new Changes(instances, properties.getRefetchInstances()), context, reactive);
+    Duration patience =
+        properties.isUpdateResultsList()
+            ? Collections.min(List.of(SLOW_CHECK, properties.getInterval()))
+            : Duration.ZERO;
+    return checked == null ? null : new CheckedList(checked, instances, patience, System::nanoTime);
+  }
+
+  /** Warns of a list of the application that will never learn of a new instance. */
+  static void warnOfOwnLists(ConfigurableApplicationContext context) {
+    for (String name :
+        context.getBeanNamesForType(ServiceInstanceListSupplier.class, false, false)) {
+      Object list = context.getBeanFactory().getSingleton(name);
+      boolean isChecked = false;
+      while (list instanceof DelegatingServiceInstanceListSupplier outer) {
+        isChecked |= outer instanceof HealthCheckServiceInstanceListSupplier;
+        list = outer.getDelegate();
+      }
+      if (isChecked
+          && list instanceof DiscoveryClientServiceInstanceListSupplier source
+          && !propertiesOf(source, context).getRefetchInstances()) {
+        log.warn(
+            "Bean {} has health checks, so it asks for the instances of {} only once, and will miss each restart: set spring.cloud.loadbalancer.health-check.refetch-instances=true",
+            name,
+            source.getServiceId());
+        return;
+      }
+    }
+  }
+
+  private static LoadBalancerProperties.HealthCheck propertiesOf(
+      ServiceInstanceListSupplier list, ConfigurableApplicationContext context) {
+    return Objects.requireNonNullElseGet(
+            context.getBean(LoadBalancerClientFactory.class).getProperties(list.getServiceId()),
+            LoadBalancerProperties::new)
+        .getHealthCheck();
+  }
+
+  private static @Nullable ServiceInstanceListSupplier check(
+      Changes instances, ConfigurableApplicationContext context, boolean reactive) {
     ServiceInstanceListSupplierBuilder list =
-        ServiceInstanceListSupplier.builder().withBase(new Changes(instances, asksAgain));
+        ServiceInstanceListSupplier.builder().withBase(instances);
     if (reactive && has(context, "reactive.function.client.WebClient$Builder")) {
       return list.withHealthChecks().build(context);
     }
@@ -70,10 +118,7 @@ final class HealthChecks {
       Flux<List<ServiceInstance>> now = Flux.defer(delegate).onErrorReturn(List.of());
       return (isAskedAgain ? now : now.repeatWhen(ends -> ends.delayElements(PAUSE)))
           .distinctUntilChanged(
-              all ->
-                  all.stream()
-                      .map(each -> each.getInstanceId() + " " + each.getUri())
-                      .collect(Collectors.toSet()))
+              all -> all.stream().map(CheckedList::nameOf).collect(Collectors.toSet()))
           .publishOn(Schedulers.boundedElastic()); // a check may block
     }
   }

@@ -9,16 +9,21 @@ import io.gossip.membership.Membership;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.HintRequestContext;
@@ -29,11 +34,14 @@ import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.cloud.loadbalancer.support.ServiceInstanceListSuppliers;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.reactive.function.client.ClientRequest;
+import org.springframework.web.reactive.function.client.WebClient;
 
 /** Checks how Spring Cloud's load balancer options change the choice from the live view. */
 class DecorationsTest {
@@ -303,7 +311,7 @@ class DecorationsTest {
   }
 
   @Test
-  void healthChecksKeepTheListOfSpringCloud() {
+  void healthChecksHaveAListOfTheirOwn() {
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=health-check")
         .run(
@@ -331,6 +339,44 @@ class DecorationsTest {
               VIEW.set(Members.view(SELF, FAR));
               await().untilAsserted(() -> assertThat(picks(context, 2)).containsOnly("far"));
             });
+  }
+
+  @Test
+  void aRoundOfHealthChecksLeavesTheirCallsToInstancesThatHaveNotAnsweredYet() {
+    ServiceInstance near = Stock.instance(NEAR);
+    ServiceInstance far = Stock.instance(FAR);
+    ServiceInstance[] passed = {near, far};
+    AtomicLong now = new AtomicLong();
+    CheckedList list =
+        new CheckedList(
+            ServiceInstanceListSuppliers.from("stock", passed),
+            ServiceInstanceListSuppliers.from("stock", near, far),
+            Duration.ofSeconds(5),
+            now::get);
+    assertThat(list.get().blockFirst()).containsExactly(near, far);
+
+    passed[1] = Stock.instance(Members.serving("gone", "stock", 83));
+    assertThat(list.get().blockFirst()).containsExactly(near, far);
+    now.set(Duration.ofSeconds(6).toNanos());
+    assertThat(list.get().blockFirst()).containsExactly(near);
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void ownHealthChecksThatNeverAskAgainArePointedOut(CapturedOutput output) {
+    record Checks() {
+      @Bean
+      ServiceInstanceListSupplier checked(ConfigurableApplicationContext context) {
+        return ServiceInstanceListSupplier.builder()
+            .withBlockingDiscoveryClient()
+            .withHealthChecks(WebClient.create())
+            .withCaching()
+            .build(context);
+      }
+    }
+    Caller.with(Checks.class)
+        .run(context -> Caller.bean(context, ServiceInstanceListSupplier.class));
+    assertThat(output).contains("refetch-instances=true");
   }
 
   @Test

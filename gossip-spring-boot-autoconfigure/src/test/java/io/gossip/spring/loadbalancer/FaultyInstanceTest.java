@@ -104,6 +104,18 @@ class FaultyInstanceTest {
   }
 
   @Test
+  void aMemberThatHasLeftIsAvoidedInAnOutdatedListOfTheApplication() {
+    Fleet fleet = new Fleet(1, 3);
+    fleet.leaveOut(fleet.servers.get(2));
+    fleet.warmUp();
+    fleet.first().always(Reply.REFUSAL);
+    fleet.remove(fleet.first());
+
+    fleet.steadily(20, 400);
+    assertThat(fleet.failed).isOne();
+  }
+
+  @Test
   void anInstanceThatFailsAThirdOfItsCallsLosesMostOfThem() {
     Fleet.play(
         3,
