@@ -54,9 +54,13 @@ class SocketsTest {
   @ParameterizedTest
   @EnumSource(TransportType.class)
   void portTakenForUdpIsInUseAndTcpIsGivenBack(TransportType type) throws Exception {
-    try (DatagramSocket taken = new DatagramSocket(0, LOOPBACK)) {
-      int port = taken.getLocalPort();
-      assertInUse(type, port);
+    int port;
+    // A port that is free for UDP may be that of another process's connection.
+    try (ServerSocket unused = new ServerSocket(0, 1, LOOPBACK)) {
+      port = unused.getLocalPort();
+    }
+    try (DatagramSocket taken = new DatagramSocket(port, LOOPBACK)) {
+      assertInUse(type, taken.getLocalPort());
       // NIO releases the port in the loop's next turn.
       await()
           .ignoreExceptionsInstanceOf(BindException.class)
