@@ -115,6 +115,7 @@ final class HealthChecks {
 
     @Override
     public Flux<List<ServiceInstance>> get() {
+      // An error would end the checks for good. Each call makes the same look-up, and gets it.
       Flux<List<ServiceInstance>> now = Flux.defer(delegate).onErrorReturn(List.of());
       return (isAskedAgain ? now : now.repeatWhen(ends -> ends.delayElements(PAUSE)))
           .distinctUntilChanged(

@@ -24,7 +24,7 @@ public final class DestroyMethods {
    *
    * @param declared the name of the destroy method in the definition of the bean
    */
-  public static List<Object> close(Object bean, @Nullable String declared) {
+  public static List<Object> closedWith(Object bean, @Nullable String declared) {
     Class<?> type = ClassUtils.getUserClass(bean);
     Set<Call> calls = MethodCalls.withInherited(type, MethodCalls.DESTRUCTION, "destroy");
     if (!"".equals(declared)) {

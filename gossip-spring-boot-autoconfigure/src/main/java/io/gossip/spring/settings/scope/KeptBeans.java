@@ -86,7 +86,7 @@ public final class KeptBeans {
     }
     Set<Object> closed = Collections.newSetFromMap(new IdentityHashMap<>());
     closed.addAll(
-        DestroyMethods.close(
+        DestroyMethods.closedWith(
             Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(instance), instance),
             factory.getMergedBeanDefinition(bean).getDestroyMethodName()));
     return Stream.of(factory.getSingletonNames())
