@@ -20,6 +20,9 @@ final class InstanceCalls {
 
   static final String GIVEN_UP = "no answer before the caller gave up";
 
+  /** The peers have time-outs too if at least this share of their calls end so. */
+  private static final double SHARED_TIME_OUTS = 0.02;
+
   /** The late answers in a row, to calls that were not alone, that show an overload. */
   private static final int LATE_IN_A_ROW = 5;
 
@@ -234,6 +237,27 @@ final class InstanceCalls {
         || (quarantine.cause == Cause.REJECTIONS
             && rejections.areCommon()
             && !rejections.areTelling());
+  }
+
+  /**
+   * Weighs its time-outs anew if the peers have some too. When requests begin to time out
+   * everywhere, one instance is the first to have two. A quarantine that has lost its evidence then
+   * ends with one answer, and the trial for that comes at once.
+   */
+  void reviewTimeOuts(long now) {
+    boolean hasEvidence =
+        failures.areTelling() || rareFailures.areTooMany() || cancellations.areTelling();
+    if (timeOutPhi == 0 || peersTimeOuts < SHARED_TIME_OUTS || hasEvidence) {
+      return;
+    }
+    if (failures.inARow == 0) {
+      timeOutPhi = Math.min(timeOutPhi, Math.max(0, failures.evidence()));
+      if (quarantine.cause == Cause.FAILURES) {
+        quarantine.end(now);
+      }
+    } else if (quarantine.cause == Cause.FAILURES) {
+      quarantine.admitTrial(now);
+    }
   }
 
   /** Returns the time from the first to the last of the failures in a row. */

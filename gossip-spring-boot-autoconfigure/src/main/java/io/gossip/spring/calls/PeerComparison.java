@@ -235,6 +235,7 @@ final class PeerComparison {
   /** Such an instance keeps its record, so that it is soon avoided again if it is broken too. */
   private void endDisprovedQuarantines() {
     for (InstanceCalls each : instances) {
+      each.reviewTimeOuts(now);
       if (each.haveErrorsMoved()) {
         limit.released(now, each);
         each.quarantine.end(now);

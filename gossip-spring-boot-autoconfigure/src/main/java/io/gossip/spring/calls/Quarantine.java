@@ -105,8 +105,15 @@ final class Quarantine {
 
   /** Lets the next trial come now, if the time of a first quarantine has passed since the last. */
   void shorten(long now) {
+    if (now - restartedAt >= firstNanos) {
+      admitTrial(now);
+    }
+  }
+
+  /** Lets the next trial come now, unless the body of the last one may still break. */
+  void admitTrial(long now) {
     boolean waitsForBody = answers > 0 && pauseNanos > 0;
-    if (isOn() && !waitsForBody && now - restartedAt >= firstNanos) {
+    if (isOn() && !waitsForBody) {
       until = now + Math.min(0, until - now);
       untilCall = Math.min(untilCall, callsOfService.getAsLong());
     }
