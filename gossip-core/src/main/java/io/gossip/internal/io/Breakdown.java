@@ -1,5 +1,6 @@
 package io.gossip.internal.io;
 
+import java.lang.ref.SoftReference;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,9 @@ public final class Breakdown {
 
   private volatile @Nullable Throwable cause;
   private volatile boolean isGivenUp;
+
+  /** The JVM clears all soft references before it throws an {@link OutOfMemoryError}. */
+  private volatile SoftReference<Object> signOfRoom = new SoftReference<>(new Object());
 
   @SuppressWarnings("UnusedVariable") // keeps the compiler from leaving the allocation out
   private volatile byte @Nullable [][] trial;
@@ -87,6 +91,17 @@ public final class Breakdown {
     }
   }
 
+  /**
+   * Does the same if the heap may have been full since the last wait, so that no step of the node
+   * begins on a full heap. If the first use of a lambda lacks memory, the JVM may refuse it for
+   * good.
+   */
+  public void awaitMemoryIfShort() {
+    if (signOfRoom.get() == null) {
+      awaitMemory();
+    }
+  }
+
   /** Waits for this time, or until the node stops. */
   public synchronized void pause(long nanos) {
     long end = System.nanoTime() + nanos;
@@ -102,6 +117,7 @@ public final class Breakdown {
   private boolean hasMemory() {
     try {
       trial = new byte[PIECES][PIECE_BYTES];
+      signOfRoom = new SoftReference<>(new Object());
       return true;
     } catch (OutOfMemoryError e) {
       return false;

@@ -142,6 +142,7 @@ public final class NodeLoop extends SingleThreadIoEventLoop {
   private Runnable guarded(Runnable task) {
     return () -> {
       try {
+        faults.breakdown.awaitMemoryIfShort();
         task.run();
       } catch (Throwable e) {
         faults.add(e);

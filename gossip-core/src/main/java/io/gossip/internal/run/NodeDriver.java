@@ -445,6 +445,7 @@ public final class NodeDriver implements NetworkInput {
   }
 
   private void handle(LongConsumer input) {
+    faults.breakdown.awaitMemoryIfShort();
     if (isOver()) {
       return;
     }
