@@ -95,7 +95,7 @@ public final class CreationCalls {
     ClassLoader loader = factory.getBeanClassLoader();
     Class<?> owner = getter.getDeclaringClass();
     if (!ClassUtils.isPresent(call.owner(), loader)
-        || !owner.isAssignableFrom(ClassUtils.resolveClassName(call.owner(), loader))
+        || !owner.isAssignableFrom(call.ownerIn(loader))
         || NO_READERS.contains(call.method())) {
       return false;
     }

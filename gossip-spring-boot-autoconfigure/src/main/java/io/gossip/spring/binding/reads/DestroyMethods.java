@@ -35,7 +35,7 @@ public final class DestroyMethods {
         calls.stream()
             .filter(call -> !call.isField() && CLOSES.matcher(call.method()).matches())
             .filter(call -> ClassUtils.isPresent(call.owner(), loader))
-            .<Class<?>>map(call -> ClassUtils.resolveClassName(call.owner(), loader))
+            .<Class<?>>map(call -> call.ownerIn(loader))
             .toList();
     return calls.stream()
         .filter(Call::isField)

@@ -63,6 +63,10 @@ final class MethodCalls {
     Call(String owner, String method) {
       this(owner, method, false);
     }
+
+    Class<?> ownerIn(@Nullable ClassLoader loader) {
+      return ClassUtils.resolveClassName(owner, loader);
+    }
   }
 
   private MethodCalls() {}

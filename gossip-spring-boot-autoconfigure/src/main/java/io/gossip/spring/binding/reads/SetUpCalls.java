@@ -32,7 +32,7 @@ public record SetUpCalls(List<CreationCalls> phases) {
         && (isOpenList || SETS_UP.matcher(call.method()).matches())
         && !call.owner().startsWith("java.")
         && ClassUtils.isPresent(call.owner(), type.getClassLoader())
-        && ClassUtils.resolveClassName(call.owner(), type.getClassLoader()).isAssignableFrom(type)
+        && call.ownerIn(type.getClassLoader()).isAssignableFrom(type)
         && (isOpenList || FieldAccess.keepsSomething(type, call.method()));
   }
 }

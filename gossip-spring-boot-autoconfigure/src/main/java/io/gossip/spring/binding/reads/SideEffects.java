@@ -96,7 +96,7 @@ public final class SideEffects {
     ClassLoader loader = type.getClassLoader();
     return MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet").stream()
         .filter(call -> has(Set.of(call), SUBSCRIBES) && ClassUtils.isPresent(call.owner(), loader))
-        .map(call -> ClassUtils.resolveClassName(call.owner(), loader))
+        .map(call -> call.ownerIn(loader))
         .anyMatch(owner -> publishers.stream().anyMatch(owner::isAssignableFrom));
   }
 
@@ -114,7 +114,7 @@ public final class SideEffects {
                     && ClassUtils.isPresent(call.owner(), loader))
         .flatMap(
             call ->
-                Stream.of(ClassUtils.resolveClassName(call.owner(), loader).getDeclaredMethods())
+                Stream.of(call.ownerIn(loader).getDeclaredMethods())
                     .filter(method -> method.getName().equals(call.method())))
         .filter(
             method ->
@@ -162,7 +162,7 @@ public final class SideEffects {
         || !ClassUtils.isPresent(call.owner(), type.getClassLoader())) {
       return false;
     }
-    Class<?> owner = ClassUtils.resolveClassName(call.owner(), type.getClassLoader());
+    Class<?> owner = call.ownerIn(type.getClassLoader());
     if (isConstructor) { // such as that of a client or a pool
       return AutoCloseable.class.isAssignableFrom(owner)
           && !call.owner().startsWith("java.")
