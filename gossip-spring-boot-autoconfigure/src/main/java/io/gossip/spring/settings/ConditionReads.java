@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationContextInitializer;
@@ -39,26 +40,34 @@ final class ConditionReads
   @Override
   public void initialize(ConfigurableApplicationContext context) {
     ConfigurableEnvironment environment = context.getEnvironment();
-    if (environment.containsProperty("gossip.settings.keys")
-        || environment.containsProperty("gossip.settings.keys[0]")) {
-      EmptySource source = new EmptySource();
-      environment.getPropertySources().addFirst(source);
-      context.addBeanFactoryPostProcessor(
-          factory -> {
-            environment.getPropertySources().remove(NAME);
-            if (!factory.containsSingleton(NAME)) {
-              factory.registerSingleton(NAME, new Found(source.asked));
-            }
-          });
-    }
+    EmptySource source = new EmptySource(hasKeys(environment));
+    environment.getPropertySources().addFirst(source);
+    context.addBeanFactoryPostProcessor(
+        factory -> {
+          environment.getPropertySources().remove(NAME);
+          if (hasKeys(environment) && !factory.containsSingleton(NAME)) {
+            factory.registerSingleton(
+                NAME,
+                new Found(
+                    source.asked.stream().map(SettingKeys::parse).collect(Collectors.toSet())));
+          }
+          source.asked.clear();
+        });
+  }
+
+  private static boolean hasKeys(ConfigurableEnvironment environment) {
+    return environment.containsProperty("gossip.settings.keys")
+        || environment.containsProperty("gossip.settings.keys[0]");
   }
 
   /** Is asked for each property first, until the configuration classes have been read. */
   private static final class EmptySource extends EnumerablePropertySource<Object> {
-    private final Set<ConfigurationPropertyName> asked = ConcurrentHashMap.newKeySet();
+    private final Set<String> asked = ConcurrentHashMap.newKeySet();
+    private final boolean areKeysKnown;
 
-    EmptySource() {
+    EmptySource(boolean areKeysKnown) {
       super(NAME);
+      this.areKeysKnown = areKeysKnown;
     }
 
     @Override
@@ -73,6 +82,15 @@ final class ConditionReads
 
     @Override
     public @Nullable Object getProperty(String name) {
+      // The keys may still come from a @PropertySource. Most applications have none, and must not
+      // pay for a look at the stack, so the name has to tell.
+      if (areKeysKnown ? isAskedByCondition() : !name.startsWith("spring.")) {
+        asked.add(name);
+      }
+      return null;
+    }
+
+    private static boolean isAskedByCondition() {
       Optional<String> condition =
           StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
               .walk(
@@ -82,10 +100,7 @@ final class ConditionReads
                           .filter(Condition.class::isAssignableFrom)
                           .map(Class::getName)
                           .findFirst());
-      if (condition.filter(DEPENDS_ON_VALUE.asMatchPredicate()).isPresent()) {
-        asked.add(SettingKeys.parse(name));
-      }
-      return null;
+      return condition.filter(DEPENDS_ON_VALUE.asMatchPredicate()).isPresent();
     }
   }
 }

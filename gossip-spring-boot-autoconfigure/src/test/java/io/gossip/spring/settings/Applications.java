@@ -19,6 +19,11 @@ final class Applications {
   private Applications() {}
 
   static ApplicationContextRunner local(Class<?>... beans) {
+    return withoutKeys(beans)
+        .withPropertyValues("gossip.settings.keys=shop.*,pool.*,feature.*,logging.level.*");
+  }
+
+  static ApplicationContextRunner withoutKeys(Class<?>... beans) {
     return new ApplicationContextRunner()
         .withInitializer(context -> ConfigurationPropertySources.attach(context.getEnvironment()))
         .withInitializer(new ConditionReads())
@@ -28,8 +33,7 @@ final class Applications {
                 GossipFlagsAutoConfiguration.class,
                 RefreshAutoConfiguration.class,
                 ConfigurationPropertiesRebinderAutoConfiguration.class))
-        .withUserConfiguration(beans)
-        .withPropertyValues("gossip.settings.keys=shop.*,pool.*,feature.*,logging.level.*");
+        .withUserConfiguration(beans);
   }
 
   static ApplicationContextRunner member(String id, Class<?>... beans) {

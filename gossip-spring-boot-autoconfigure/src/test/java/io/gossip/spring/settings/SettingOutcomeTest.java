@@ -13,6 +13,9 @@ import dev.openfeature.sdk.Client;
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
 import io.gossip.spring.Cluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
@@ -35,6 +39,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.PropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -289,6 +294,24 @@ class SettingOutcomeTest {
               assertThat(set(context, "shop.faxLine", "on").complete()).isFalse();
               assertThat(set(context, "feature.mail", "true").complete()).isTrue();
             });
+  }
+
+  @Test
+  void soIsItIfTheKeysComeFromAFileThatIsReadAfterTheCondition(@TempDir Path files)
+      throws IOException {
+    @ConditionalOnProperty("feature.mail")
+    record Mail() {}
+    @PropertySource("${keys-file}")
+    record Keys() {}
+    Path keys =
+        Files.writeString(files.resolve("keys.properties"), "gossip.settings.keys=feature.*");
+
+    Applications.withoutKeys(Mail.class, Keys.class)
+        .withPropertyValues("keys-file=" + keys.toUri())
+        .run(
+            context ->
+                assertThat(set(context, "feature.mail", "true").needRestart().get("local"))
+                    .contains("condition"));
   }
 
   @Test
