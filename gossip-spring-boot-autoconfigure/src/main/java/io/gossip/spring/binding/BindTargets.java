@@ -1,6 +1,7 @@
 package io.gossip.spring.binding;
 
 import io.gossip.spring.binding.reads.CreationCalls;
+import io.gossip.spring.binding.reads.TypedLookUp;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.env.PropertyResolver;
+import org.springframework.core.env.ConfigurablePropertyResolver;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -114,15 +115,16 @@ public final class BindTargets {
   private final Set<ConfigurationPropertyName> fixed = new HashSet<>();
 
   private final List<Injection> inRequests = new ArrayList<>();
+  private final List<Injection> inCode = new ArrayList<>();
   private final UndefinedBeans undefined;
 
-  private final PropertyResolver environment;
+  private final ConfigurablePropertyResolver environment;
 
   private final ConfigurableListableBeanFactory factory;
 
   BindTargets(
       ConfigurableListableBeanFactory factory,
-      PropertyResolver environment,
+      ConfigurablePropertyResolver environment,
       UndefinedBeans undefined) {
     this.undefined = undefined;
     this.environment = environment;
@@ -145,6 +147,14 @@ public final class BindTargets {
             usesOf(property).map(Use::injection),
             Stream.concat(inRequests.stream(), undefined.injections())
                 .filter(each -> each.properties().anyMatch(property::equals)))
+        .toList();
+  }
+
+  /** Returns these texts, and what code that reads the property with a type needs. */
+  List<Injection> needsOf(ConfigurationPropertyName property) {
+    return Stream.concat(
+            injectionsOf(property).stream(),
+            inCode.stream().filter(each -> each.properties().anyMatch(property::equals)))
         .toList();
   }
 
@@ -239,5 +249,7 @@ public final class BindTargets {
       injections.inspect(root.getResolvedFactoryMethod());
     }
     injections.inspectClass(type);
+    TypedLookUp.in(type)
+        .forEach(each -> inCode.add(Injection.of(each, environment.getConversionService())));
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.binding;
 
+import io.gossip.spring.binding.reads.TypedLookUp;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Parameter;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
@@ -83,6 +85,14 @@ public record Injection(String text, String need, Consumer<String> reader) {
                     text,
                     "a value of type " + type.getSimpleName(),
                     value -> DefaultConversionService.getSharedInstance().convert(value, type)));
+  }
+
+  /** Returns the placeholder that would read the same as this code. */
+  static Injection of(TypedLookUp lookUp, ConversionService conversion) {
+    return new Injection(
+        "${" + lookUp.key() + (lookUp.isRequired() ? "}" : ":#{null}}"),
+        "a value of type " + lookUp.type().getSimpleName(),
+        text -> Assert.isTrue(conversion.convert(text, lookUp.type()) != null, "it is empty"));
   }
 
   /** Returns one that takes any value. */

@@ -112,7 +112,7 @@ public final class TrialBinding {
         .filter(
             key ->
                 placeholders.affectedBy(key).stream()
-                    .flatMap(name -> targets.obtain().injectionsOf(name).stream())
+                    .flatMap(name -> targets.obtain().needsOf(name).stream())
                     .anyMatch(
                         injection ->
                             injection.lacks(SettingKeys.parse(key), resolver::resolvePlaceholders)))
@@ -219,7 +219,7 @@ public final class TrialBinding {
                               .bind(name, Bindable.of(String.class))
                               .orElseGet(() -> value)));
             }
-            for (Injection injection : targets.obtain().injectionsOf(name)) {
+            for (Injection injection : targets.obtain().needsOf(name)) {
               String need = injection.check(name, value, resolver::resolvePlaceholders);
               if (need != null) {
                 refusals.put(key, key + " needs " + need);

@@ -402,6 +402,21 @@ class KeptInstancesTest {
   }
 
   @Test
+  void soDoesOneThatCountsInAMapButNotACache() {
+    local(Views.class, Lengths.class)
+        .run(
+            context -> {
+              context.getBean(Views.class).count("tea");
+              assertThat(context.getBean(Lengths.class).of("tea")).isEqualTo(4);
+
+              assertThat(set(context, "shop.limit", "2").needRestart()).containsKey("local");
+
+              assertThat(context.getBean(Views.class).flush()).containsEntry("tea", 1);
+              assertThat(context.getBean(Lengths.class).of("tea")).isEqualTo(5);
+            });
+  }
+
+  @Test
   void beanThatAddsItselfToAStaticListIsThereOnce() {
     local(Discount.class)
         .run(
@@ -425,6 +440,42 @@ class KeptInstancesTest {
     @Scheduled(cron = "0 0 0 29 2 *")
     String flush() {
       return String.valueOf(jobs.poll());
+    }
+  }
+
+  @RefreshScope
+  static class Views {
+    @Value("${shop.limit:1}")
+    int limit;
+
+    private final Map<String, Integer> counts = new HashMap<>();
+
+    void count(String page) {
+      counts.merge(page, 1, Integer::sum);
+    }
+
+    @Scheduled(cron = "0 0 0 29 2 *")
+    Map<String, Integer> flush() {
+      Map<String, Integer> written = Map.copyOf(counts);
+      counts.clear();
+      return written;
+    }
+  }
+
+  @RefreshScope
+  static class Lengths {
+    @Value("${shop.limit:1}")
+    int added;
+
+    private final Map<String, Integer> cache = new HashMap<>();
+
+    int of(String text) {
+      return cache.computeIfAbsent(text, same -> text.length() + added);
+    }
+
+    @Scheduled(cron = "0 0 0 29 2 *")
+    void expire() {
+      cache.keySet().clear();
     }
   }
 

@@ -87,15 +87,19 @@ final class MethodCalls {
     return calls;
   }
 
-  static Set<Call> from(Class<?> type, String... first) {
-    Methods methods = new Methods(type.getName());
+  static void read(Class<?> type, ClassVisitor visitor) {
     try (InputStream code = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
       if (code != null) {
-        new ClassReader(code).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        new ClassReader(code).accept(visitor, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
       }
     } catch (IOException e) {
       log.debug("The code of {} cannot be read", type, e);
     }
+  }
+
+  static Set<Call> from(Class<?> type, String... first) {
+    Methods methods = new Methods(type.getName());
+    read(type, methods);
     Set<Call> found = new HashSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(first));
     while (!open.isEmpty()) {
