@@ -48,6 +48,9 @@ final class JsonText {
   private String lastGap = "";
   private String tail = "";
 
+  /** A comma after the last field stays, because a comment below it may become a field again. */
+  private boolean endsWithComma;
+
   /**
    * Reads an object.
    *
@@ -141,7 +144,10 @@ final class JsonText {
     for (Span span : spans.values()) {
       gap = join(gap, span.gap);
       if (!span.value.isEmpty()) {
-        out.append(gap).append(span.name).append(span.value).append(--left > 0 ? "," : "");
+        out.append(gap)
+            .append(span.name)
+            .append(span.value)
+            .append(--left > 0 || endsWithComma ? "," : "");
         gap = "";
       }
     }
@@ -180,6 +186,7 @@ final class JsonText {
     }
     int close = (int) in.currentLocation().getCharOffset() - 1;
     lastGap = withoutComma(text.substring(end, close));
+    endsWithComma = lastGap.length() < close - end;
     tail = text.substring(close);
     if (in.nextToken() != null) {
       throw new DamagedFileException(line(in), "there is text after the last }");
