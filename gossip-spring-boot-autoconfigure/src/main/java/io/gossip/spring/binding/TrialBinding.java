@@ -394,6 +394,9 @@ public final class TrialBinding {
             ? " is a map or an object: set each of its entries under its own key"
             : needs(failed.getTargetType());
       }
+      if (failure.getCause() instanceof DoubledEntries.TwoNames doubled) {
+        return doubled.getMessage();
+      }
       if (failure.getCause() instanceof UnboundConfigurationPropertiesException
           && !failure.getName().equals(bean.prefix())) {
         return " is one element of a list: set the whole list, with commas between the elements";
@@ -440,15 +443,14 @@ public final class TrialBinding {
           binder.bind(
               bean.prefix(),
               copies.create(sources),
-              new ConfiguredTypes(
-                  new IgnoredValues(
-                      new SingleValues(
-                          bean.type(),
-                          bean.isValidated() ? beanValidation.obtain() : List.of(),
-                          copies.haveSafeSetters))));
+              withChecks(
+                  new SingleValues(
+                      bean.type(),
+                      bean.isValidated() ? beanValidation.obtain() : List.of(),
+                      copies.haveSafeSetters)));
           return null;
         }
-        BindHandler checks = new ConfiguredTypes(new IgnoredValues(handler(null)));
+        BindHandler checks = withChecks(handler(null));
         Object copy =
             bean.isImmutable()
                 ? binder.bind(bean.prefix(), copies.create(sources), checks).orElse(null)
@@ -460,6 +462,10 @@ public final class TrialBinding {
       } catch (BindException e) {
         return e;
       }
+    }
+
+    private BindHandler withChecks(BindHandler handler) {
+      return new DoubledEntries(new ConfiguredTypes(new IgnoredValues(handler)), conversion());
     }
 
     private BindHandler handler(@Nullable Validator own) {

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -147,6 +148,17 @@ final class BoundContext {
     bound = values;
     setLogLevels(changed);
     return beans.follow(changed, settled, this::mayChange);
+  }
+
+  /** Lets a write of the same value bring back a level that something else has changed. */
+  void restoreLogLevels(Set<String> written) {
+    if (isStarted && !written.isEmpty()) {
+      Map<String, List<ConfigurationPropertyName>> lost =
+          affectedBy(written.stream().filter(bound::containsKey).collect(Collectors.toSet()));
+      lost.values()
+          .removeIf(properties -> properties.stream().noneMatch(binding.logLevels::isLost));
+      setLogLevels(lost);
+    }
   }
 
   /** Ends a change, and returns whether any value is new. */

@@ -26,6 +26,10 @@ final class LocalUse {
       List.of(State.REFUSED, State.NEEDS_RESTART, State.WAITING, State.APPLIED);
 
   private static final SettingUse APPLIED = SettingUse.of(State.APPLIED);
+  private static final SettingUse LEVEL_LOST =
+      new SettingUse(
+          State.NEEDS_RESTART,
+          "a reload of the logging configuration or the loggers endpoint has changed the level: set it again");
   private static final SettingUse READ_BEFORE_SETTINGS =
       new SettingUse(
           State.NEEDS_RESTART,
@@ -98,6 +102,9 @@ final class LocalUse {
                     && context.isReadBeforeSettings(property)
                     && !value.equalsIgnoreCase(configured.valueOf(SettingKeys.parse(key)))) {
                   add(key, READ_BEFORE_SETTINGS);
+                }
+                if (value != null && binding.logLevels.isLost(property)) {
+                  add(key, LEVEL_LOST);
                 }
                 if (LogLevels.LEVELS.isAncestorOf(property)
                     || (ConfiguredValues.isFlag(property)

@@ -100,6 +100,7 @@ final class SettingsBinding {
       hasChanged = accepted.offerLastGood(entries, rewritten) && follow();
       accepted.offer(entries, rewritten);
       hasChanged |= follow();
+      KeyReads.ignoring(() -> contexts.forEach(each -> each.restoreLogLevels(rewritten)));
       accepted.noteFollowedCluster();
       boundStamps = stamps;
     }

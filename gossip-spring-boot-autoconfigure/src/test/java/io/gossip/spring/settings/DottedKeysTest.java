@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 
-/** The key of a map that has dots can be written with and without brackets. */
+/** The key of a map that has dots, hyphens or capitals can be written with and without brackets. */
 class DottedKeysTest {
 
   static class Mail {
@@ -26,6 +27,51 @@ class DottedKeysTest {
     public Map<String, String> getOptions() {
       return options;
     }
+  }
+
+  static class Branches {
+    private final Map<String, Branch> shops = new HashMap<>();
+    private final Map<DayOfWeek, Integer> fees = new HashMap<>();
+
+    public Map<String, Branch> getShops() {
+      return shops;
+    }
+
+    public Map<DayOfWeek, Integer> getFees() {
+      return fees;
+    }
+  }
+
+  record Branch(String town, String owner) {}
+
+  @Test
+  void spellingThatWouldHideTheOtherFieldsOfAnEntryIsRefused() {
+    branches()
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.shops[us-east].owner", "z"))
+                  .hasMessageContaining("shop.shops.us-east");
+
+              set(context, "shop.shops.us-east.owner", "z");
+              assertThat(context.getBean(Branches.class).getShops())
+                  .containsEntry("us-east", new Branch("a", "z"));
+            });
+  }
+
+  @Test
+  void constantOfAnEnumHasOneSettingAndGetsItsConfiguredValueBack() {
+    branches()
+        .run(
+            context -> {
+              Branches branches = context.getBean(Branches.class);
+              set(context, "shop.fees[MONDAY]", "9");
+              assertThatThrownBy(() -> set(context, "shop.fees[monday]", "10"))
+                  .hasMessageContaining("shop.fees[MONDAY]");
+              assertThat(branches.getFees()).containsEntry(DayOfWeek.MONDAY, 9);
+
+              settings(context).remove("shop.fees[MONDAY]");
+              assertThat(branches.getFees()).containsEntry(DayOfWeek.MONDAY, 1);
+            });
   }
 
   @Test
@@ -61,5 +107,25 @@ class DottedKeysTest {
           settings(context).remove("shop.options[smtp.port]");
           assertThat(context.getBean(Mail.class).getOptions()).containsEntry("smtp.port", "25");
         });
+  }
+
+  private static ApplicationContextRunner branches() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Branches branches() {
+        return new Branches();
+      }
+    }
+    return local(Beans.class)
+        .withInitializer(
+            configured(
+                Map.of(
+                    "shop.shops.us-east.town",
+                    "a",
+                    "shop.shops.us-east.owner",
+                    "b",
+                    "shop.fees.monday",
+                    1)));
   }
 }

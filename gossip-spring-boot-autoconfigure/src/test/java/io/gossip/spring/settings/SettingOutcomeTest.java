@@ -26,10 +26,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.task.TaskExecutionProperties;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -264,6 +266,21 @@ class SettingOutcomeTest {
               assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
                   .contains("listener", "IllegalArgumentException");
               assertThat(set(context, "shop.limit", "2").complete()).isTrue();
+            });
+  }
+
+  @Test
+  void logLevelThatWasResetIsNotAppliedUntilItIsSetAgain() {
+    String key = "logging.level.shop.reloaded";
+    local()
+        .run(
+            context -> {
+              set(context, key, "trace");
+              LoggingSystem.get(getClass().getClassLoader()).setLogLevel("shop.reloaded", null);
+              assertThat(settings(context).outcome(key).complete()).isFalse();
+
+              assertThat(set(context, key, "trace").complete()).isTrue();
+              assertThat(LoggerFactory.getLogger("shop.reloaded").isTraceEnabled()).isTrue();
             });
   }
 

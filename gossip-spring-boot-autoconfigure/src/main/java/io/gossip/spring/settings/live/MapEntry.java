@@ -1,13 +1,11 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.beans.PropertyNames;
-import java.util.Collection;
+import io.gossip.spring.binding.MapKey;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -28,36 +26,32 @@ record MapEntry(ConfigurationPropertyName name, Bindable<?> type, Place parent, 
       Map<?, ?> map,
       ConfigurationPropertyName property,
       ConversionService conversion) {
-    ResolvableType mapType = parent.type().getType().asMap();
-    ResolvableType valueType =
-        map instanceof Properties ? ResolvableType.forClass(String.class) : mapType.getGeneric(1);
-    int first = parent.name().getNumberOfElements();
-    int end = endOfKey(property, first, valueType.toClass());
+    ResolvableType mapType =
+        map instanceof Properties
+            ? ResolvableType.forClass(Properties.class)
+            : parent.type().getType();
+    ResolvableType valueType = MapKey.valuesOf(mapType);
+    MapKey entry = MapKey.of(parent.name(), mapType, property, conversion);
+    ConfigurationPropertyName name = entry.name();
     Bindable<?> type;
     if (valueType.toClass() != Object.class) {
       type = Bindable.of(valueType);
     } else {
       type =
-          end < property.getNumberOfElements()
+          name.isAncestorOf(property)
               ? Bindable.mapOf(String.class, Object.class)
               : Bindable.of(Object.class);
     }
-    String text = PropertyNames.asWritten(property.chop(end), first);
-    Object key = Objects.requireNonNull(conversion.convert(text, mapType.getGeneric(0).toClass()));
-    ConfigurationPropertyName name = property.chop(end);
+    Object key = entry.key();
     return new MapEntry(
         name, type, parent, name.isLastElementIndexed() ? key : inHeldSpelling(map, key));
   }
 
-  /** A key with dots has two names, with and without brackets. Only the whole map looks at both. */
+  /** A key may have two names, with and without brackets. Only the whole map looks at both. */
   @Override
   public @Nullable Object bind(Binder binder) {
     Object value = Place.super.bind(binder);
-    return value == null
-            && key.toString().contains(".")
-            && parent.bind(binder) instanceof Map<?, ?> all
-        ? all.get(key)
-        : value;
+    return value == null && parent.bind(binder) instanceof Map<?, ?> all ? all.get(key) : value;
   }
 
   @Override
@@ -83,20 +77,6 @@ record MapEntry(ConfigurationPropertyName name, Bindable<?> type, Place parent, 
   @SuppressWarnings("unchecked") // key and value are converted to the types of the map
   private Map<Object, Object> map() {
     return (Map<Object, Object>) Objects.requireNonNull(parent.get());
-  }
-
-  private static int endOfKey(ConfigurationPropertyName property, int first, Class<?> valueType) {
-    int all = property.getNumberOfElements();
-    if (Collection.class.isAssignableFrom(valueType) || valueType.isArray()) {
-      return IntStream.range(first + 1, all)
-          .filter(property::isNumericIndex)
-          .findFirst()
-          .orElse(all);
-    }
-    boolean isScalar =
-        valueType.isEnum()
-            || (valueType != Object.class && valueType.getName().startsWith("java.lang"));
-    return isScalar ? all : first + 1;
   }
 
   private static Object inHeldSpelling(Map<?, ?> map, Object key) {
