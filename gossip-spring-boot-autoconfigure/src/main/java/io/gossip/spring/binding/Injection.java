@@ -117,7 +117,8 @@ public record Injection(String text, String need, Consumer<String> reader) {
     try {
       String actual =
           Objects.toString(context.getBeanFactory().resolveEmbeddedValue(text), "").strip();
-      return !actual.equals(context.getEnvironment().resolvePlaceholders(text).strip())
+      return !actual.equals(text) // no configurer has the usual prefix
+          && !actual.equals(context.getEnvironment().resolvePlaceholders(text).strip())
           && (properties().count() == 1 || !actual.contains(value.strip()));
     } catch (IllegalArgumentException unresolved) {
       return false; // such a bean cannot be built at all

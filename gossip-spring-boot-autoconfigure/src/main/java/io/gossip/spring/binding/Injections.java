@@ -10,9 +10,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -73,7 +75,7 @@ final class Injections {
       boolean expectsNull = value.value().endsWith(":}") || value.value().endsWith(":#{null}}");
       atCreation.add(
           new Injection(
-              value.value(),
+              withUsualPrefix(value.value()),
               "a value of type " + target.getType().getSimpleName(),
               text ->
                   Assert.isTrue(
@@ -82,5 +84,20 @@ final class Injections {
                           || expectsNull,
                       "it is empty")));
     }
+  }
+
+  /** Rewrites the placeholders of a configurer with its own prefix, as in {@code %{shop.limit}}. */
+  private String withUsualPrefix(String text) {
+    String usual = text;
+    for (PropertySourcesPlaceholderConfigurer each :
+        factory.getBeansOfType(PropertySourcesPlaceholderConfigurer.class, false, false).values()) {
+      if (new DirectFieldAccessor(each).getPropertyValue("placeholderPrefix")
+              instanceof String prefix
+          && prefix.length() > 1
+          && prefix.endsWith("{")) {
+        usual = usual.replace(prefix, "${");
+      }
+    }
+    return usual;
   }
 }

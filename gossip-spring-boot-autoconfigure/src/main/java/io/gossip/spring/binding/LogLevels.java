@@ -42,17 +42,20 @@ public final class LogLevels {
         : key + " needs a log level: one of " + Arrays.toString(LogLevel.values());
   }
 
+  /** Returns the logger or group that a property below {@link #LEVELS} names. */
+  public static String loggerOf(ConfigurationPropertyName property) {
+    String name = PropertyNames.asWritten(property, LEVELS.getNumberOfElements());
+    return name.equalsIgnoreCase("root") ? LoggingSystem.ROOT_LOGGER_NAME : name;
+  }
+
   /** Sets the level of a logger or a group, or puts back the one from before the setting. */
   public synchronized void follow(
       ConfigurationPropertyName property, Binder binder, @Nullable LoggerGroups groups) {
-    String name = PropertyNames.asWritten(property, LEVELS.getNumberOfElements());
+    String name = loggerOf(property);
     LogLevel level = binder.bind(property, Bindable.of(LogLevel.class)).orElse(null);
     LoggerGroup group = groups == null ? null : groups.get(name);
     LoggingSystem system = system();
-    for (String logger :
-        group != null && group.hasMembers()
-            ? group.getMembers()
-            : List.of(name.equalsIgnoreCase("root") ? LoggingSystem.ROOT_LOGGER_NAME : name)) {
+    for (String logger : group != null && group.hasMembers() ? group.getMembers() : List.of(name)) {
       if (level != null) {
         replaced.computeIfAbsent(logger, LogLevels::levelOf);
         system.setLogLevel(logger, level);

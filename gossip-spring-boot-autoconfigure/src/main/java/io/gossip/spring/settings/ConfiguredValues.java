@@ -152,7 +152,7 @@ final class ConfiguredValues {
         ? key
             + " is one part of a list, and would hide the rest of the configured "
             + list
-            + ": set the whole list, with commas between the elements or with all its keys in one update"
+            + ": set the whole list, with commas between the elements or with all its keys in one update. If it is a map, write a dot in place of the brackets"
         : null;
   }
 }

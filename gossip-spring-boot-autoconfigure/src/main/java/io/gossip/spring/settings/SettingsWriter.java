@@ -99,6 +99,9 @@ final class SettingsWriter {
               held.computeIfAbsent(SettingKeys.parse(key), name -> List.of(forNewKey.apply(key)));
           String confusion =
               spellings.contains(key) ? null : Spellings.whyConfused(key, spellings.get(0));
+          if (confusion == null && value != null) {
+            confusion = Spellings.whyOtherLogger(key, spellings.get(0));
+          }
           if (confusion != null) {
             throw new SettingRefusedException(Reason.INVALID, confusion);
           }

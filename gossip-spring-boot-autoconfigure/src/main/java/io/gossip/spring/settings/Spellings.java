@@ -1,9 +1,11 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.SettingKeys;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** Tells other spellings of a key from other keys that Spring Boot would take for the same. */
 final class Spellings {
@@ -35,6 +37,23 @@ final class Spellings {
     return other == null || SettingKeys.parse(key).equals(SettingKeys.parse(other))
         ? null
         : key + " is the same entry of a map as the setting " + other + ": use that spelling";
+  }
+
+  /** Returns why a level cannot be stored under the key of another; {@code null} if it can. */
+  static @Nullable String whyOtherLogger(String key, String held) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    if (!LogLevels.LEVELS.isAncestorOf(name)) {
+      return null;
+    }
+    String logger = LogLevels.loggerOf(name);
+    return logger.equals(LogLevels.loggerOf(SettingKeys.parse(held)))
+        ? null
+        : key
+            + " is another logger than "
+            + held
+            + ", but the same key to Spring Boot: delete that setting first, or write logging.level["
+            + logger
+            + "]";
   }
 
   /** Returns a key without its brackets. */

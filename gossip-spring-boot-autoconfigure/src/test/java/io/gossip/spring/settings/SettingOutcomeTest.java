@@ -42,6 +42,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.PropertySource;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -281,6 +282,47 @@ class SettingOutcomeTest {
 
               assertThat(set(context, key, "trace").complete()).isTrue();
               assertThat(LoggerFactory.getLogger("shop.reloaded").isTraceEnabled()).isTrue();
+            });
+  }
+
+  @Test
+  void loggerThatDiffersOnlyInCaseDoesNotChangeTheOther() {
+    local()
+        .run(
+            context -> {
+              set(context, "logging.level.shop.till", "error");
+              assertThatThrownBy(() -> set(context, "logging.level.shop.Till", "trace"))
+                  .hasMessageContaining("logging.level[shop.Till]");
+
+              set(context, "logging.level[shop.Till]", "trace");
+              assertThat(LoggerFactory.getLogger("shop.Till").isTraceEnabled()).isTrue();
+              assertThat(LoggerFactory.getLogger("shop.till").isWarnEnabled()).isFalse();
+            });
+  }
+
+  @Test
+  void placeholderWithAnotherPrefixIsCheckedAndReported() {
+    record Beans() {
+      @Bean
+      static PropertySourcesPlaceholderConfigurer configurer() {
+        PropertySourcesPlaceholderConfigurer configurer =
+            new PropertySourcesPlaceholderConfigurer();
+        configurer.setPlaceholderPrefix("@{");
+        return configurer;
+      }
+
+      @Bean
+      String copy(@Value("@{shop.limit:1}") int limit) {
+        return "at most " + limit;
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.limit", "x"))
+                  .hasMessageContaining("type int");
+              assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
+                  .contains("bean copy");
             });
   }
 
