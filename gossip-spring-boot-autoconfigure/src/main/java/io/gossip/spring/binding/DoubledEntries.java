@@ -23,25 +23,6 @@ import org.springframework.core.convert.ConversionService;
  */
 final class DoubledEntries extends AbstractBindHandler {
 
-  /** The cause of such a failure. Its message goes on from the key of the setting. */
-  static final class TwoNames extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    TwoNames(ConfigurationPropertyName one, ConfigurationPropertyName other) {
-      super(
-          " would give one entry of a map the two names "
-              + spelled(one)
-              + " and "
-              + spelled(other)
-              + ": keep to the spelling that it has");
-    }
-
-    private static String spelled(ConfigurationPropertyName entry) {
-      String key = entry.getLastElement(ConfigurationPropertyName.Form.ORIGINAL);
-      return entry.getParent() + (entry.isLastElementIndexed() ? "[" + key + "]" : "." + key);
-    }
-  }
-
   private final ConversionService conversion;
 
   DoubledEntries(BindHandler parent, ConversionService conversion) {
@@ -69,7 +50,7 @@ final class DoubledEntries extends AbstractBindHandler {
       MapKey entry = MapKey.of(map, type, property, conversion);
       ConfigurationPropertyName first = set.putIfAbsent(entry.key(), entry.name());
       if (first != null && !first.equals(entry.name())) {
-        throw new TwoNames(first, entry.name());
+        throw twoNames(first, entry.name());
       }
     }
     if (set.isEmpty()) {
@@ -83,12 +64,25 @@ final class DoubledEntries extends AbstractBindHandler {
           entry.name().isAncestorOf(property)
               && !property.isNumericIndex(entry.name().getNumberOfElements());
       if (own != null && hasFields && !own.equals(entry.name())) {
-        throw new TwoNames(own, entry.name());
+        throw twoNames(own, entry.name());
       }
     }
   }
 
-  private static List<ConfigurationPropertyName> below(
+  private static DamagedEntry twoNames(
+      ConfigurationPropertyName one, ConfigurationPropertyName other) {
+    return new DamagedEntry(
+        " would give one entry of a map the two names %s and %s: keep to the spelling that it has"
+            .formatted(spelled(one), spelled(other)));
+  }
+
+  private static String spelled(ConfigurationPropertyName entry) {
+    String key = entry.getLastElement(ConfigurationPropertyName.Form.ORIGINAL);
+    return entry.getParent() + (entry.isLastElementIndexed() ? "[" + key + "]" : "." + key);
+  }
+
+  /** Returns the properties below a name, of the settings or of all other sources. */
+  static List<ConfigurationPropertyName> below(
       ConfigurationPropertyName map, BindContext context, boolean inSettings) {
     List<ConfigurationPropertyName> found = new ArrayList<>();
     for (ConfigurationPropertySource source : context.getSources()) {

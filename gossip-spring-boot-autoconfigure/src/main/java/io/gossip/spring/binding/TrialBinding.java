@@ -394,8 +394,8 @@ public final class TrialBinding {
             ? " is a map or an object: set each of its entries under its own key"
             : needs(failed.getTargetType());
       }
-      if (failure.getCause() instanceof DoubledEntries.TwoNames doubled) {
-        return doubled.getMessage();
+      if (failure.getCause() instanceof DamagedEntry damaged) {
+        return damaged.getMessage();
       }
       if (failure.getCause() instanceof UnboundConfigurationPropertiesException
           && !failure.getName().equals(bean.prefix())) {
@@ -465,7 +465,8 @@ public final class TrialBinding {
     }
 
     private BindHandler withChecks(BindHandler handler) {
-      return new DoubledEntries(new ConfiguredTypes(new IgnoredValues(handler)), conversion());
+      BindHandler ofValues = new ConfiguredTypes(new IgnoredValues(handler));
+      return new EntriesFromCode(new DoubledEntries(ofValues, conversion()), conversion());
     }
 
     private BindHandler handler(@Nullable Validator own) {

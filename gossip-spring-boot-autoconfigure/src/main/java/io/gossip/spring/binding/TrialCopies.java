@@ -38,7 +38,9 @@ final class TrialCopies {
     areComplete =
         haveSafeSetters
             && !bean.needsArguments()
-            && (bean.isImmutable() || !SideEffects.inConstructor(bean.type()));
+            && (bean.isImmutable()
+                || (!SideEffects.inConstructor(bean.type())
+                    && !SharedDefaults.existIn(bean.type())));
   }
 
   /** Returns a new copy. A complete one has its {@code @Value} fields from these sources. */

@@ -4,8 +4,10 @@ import io.gossip.spring.binding.reads.MethodCalls.Call;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -65,12 +67,19 @@ public final class FieldAccess {
                     || call.owner().startsWith("kotlin."));
   }
 
-  /** Returns whether all that a setter leaves behind is in this field. */
-  public static boolean onlyWrites(Method setter, Field field) {
-    Set<Call> calls = MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName());
-    calls.removeIf(call -> call.method().equals(MethodCalls.SYNCHRONIZED));
-    return calls.removeIf(call -> call.method().equals(MethodCalls.FIELD_WRITE + field.getName()))
-        && calls.stream().allMatch(call -> COMPUTES.matcher(call.owner()).matches());
+  /** Returns the field that has all that a setter leaves behind; {@code null} if none has. */
+  public static @Nullable Field onlyWrittenBy(Method setter) {
+    List<String> effects =
+        MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName()).stream()
+            .filter(call -> !COMPUTES.matcher(call.owner()).matches())
+            .map(Call::method)
+            .filter(effect -> !effect.equals(MethodCalls.SYNCHRONIZED))
+            .distinct()
+            .toList();
+    return effects.size() == 1 && effects.get(0).startsWith(MethodCalls.FIELD_WRITE)
+        ? ReflectionUtils.findField(
+            setter.getDeclaringClass(), effects.get(0).substring(MethodCalls.FIELD_WRITE.length()))
+        : null;
   }
 
   /** Returns whether a method of a bean reads one of its fields, or calls the getter. */

@@ -125,7 +125,8 @@ record BeanProperty(
   }
 
   private @Nullable Field onlyField() {
-    return setter != null && field != null && FieldAccess.onlyWrites(setter, field) ? field : null;
+    Field only = setter == null ? null : FieldAccess.onlyWrittenBy(setter);
+    return only != null && only.trySetAccessible() ? only : null;
   }
 
   /** Returns the field or the setter's parameter that Spring fills for {@code @Value}. */

@@ -1,0 +1,117 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.local;
+import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+
+/** Defaults that Spring Boot's binder would damage. */
+class DefaultsFromCodeTest {
+
+  static class Sites {
+    private final Map<String, Shop.Server> sites = new HashMap<>();
+    private long millis = 5000;
+
+    Sites() {
+      Shop.Server home = new Shop.Server();
+      home.setHost("home");
+      sites.put("main", home);
+    }
+
+    public Map<String, Shop.Server> getSites() {
+      return sites;
+    }
+
+    public long getTimeout() {
+      return millis;
+    }
+
+    public void setTimeout(long seconds) {
+      millis = seconds * 1000;
+    }
+  }
+
+  static class Hosts {
+    private static final List<String> USUAL = new ArrayList<>(List.of("usual"));
+
+    private List<String> hosts = USUAL;
+
+    public List<String> getHosts() {
+      return hosts;
+    }
+
+    public void setHosts(List<String> hosts) {
+      this.hosts = hosts;
+    }
+  }
+
+  @Test
+  void oneFieldOfAnEntryFromCodeIsRefusedButAllAreTaken() {
+    application()
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "shop.sites.main.port", "1"))
+                  .hasMessageContaining("lose [host]");
+
+              settings(context)
+                  .update(Map.of("shop.sites.main.port", "1", "shop.sites.main.host", "home"));
+              assertThat(context.getBean(Sites.class).getSites().values())
+                  .extracting(Shop.Server::getPort)
+                  .containsExactly(1);
+            });
+  }
+
+  @Test
+  void deletionDoesNotConvertTheDefaultOnceMore() {
+    application()
+        .run(
+            context -> {
+              set(context, "shop.timeout", "7");
+              assertThat(context.getBean(Sites.class).getTimeout()).isEqualTo(7000);
+
+              settings(context).remove("shop.timeout");
+              assertThat(context.getBean(Sites.class).getTimeout()).isEqualTo(5000);
+            });
+  }
+
+  @Test
+  void trialLeavesAListAloneThatAllObjectsShare() {
+    application()
+        .run(
+            context -> {
+              set(context, "pool.hosts", "other");
+              assertThat(context.getBean(Hosts.class).getHosts()).containsExactly("other");
+              assertThat(Hosts.USUAL).containsExactly("usual");
+
+              settings(context).remove("pool.hosts");
+              assertThat(context.getBean(Hosts.class).getHosts()).containsExactly("usual");
+            });
+  }
+
+  private static ApplicationContextRunner application() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Sites sites() {
+        return new Sites();
+      }
+
+      @Bean
+      @ConfigurationProperties("pool")
+      Hosts hosts() {
+        return new Hosts();
+      }
+    }
+    return local(Beans.class);
+  }
+}
