@@ -20,7 +20,8 @@ import org.springframework.core.convert.ConversionService;
 
 /**
  * Fails a binding in which settings have only some fields of an object that the class itself puts
- * into a map. Spring Boot replaces that object, so the next start would lose its other fields.
+ * into a map or list. Spring Boot replaces that object, so the next start would lose its other
+ * fields.
  */
 final class EntriesFromCode extends AbstractBindHandler {
 
@@ -36,18 +37,19 @@ final class EntriesFromCode extends AbstractBindHandler {
   public <T> @Nullable Bindable<T> onStart(
       ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
     Supplier<T> getter = target.getValue();
-    if (getter != null && Map.class.isAssignableFrom(target.getType().toClass())) {
+    Class<?> type = target.getType().toClass();
+    if (getter != null && (Map.class.isAssignableFrom(type) || List.class.isAssignableFrom(type))) {
       try {
         for (ConfigurationPropertyName property :
             DoubledEntries.below(name, context, /* inSettings= */ true)) {
-          MapKey entry = MapKey.of(name, target.getType(), property, conversion);
-          Object held = getter.get() instanceof Map<?, ?> map ? map.get(entry.key()) : null;
-          if (held != null && entry.name().isAncestorOf(property)) {
-            fromCode.put(entry.name(), held);
+          ConfigurationPropertyName entry = property.chop(name.getNumberOfElements() + 1);
+          Object held = entry.isAncestorOf(property) ? heldAt(entry, target, getter.get()) : null;
+          if (held != null) {
+            fromCode.put(entry, held);
           }
         }
       } catch (RuntimeException e) {
-        // Spring Boot also takes a getter that throws for one without a map.
+        // Spring Boot also takes a getter that throws for one without a value.
       }
     }
     return super.onStart(name, target, context);
@@ -74,6 +76,18 @@ final class EntriesFromCode extends AbstractBindHandler {
       }
     }
     return super.onSuccess(name, target, context, result);
+  }
+
+  private @Nullable Object heldAt(
+      ConfigurationPropertyName entry, Bindable<?> target, @Nullable Object container) {
+    if (container instanceof List<?> list
+        && entry.isNumericIndex(entry.getNumberOfElements() - 1)) {
+      int index = Integer.parseInt(entry.getLastElement(ConfigurationPropertyName.Form.UNIFORM));
+      return index < list.size() ? list.get(index) : null;
+    }
+    return container instanceof Map<?, ?> map
+        ? map.get(MapKey.of(entry.getParent(), target.getType(), entry, conversion).key())
+        : null;
   }
 
   private static Stream<String> differences(Object held, Object bound) {

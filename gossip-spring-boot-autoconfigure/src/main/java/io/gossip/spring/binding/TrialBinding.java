@@ -99,24 +99,28 @@ public final class TrialBinding {
   }
 
   /**
-   * Returns the deleted keys without which an annotation cannot be resolved, if these values
-   * remain.
+   * Returns the deleted keys without which an annotation or another property cannot be resolved, if
+   * these values remain.
    */
   public List<String> needed(Set<String> deleted, Map<String, String> values) {
     Placeholders placeholders = new Placeholders(context.getEnvironment());
     MutablePropertySources sources = sourcesWith(values, false);
-    PropertyResolver resolver = new PropertySourcesPropertyResolver(sources);
     Binder binder = binder(sources);
     return deleted.stream()
         .filter(key -> !binder.bind(SettingKeys.parse(key), Bindable.of(Object.class)).isBound())
         .filter(
             key ->
-                placeholders.affectedBy(key).stream()
-                    .flatMap(name -> targets.obtain().needsOf(name).stream())
-                    .anyMatch(
-                        injection ->
-                            injection.lacks(SettingKeys.parse(key), resolver::resolvePlaceholders)))
+                placeholders.affectedBy(key).stream().anyMatch(name -> lacks(name, key, sources)))
         .toList();
+  }
+
+  private boolean lacks(
+      ConfigurationPropertyName property, String key, MutablePropertySources sources) {
+    ConfigurationPropertyName deleted = SettingKeys.parse(key);
+    PropertyResolver resolver = new PropertySourcesPropertyResolver(sources);
+    return unresolved(key, property, sources).contains(deleted)
+        || targets().needsOf(property).stream()
+            .anyMatch(each -> each.lacks(deleted, resolver::resolvePlaceholders));
   }
 
   /** Returns the beans that these keys concern. */

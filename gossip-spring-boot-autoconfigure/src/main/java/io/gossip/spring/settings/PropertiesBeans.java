@@ -5,6 +5,7 @@ import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.binding.reads.CreationCalls;
+import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.settings.live.LiveBean;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindMethod;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.function.SingletonSupplier;
@@ -79,6 +81,9 @@ final class PropertiesBeans {
         } catch (RuntimeException e) {
           log.debug("The default of {} in bean {} cannot be read", key, name, e);
         }
+      }
+      if (!keys.isEmpty()) {
+        KeyReads.ignoring(() -> live.prepareFirstBinding(Binder.get(context.getEnvironment())));
       }
     }
   }

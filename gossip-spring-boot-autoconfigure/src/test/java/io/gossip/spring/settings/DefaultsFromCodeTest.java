@@ -1,16 +1,22 @@
 package io.gossip.spring.settings;
 
 import static io.gossip.spring.settings.Applications.local;
+import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
@@ -20,12 +26,18 @@ class DefaultsFromCodeTest {
 
   static class Sites {
     private final Map<String, Shop.Server> sites = new HashMap<>();
+    private final List<Shop.Server> spares = new ArrayList<>();
     private long millis = 5000;
 
     Sites() {
       Shop.Server home = new Shop.Server();
       home.setHost("home");
       sites.put("main", home);
+      spares.add(home);
+    }
+
+    public List<Shop.Server> getSpares() {
+      return spares;
     }
 
     public Map<String, Shop.Server> getSites() {
@@ -69,6 +81,43 @@ class DefaultsFromCodeTest {
                   .extracting(Shop.Server::getPort)
                   .containsExactly(1);
             });
+  }
+
+  @Test
+  void soIsOneFieldOfAnElementOfAList() {
+    application()
+        .run(
+            context ->
+                assertThatThrownBy(() -> set(context, "shop.spares[0].port", "1"))
+                    .hasMessageContaining("lose [host]"));
+  }
+
+  @Test
+  void poolStartsWithAStoredCoreSizeAboveItsMaximumFromCode(@TempDir Path folder) {
+    record Pools() {
+      @Bean
+      @ConfigurationProperties("pool")
+      ThreadPoolExecutor pool() {
+        return new ThreadPoolExecutor(2, 4, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
+      }
+    }
+    ApplicationContextRunner stored =
+        member("shop", Pools.class)
+            .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(
+        context ->
+            settings(context)
+                .update(Map.of("pool.maximum-pool-size", "20", "pool.core-pool-size", "10")));
+
+    stored.run(
+        context -> {
+          ThreadPoolExecutor pool = context.getBean(ThreadPoolExecutor.class);
+          assertThat(pool.getCorePoolSize()).isEqualTo(10);
+
+          settings(context).remove("pool.core-pool-size");
+          settings(context).remove("pool.maximum-pool-size");
+          assertThat(pool.getMaximumPoolSize()).isEqualTo(4);
+        });
   }
 
   @Test

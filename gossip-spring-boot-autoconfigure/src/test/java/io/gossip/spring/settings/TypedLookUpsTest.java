@@ -52,6 +52,20 @@ class TypedLookUpsTest {
         });
   }
 
+  @Test
+  void norCanAKeyThatAConfiguredPlaceholderNeeds() {
+    shop.withInitializer(configured(Map.of("greeting", "Hello ${shop.who} ${shop.mark:!}")))
+        .run(
+            context -> {
+              settings(context).update(Map.of("shop.who", "you", "shop.mark", "?"));
+
+              settings(context).remove("shop.mark");
+              assertThatThrownBy(() -> settings(context).remove("shop.who"))
+                  .hasMessageContaining("cannot be deleted");
+              assertThat(context.getEnvironment().getProperty("greeting")).isEqualTo("Hello you !");
+            });
+  }
+
   record Reader(Environment environment) {
     String read(String key) {
       return "%s %s %s %s %s %s"

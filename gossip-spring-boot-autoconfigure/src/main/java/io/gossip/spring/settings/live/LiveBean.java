@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -84,6 +85,18 @@ public final class LiveBean {
   private void remember(@Nullable Place place) {
     if (place != null && place.isReadable()) {
       replaced.putIfAbsent(place.name(), Optional.ofNullable(Fields.copyOf(place.save())));
+    }
+  }
+
+  /**
+   * Raises the maximum of a thread pool of the JDK. Spring Boot sets its core size first, which
+   * fails if that is above the maximum from code.
+   */
+  public void prepareFirstBinding(Binder binder) {
+    if (bean instanceof ThreadPoolExecutor pool) {
+      binder
+          .bind(prefix.append("maximum-pool-size"), Bindable.of(Integer.class))
+          .ifBound(most -> pool.setMaximumPoolSize(Math.max(most, pool.getMaximumPoolSize())));
     }
   }
 
