@@ -72,8 +72,11 @@ final class DoubledEntries extends AbstractBindHandler {
   private static DamagedEntry twoNames(
       ConfigurationPropertyName one, ConfigurationPropertyName other) {
     return new DamagedEntry(
-        " would give one entry of a map the two names %s and %s: keep to the spelling that it has"
-            .formatted(spelled(one), spelled(other)));
+        " would give one entry of a map the two names "
+            + spelled(one)
+            + " and "
+            + spelled(other)
+            + ": keep to the spelling that it has");
   }
 
   private static String spelled(ConfigurationPropertyName entry) {
