@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.binding.EntriesFromCode;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
@@ -97,7 +98,7 @@ public final class GossipSettingsAutoConfiguration {
   static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsBindHandlers(
       Environment environment) {
     return OnKeys.areIn(environment)
-        ? handler -> new ConfiguredTypes(new MapOrder(handler))
+        ? handler -> new EntriesFromCode(new ConfiguredTypes(new MapOrder(handler)))
         : handler -> handler;
   }
 

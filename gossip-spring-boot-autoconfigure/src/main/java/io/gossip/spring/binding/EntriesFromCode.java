@@ -1,5 +1,10 @@
 package io.gossip.spring.binding;
 
+import org.springframework.boot.convert.ApplicationConversionService;
+import org.springframework.core.CollectionFactory;
+import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.util.ReflectionUtils;
+import java.lang.reflect.Modifier;
 import java.beans.PropertyDescriptor;
 import java.util.HashMap;
 import java.util.List;
@@ -19,89 +24,63 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.convert.ConversionService;
 
 /**
- * Fails a binding in which settings have only some fields of an object that the class itself puts
- * into a map or list. Spring Boot replaces that object, so the next start would lose its other
- * fields.
+ * Lets a setting change one part of an object that code has put into a map, as it does in a running bean. Spring Boot would replace that object, and lose its other parts. It serves one binding.
  */
-final class EntriesFromCode extends AbstractBindHandler {
+public final class EntriesFromCode extends AbstractBindHandler {
 
-  private final ConversionService conversion;
-  private final Map<ConfigurationPropertyName, Object> fromCode = new HashMap<>();
+  private final Map<ConfigurationPropertyName, Object> copies = new HashMap<>();
 
-  EntriesFromCode(BindHandler parent, ConversionService conversion) {
-    super(parent);
-    this.conversion = conversion;
-  }
+  /** Adds this to another handler. */
+  public EntriesFromCode(BindHandler parent) { super(parent); }
 
   @Override
-  public <T> @Nullable Bindable<T> onStart(
-      ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
-    Supplier<T> getter = target.getValue();
+  @SuppressWarnings("unchecked") // the copy is an instance of the target's type
+  public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
     Class<?> type = target.getType().toClass();
-    if (getter != null && (Map.class.isAssignableFrom(type) || List.class.isAssignableFrom(type))) {
+    Object copy = copies.remove(name);
+    Bindable<T> filled = type.isInstance(copy) ? target.withExistingValue((T) copy) : target;
+    if (Map.class.isAssignableFrom(type)) {
       try {
-        for (ConfigurationPropertyName property :
-            DoubledEntries.below(name, context, /* inSettings= */ true)) {
-          ConfigurationPropertyName entry = property.chop(name.getNumberOfElements() + 1);
-          Object held = entry.isAncestorOf(property) ? heldAt(entry, target, getter.get()) : null;
-          if (held != null) {
-            fromCode.put(entry, held);
-          }
-        }
+        copyEntries(name, filled, context);
       } catch (RuntimeException e) {
-        // Spring Boot also takes a getter that throws for one without a value.
+        // The getter throws, or the entry cannot be found or copied: Spring Boot builds a new one.
       }
     }
-    return super.onStart(name, target, context);
+    return super.onStart(name, filled, context);
   }
 
-  @Override
-  public @Nullable Object onSuccess(
-      ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
-    Object held = fromCode.remove(name);
-    if (held != null
-        && result.getClass().isInstance(held)
-        && DoubledEntries.below(name, context, /* inSettings= */ false).isEmpty()) {
-      List<ConfigurationPropertyName> set =
-          DoubledEntries.below(name, context, /* inSettings= */ true);
-      List<String> lost =
-          differences(held, result)
-              .filter(field -> !set.contains(name.append(SettingKeys.parse(field))))
-              .toList();
-      if (!lost.isEmpty()) {
-        throw new DamagedEntry(
-            " would replace an entry that the code has created, and lose "
-                + lost
-                + ": set these in the same update, or move the entry to the configuration");
+  private void copyEntries(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
+    List<ConfigurationPropertyName> set = DoubledEntries.below(name, context, /* inSettings= */ true);
+    Supplier<?> getter = target.getValue();
+    if (set.isEmpty() || getter == null || !(getter.get() instanceof Map<?, ?> map)) {
+      return;
+    }
+    for (ConfigurationPropertyName property : set) {
+      MapKey entry = MapKey.of(name, target.getType(), property, ApplicationConversionService.getSharedInstance());
+      Object held = entry.name().isAncestorOf(property) ? map.get(entry.key()) : null;
+      // A configured entry replaces that from code without settings too.
+      if (held != null && DoubledEntries.below(entry.name(), context, /* inSettings= */ false).isEmpty()) {
+        copies.computeIfAbsent(entry.name(), any -> copyOf(held));
       }
     }
-    return super.onSuccess(name, target, context, result);
   }
 
-  private @Nullable Object heldAt(
-      ConfigurationPropertyName entry, Bindable<?> target, @Nullable Object container) {
-    if (container instanceof List<?> list
-        && entry.isNumericIndex(entry.getNumberOfElements() - 1)) {
-      int index = Integer.parseInt(entry.getLastElement(ConfigurationPropertyName.Form.UNIFORM));
-      return index < list.size() ? list.get(index) : null;
+  /** The object may be a constant. Returns {@code null} for one that cannot be changed in parts. */
+  private static @Nullable Object copyOf(Object held) {
+    if (held instanceof Map<?, ?> map) {
+      Map<Object, Object> copy = CollectionFactory.createApproximateMap(map, map.size());
+      copy.putAll(map);
+      return copy;
     }
-    return container instanceof Map<?, ?> map
-        ? map.get(MapKey.of(entry.getParent(), target.getType(), entry, conversion).key())
-        : null;
-  }
-
-  private static Stream<String> differences(Object held, Object bound) {
-    BeanWrapper before = new BeanWrapperImpl(held);
-    BeanWrapper after = new BeanWrapperImpl(bound);
-    return Stream.of(after.getPropertyDescriptors())
-        .filter(
-            each ->
-                each.getReadMethod() != null
-                    && each.getWriteMethod() != null
-                    && BeanUtils.isSimpleValueType(each.getPropertyType()))
-        .map(PropertyDescriptor::getName)
-        .filter(
-            field ->
-                !Objects.equals(before.getPropertyValue(field), after.getPropertyValue(field)));
+    Class<?> type = held.getClass();
+    if (Stream.of(BeanUtils.getPropertyDescriptors(type)).allMatch(each -> each.getWriteMethod() == null)) {
+      return null;
+    }
+    Object copy = new SpringObjenesis().newInstance(type);
+    ReflectionUtils.doWithFields(type, field -> {
+          ReflectionUtils.makeAccessible(field);
+          field.set(copy, field.get(held));
+        }, field -> !Modifier.isStatic(field.getModifiers()));
+    return copy;
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.binding;
 
+import java.util.regex.Pattern;
 import io.gossip.spring.binding.reads.Origins;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -20,6 +21,7 @@ import org.springframework.util.ReflectionUtils;
 final class SharedDefaults {
 
   private static final int MOST_DEPTH = 4;
+private static final Pattern IMMUTABLE = Pattern.compile("Immutable|Unmodifiable|Empty|Singleton|Arrays");
 
   private SharedDefaults() {}
 
@@ -39,8 +41,8 @@ final class SharedDefaults {
     }
     Class<?> type = one.getClass();
     if (one instanceof Collection || one instanceof Map) {
-      return one == other
-          && Modifier.isPublic(type.getModifiers()); // immutable ones are not public
+      return (one == other && !IMMUTABLE.matcher(type.getName()).find())
+ || (one instanceof Map<?, ?> some && other instanceof Map<?, ?> others && some.keySet().stream().anyMatch(key -> share(some.get(key), others.get(key), bean, depth + 1)));
     }
     if (type.getClassLoader() == null
         || type.isEnum()

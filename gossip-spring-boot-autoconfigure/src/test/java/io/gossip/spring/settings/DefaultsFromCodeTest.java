@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import java.util.Collections;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
@@ -27,7 +28,8 @@ class DefaultsFromCodeTest {
   static class Sites {
     private final Map<String, Shop.Server> sites = new HashMap<>();
     private final List<Shop.Server> spares = new ArrayList<>();
-    private long millis = 5000;
+    private final Map<String, Map<String, Integer>> prices = new HashMap<>();
+private long millis = 5000;
 
     Sites() {
       Shop.Server home = new Shop.Server();
@@ -44,7 +46,9 @@ class DefaultsFromCodeTest {
       return sites;
     }
 
-    public long getTimeout() {
+    public Map<String, Map<String, Integer>> getPrices() { return prices; }
+
+public long getTimeout() {
       return millis;
     }
 
@@ -54,7 +58,7 @@ class DefaultsFromCodeTest {
   }
 
   static class Hosts {
-    private static final List<String> USUAL = new ArrayList<>(List.of("usual"));
+    private static final List<String> USUAL = Collections.synchronizedList(new ArrayList<>(List.of("usual")));
 
     private List<String> hosts = USUAL;
 
@@ -68,23 +72,30 @@ class DefaultsFromCodeTest {
   }
 
   @Test
-  void oneFieldOfAnEntryFromCodeIsRefusedButAllAreTaken() {
-    application()
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.sites.main.port", "1"))
-                  .hasMessageContaining("lose [host]");
+  void entryFromCodeKeepsItsOtherPartsThroughARestartAndADeletion(@TempDir Path folder) {
+record Filled() {
+@Bean @ConfigurationProperties("shop") Sites sites() {
+Sites sites = new Sites();
+Shop.Server added = new Shop.Server(); added.setHost("away"); added.setPort(80);
+sites.getSites().put("added", added);
+sites.getPrices().put("tea", Map.of("small", 2, "large", 3));
+return sites; } }
+ApplicationContextRunner stored = member("shop", Filled.class).withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+stored.run(context -> settings(context).update(Map.of("shop.sites.main.port", "1", "shop.sites.added.port", "2", "shop.prices.tea.large", "4")));
 
-              settings(context)
-                  .update(Map.of("shop.sites.main.port", "1", "shop.sites.main.host", "home"));
-              assertThat(context.getBean(Sites.class).getSites().values())
-                  .extracting(Shop.Server::getPort)
-                  .containsExactly(1);
-            });
-  }
+stored.run(context -> {
+Sites bean = context.getBean(Sites.class);
+assertThat(bean.getSites().values()).map(each -> each.getHost() + ":" + each.getPort()).containsExactlyInAnyOrder("home:1", "away:2");
+assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 4));
 
-  @Test
-  void soIsOneFieldOfAnElementOfAList() {
+settings(context).remove("shop.sites.added.port");
+settings(context).remove("shop.prices.tea.large");
+assertThat(bean.getSites().values()).map(Shop.Server::getPort).containsExactlyInAnyOrder(1, 80);
+assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 3));
+});
+}
+
+@Test void oneFieldOfAnElementOfAListIsRefused() {
     application()
         .run(
             context ->
