@@ -1,10 +1,10 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.binding.EntriesFromCode;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.binding.ConfiguredTypes;
+import io.gossip.spring.binding.EntriesFromCode;
 import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.DefinitionPlaceholders;

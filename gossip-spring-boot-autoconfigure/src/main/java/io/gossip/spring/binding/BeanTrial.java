@@ -152,7 +152,10 @@ final class BeanTrial {
               ? binder.bind(bean.prefix(), copies.create(sources), checks).orElse(null)
               : binder.bindOrCreate(bean.prefix(), copies.create(sources), checks);
       if (copy instanceof Validator own) {
-        binder.bind(bean.prefix(), copies.create(sources), new EntriesFromCode(new ConfiguredTypes(handler(own))));
+        binder.bind(
+            bean.prefix(),
+            copies.create(sources),
+            new EntriesFromCode(new ConfiguredTypes(handler(own))));
       }
       return null;
     } catch (BindException e) {
@@ -162,7 +165,8 @@ final class BeanTrial {
 
   private BindHandler withChecks(BindHandler handler) {
     BindHandler ofValues = new ConfiguredTypes(new IgnoredValues(handler));
-    return new EntriesFromCode(new ElementsFromCode(new DoubledEntries(ofValues, trial.conversion())));
+    return new EntriesFromCode(
+        new ElementsFromCode(new DoubledEntries(ofValues, trial.conversion())));
   }
 
   private BindHandler handler(@Nullable Validator own) {

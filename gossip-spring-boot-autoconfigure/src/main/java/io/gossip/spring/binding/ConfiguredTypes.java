@@ -1,5 +1,7 @@
 package io.gossip.spring.binding;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -8,12 +10,14 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.util.StringUtils;
 
 /**
- * Gives a setting the type of the number or boolean that it replaces, where a bean takes any
+ * Gives a setting the type of the number, boolean or list that it replaces, where a bean takes any
  * object, as in a {@code Map<String, Object>}. YAML has these types, but a setting is a text.
  */
 public final class ConfiguredTypes extends AbstractBindHandler {
@@ -26,30 +30,47 @@ public final class ConfiguredTypes extends AbstractBindHandler {
   @Override
   public @Nullable Object onSuccess(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
-    Object replaced =
-        result instanceof String && target.getType().toClass() == Object.class
-            ? replacedBySetting(name, context)
-            : null;
+    boolean isUntyped = result instanceof String && target.getType().toClass() == Object.class;
     return super.onSuccess(
-        name,
-        target,
-        context,
-        replaced instanceof Number || replaced instanceof Boolean
-            ? convert(result, replaced.getClass())
-            : result);
+        name, target, context, isUntyped ? likeReplaced(name, context, result.toString()) : result);
   }
 
-  private static @Nullable Object replacedBySetting(
-      ConfigurationPropertyName name, BindContext context) {
+  private static Object likeReplaced(
+      ConfigurationPropertyName name, BindContext context, String text) {
     boolean isSet = false;
     for (ConfigurationPropertySource source : context.getSources()) {
       ConfigurationProperty property = source.getConfigurationProperty(name);
-      if (property != null && !SettingsSource.is(source.getUnderlyingSource())) {
-        return isSet ? property.getValue() : null;
+      if (SettingsSource.is(source.getUnderlyingSource())) {
+        isSet = property != null;
+      } else if (property != null) {
+        return isSet ? like(property.getValue(), text) : text;
+      } else if (isSet && source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) {
+        return elements(source.getConfigurationProperty(name.append("[0]")), text);
       }
-      isSet |= property != null;
     }
-    return null;
+    return text;
+  }
+
+  /** Where it has no type, Spring Boot binds a list as a map of its indexes. */
+  private static Map<String, Object> elements(@Nullable ConfigurationProperty first, String text) {
+    if (first == null) {
+      throw new ConversionFailedException(
+          TypeDescriptor.forObject(text),
+          TypeDescriptor.valueOf(Map.class),
+          null,
+          new IgnoredValues.HasParts());
+    }
+    Map<String, Object> byIndex = new LinkedHashMap<>();
+    for (String each : StringUtils.commaDelimitedListToStringArray(text)) {
+      byIndex.put(Integer.toString(byIndex.size()), like(first.getValue(), each.trim()));
+    }
+    return byIndex;
+  }
+
+  private static Object like(Object configured, String text) {
+    return configured instanceof Number || configured instanceof Boolean
+        ? convert(text, configured.getClass())
+        : text;
   }
 
   private static Object convert(Object text, Class<?> type) {

@@ -16,21 +16,17 @@ import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.convert.ConversionService;
 
 /**
  * Fails a binding in which settings have only some fields of an object that the class itself puts
- * into a list. Spring Boot replaces that object, so the next start would lose its other
- * fields.
+ * into a list. Spring Boot replaces that object, so the next start would lose its other fields.
  */
 final class ElementsFromCode extends AbstractBindHandler {
 
-  
   private final Map<ConfigurationPropertyName, Object> fromCode = new HashMap<>();
 
   ElementsFromCode(BindHandler parent) {
     super(parent);
-    
   }
 
   @Override
@@ -78,7 +74,8 @@ final class ElementsFromCode extends AbstractBindHandler {
     return super.onSuccess(name, target, context, result);
   }
 
-  private static @Nullable Object heldAt(ConfigurationPropertyName entry, @Nullable Object container) {
+  private static @Nullable Object heldAt(
+      ConfigurationPropertyName entry, @Nullable Object container) {
     if (container instanceof List<?> list
         && entry.isNumericIndex(entry.getNumberOfElements() - 1)) {
       int index = Integer.parseInt(entry.getLastElement(ConfigurationPropertyName.Form.UNIFORM));

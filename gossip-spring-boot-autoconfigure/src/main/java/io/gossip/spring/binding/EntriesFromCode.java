@@ -1,41 +1,40 @@
 package io.gossip.spring.binding;
 
-import org.springframework.boot.convert.ApplicationConversionService;
-import org.springframework.core.CollectionFactory;
-import org.springframework.objenesis.SpringObjenesis;
-import org.springframework.util.ReflectionUtils;
 import java.lang.reflect.Modifier;
-import java.beans.PropertyDescriptor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
-import org.springframework.beans.BeanWrapper;
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.convert.ConversionService;
+import org.springframework.boot.convert.ApplicationConversionService;
+import org.springframework.core.CollectionFactory;
+import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.util.ReflectionUtils;
 
 /**
- * Lets a setting change one part of an object that code has put into a map, as it does in a running bean. Spring Boot would replace that object, and lose its other parts. It serves one binding.
+ * Lets a setting change one part of an object that code has put into a map, as it does in a running
+ * bean. Spring Boot would replace that object, and lose its other parts. It serves one binding.
  */
 public final class EntriesFromCode extends AbstractBindHandler {
 
   private final Map<ConfigurationPropertyName, Object> copies = new HashMap<>();
 
   /** Adds this to another handler. */
-  public EntriesFromCode(BindHandler parent) { super(parent); }
+  public EntriesFromCode(BindHandler parent) {
+    super(parent);
+  }
 
   @Override
   @SuppressWarnings("unchecked") // the copy is an instance of the target's type
-  public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+  public <T> @Nullable Bindable<T> onStart(
+      ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
     Class<?> type = target.getType().toClass();
     Object copy = copies.remove(name);
     Bindable<T> filled = type.isInstance(copy) ? target.withExistingValue((T) copy) : target;
@@ -49,17 +48,22 @@ public final class EntriesFromCode extends AbstractBindHandler {
     return super.onStart(name, filled, context);
   }
 
-  private void copyEntries(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
-    List<ConfigurationPropertyName> set = DoubledEntries.below(name, context, /* inSettings= */ true);
+  private void copyEntries(
+      ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
+    List<ConfigurationPropertyName> set =
+        DoubledEntries.below(name, context, /* inSettings= */ true);
     Supplier<?> getter = target.getValue();
     if (set.isEmpty() || getter == null || !(getter.get() instanceof Map<?, ?> map)) {
       return;
     }
     for (ConfigurationPropertyName property : set) {
-      MapKey entry = MapKey.of(name, target.getType(), property, ApplicationConversionService.getSharedInstance());
+      MapKey entry =
+          MapKey.of(
+              name, target.getType(), property, ApplicationConversionService.getSharedInstance());
       Object held = entry.name().isAncestorOf(property) ? map.get(entry.key()) : null;
       // A configured entry replaces that from code without settings too.
-      if (held != null && DoubledEntries.below(entry.name(), context, /* inSettings= */ false).isEmpty()) {
+      if (held != null
+          && DoubledEntries.below(entry.name(), context, /* inSettings= */ false).isEmpty()) {
         copies.computeIfAbsent(entry.name(), any -> copyOf(held));
       }
     }
@@ -73,14 +77,18 @@ public final class EntriesFromCode extends AbstractBindHandler {
       return copy;
     }
     Class<?> type = held.getClass();
-    if (Stream.of(BeanUtils.getPropertyDescriptors(type)).allMatch(each -> each.getWriteMethod() == null)) {
+    if (Stream.of(BeanUtils.getPropertyDescriptors(type))
+        .allMatch(each -> each.getWriteMethod() == null)) {
       return null;
     }
     Object copy = new SpringObjenesis().newInstance(type);
-    ReflectionUtils.doWithFields(type, field -> {
+    ReflectionUtils.doWithFields(
+        type,
+        field -> {
           ReflectionUtils.makeAccessible(field);
           field.set(copy, field.get(held));
-        }, field -> !Modifier.isStatic(field.getModifiers()));
+        },
+        field -> !Modifier.isStatic(field.getModifiers()));
     return copy;
   }
 }

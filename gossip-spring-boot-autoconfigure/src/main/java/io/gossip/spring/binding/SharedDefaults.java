@@ -1,6 +1,5 @@
 package io.gossip.spring.binding;
 
-import java.util.regex.Pattern;
 import io.gossip.spring.binding.reads.Origins;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanInstantiationException;
@@ -21,7 +21,8 @@ import org.springframework.util.ReflectionUtils;
 final class SharedDefaults {
 
   private static final int MOST_DEPTH = 4;
-private static final Pattern IMMUTABLE = Pattern.compile("Immutable|Unmodifiable|Empty|Singleton|Arrays");
+  private static final Pattern IMMUTABLE =
+      Pattern.compile("Immutable|Unmodifiable|Empty|Singleton|Arrays");
 
   private SharedDefaults() {}
 
@@ -42,7 +43,10 @@ private static final Pattern IMMUTABLE = Pattern.compile("Immutable|Unmodifiable
     Class<?> type = one.getClass();
     if (one instanceof Collection || one instanceof Map) {
       return (one == other && !IMMUTABLE.matcher(type.getName()).find())
- || (one instanceof Map<?, ?> some && other instanceof Map<?, ?> others && some.keySet().stream().anyMatch(key -> share(some.get(key), others.get(key), bean, depth + 1)));
+          || (one instanceof Map<?, ?> some
+              && other instanceof Map<?, ?> others
+              && some.keySet().stream()
+                  .anyMatch(key -> share(some.get(key), others.get(key), bean, depth + 1)));
     }
     if (type.getClassLoader() == null
         || type.isEnum()

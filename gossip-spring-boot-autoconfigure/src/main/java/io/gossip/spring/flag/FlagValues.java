@@ -52,9 +52,8 @@ final class FlagValues {
       map.forEach((name, value) -> fields.put(name.toString(), toValue(value, isOn)));
       return new Value(StructureWithLongs.ifNeeded(fields));
     }
-    return bound instanceof PropertyTree.Leaf leaf
-        ? likeConfigured(leaf, isOn)
-        : leaf(bound.toString());
+    PropertyTree.Leaf leaf = (PropertyTree.Leaf) bound;
+    return leaf.isText() ? new Value(leaf.text()) : likeConfigured(leaf, isOn);
   }
 
   /** What replaces a boolean or a number is one too, however it is written. */

@@ -29,18 +29,24 @@ final class PropertyTree {
   private static final String EMPTY_MAP = "{}";
 
   /** A single value, and the one of the lowest source, which has the kind that readers expect. */
-  record Leaf(ConfigurationPropertyName name, String text, Object configured) {}
+  record Leaf(ConfigurationPropertyName name, String text, Object configured, boolean isText) {}
 
   private record Part(ConfigurationPropertySource source, ConfigurationPropertyName name) {}
 
   private final Environment environment;
+  private final TextFields textFields;
   private final ConfigurationPropertyName name;
 
   /** In the order of their sources. */
   private final List<Part> parts;
 
-  private PropertyTree(Environment environment, ConfigurationPropertyName name, List<Part> parts) {
+  private PropertyTree(
+      Environment environment,
+      TextFields textFields,
+      ConfigurationPropertyName name,
+      List<Part> parts) {
     this.environment = environment;
+    this.textFields = textFields;
     this.name = name;
     this.parts = parts;
   }
@@ -57,12 +63,12 @@ final class PropertyTree {
             .forEach(each -> parts.add(new Part(source, each)));
       }
     }
-    return new PropertyTree(environment, name, parts);
+    TextFields textFields = new TextFields();
+    parts.forEach(part -> textFields.add(part.source, part.name));
+    return new PropertyTree(environment, textFields, name, parts);
   }
 
-  /**
-   * Returns a list or a map of texts, leaves, lists and maps; {@code null} if the value is neither.
-   */
+  /** Returns a list or a map of leaves, lists and maps; {@code null} if the value is neither. */
   @Nullable Object structure() {
     Object value = value();
     if (value instanceof Leaf leaf) {
@@ -86,13 +92,16 @@ final class PropertyTree {
       if (isList) {
         return split(text);
       }
-      return text.equals(EMPTY_MAP) ? map(children) : new Leaf(name, text, configured());
+      return text.equals(EMPTY_MAP)
+          ? map(children)
+          : new Leaf(name, text, configured(), textFields.include(name));
     }
     if (!isList) {
       return children.isEmpty() ? null : map(children);
     }
     List<Part> ofFirst = parts.stream().filter(part -> part.source.equals(first.source)).toList();
-    Map<String, PropertyTree> elements = new PropertyTree(environment, name, ofFirst).children();
+    Map<String, PropertyTree> elements =
+        new PropertyTree(environment, textFields, name, ofFirst).children();
     // The Binder refuses a list with a gap. A flag cannot refuse, and keeps the other elements.
     Map<String, Object> byIndex = map(areIndexes(elements.keySet()) ? elements : children);
     return indexes(byIndex.size()).stream().filter(byIndex::containsKey).map(byIndex::get).toList();
@@ -125,7 +134,8 @@ final class PropertyTree {
         List<Part> below = byChild.computeIfAbsent(child, any -> new ArrayList<>());
         below.add(part);
         children.putIfAbsent(
-            child.getLastElement(Form.ORIGINAL), new PropertyTree(environment, child, below));
+            child.getLastElement(Form.ORIGINAL),
+            new PropertyTree(environment, textFields, child, below));
       }
     }
     return children;
@@ -147,9 +157,10 @@ final class PropertyTree {
     return values;
   }
 
-  private static List<String> split(String text) {
+  private List<Leaf> split(String text) {
     return Arrays.stream(StringUtils.commaDelimitedListToStringArray(text))
         .map(String::trim)
+        .map(each -> new Leaf(name, each, each, textFields.include(name)))
         .toList();
   }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -25,6 +26,7 @@ final class LocalUse {
   private static final List<State> ORDER =
       List.of(State.REFUSED, State.NEEDS_RESTART, State.WAITING, State.APPLIED);
 
+  private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
   private static final SettingUse APPLIED = SettingUse.of(State.APPLIED);
   private static final SettingUse LEVEL_LOST =
       new SettingUse(
@@ -95,6 +97,7 @@ final class LocalUse {
             (key, properties) -> {
               inspectOverrides(context, key);
               inspectElement(context, key);
+              inspectWholeList(context, key);
               for (ConfigurationPropertyName property : properties) {
                 inspectBeans(context, key, property);
                 String value = context.values().get(key);
@@ -170,6 +173,21 @@ final class LocalUse {
               "@Value does not see the elements of a list: set "
                   + name.getParent()
                   + ", with commas between them"));
+    }
+  }
+
+  /** Spring Boot prefers a list with commas to the keys of its elements. */
+  private void inspectWholeList(BoundContext context, String key) {
+    Matcher index = INDEX.matcher(key);
+    while (context.values().containsKey(key) && index.find()) {
+      String list = key.substring(0, index.start());
+      if (binding.source.valueOf(list) != null) {
+        add(
+            key,
+            new SettingUse(
+                State.REFUSED,
+                "the setting " + list + " has the whole list, and hides it: delete one of them"));
+      }
     }
   }
 

@@ -1,6 +1,5 @@
 package io.gossip.spring.settings;
 
-import java.util.Collections;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ class DefaultsFromCodeTest {
     private final Map<String, Shop.Server> sites = new HashMap<>();
     private final List<Shop.Server> spares = new ArrayList<>();
     private final Map<String, Map<String, Integer>> prices = new HashMap<>();
-private long millis = 5000;
+    private long millis = 5000;
 
     Sites() {
       Shop.Server home = new Shop.Server();
@@ -46,9 +46,11 @@ private long millis = 5000;
       return sites;
     }
 
-    public Map<String, Map<String, Integer>> getPrices() { return prices; }
+    public Map<String, Map<String, Integer>> getPrices() {
+      return prices;
+    }
 
-public long getTimeout() {
+    public long getTimeout() {
       return millis;
     }
 
@@ -58,7 +60,8 @@ public long getTimeout() {
   }
 
   static class Hosts {
-    private static final List<String> USUAL = Collections.synchronizedList(new ArrayList<>(List.of("usual")));
+    private static final List<String> USUAL =
+        Collections.synchronizedList(new ArrayList<>(List.of("usual")));
 
     private List<String> hosts = USUAL;
 
@@ -73,29 +76,53 @@ public long getTimeout() {
 
   @Test
   void entryFromCodeKeepsItsOtherPartsThroughARestartAndADeletion(@TempDir Path folder) {
-record Filled() {
-@Bean @ConfigurationProperties("shop") Sites sites() {
-Sites sites = new Sites();
-Shop.Server added = new Shop.Server(); added.setHost("away"); added.setPort(80);
-sites.getSites().put("added", added);
-sites.getPrices().put("tea", Map.of("small", 2, "large", 3));
-return sites; } }
-ApplicationContextRunner stored = member("shop", Filled.class).withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
-stored.run(context -> settings(context).update(Map.of("shop.sites.main.port", "1", "shop.sites.added.port", "2", "shop.prices.tea.large", "4")));
+    record Filled() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Sites sites() {
+        Sites sites = new Sites();
+        Shop.Server added = new Shop.Server();
+        added.setHost("away");
+        added.setPort(80);
+        sites.getSites().put("added", added);
+        sites.getPrices().put("tea", Map.of("small", 2, "large", 3));
+        return sites;
+      }
+    }
+    ApplicationContextRunner stored =
+        member("shop", Filled.class)
+            .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(
+        context ->
+            settings(context)
+                .update(
+                    Map.of(
+                        "shop.sites.main.port",
+                        "1",
+                        "shop.sites.added.port",
+                        "2",
+                        "shop.prices.tea.large",
+                        "4")));
 
-stored.run(context -> {
-Sites bean = context.getBean(Sites.class);
-assertThat(bean.getSites().values()).map(each -> each.getHost() + ":" + each.getPort()).containsExactlyInAnyOrder("home:1", "away:2");
-assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 4));
+    stored.run(
+        context -> {
+          Sites bean = context.getBean(Sites.class);
+          assertThat(bean.getSites().values())
+              .map(each -> each.getHost() + ":" + each.getPort())
+              .containsExactlyInAnyOrder("home:1", "away:2");
+          assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 4));
 
-settings(context).remove("shop.sites.added.port");
-settings(context).remove("shop.prices.tea.large");
-assertThat(bean.getSites().values()).map(Shop.Server::getPort).containsExactlyInAnyOrder(1, 80);
-assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 3));
-});
-}
+          settings(context).remove("shop.sites.added.port");
+          settings(context).remove("shop.prices.tea.large");
+          assertThat(bean.getSites().values())
+              .map(Shop.Server::getPort)
+              .containsExactlyInAnyOrder(1, 80);
+          assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 3));
+        });
+  }
 
-@Test void oneFieldOfAnElementOfAListIsRefused() {
+  @Test
+  void oneFieldOfAnElementOfAListIsRefused() {
     application()
         .run(
             context ->

@@ -1,0 +1,92 @@
+package io.gossip.spring.settings;
+
+import static io.gossip.spring.settings.Applications.configured;
+import static io.gossip.spring.settings.Applications.member;
+import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+
+/** A list can be set with commas, or with a key for each element. */
+class ListFormsTest {
+  static class Lists {
+    private final List<Integer> sizes = new ArrayList<>();
+    private final Map<String, Object> any = new HashMap<>();
+
+    public List<Integer> getSizes() {
+      return sizes;
+    }
+
+    public Map<String, Object> getAny() {
+      return any;
+    }
+  }
+
+  @Test
+  void elementsThatAWholeListHidesAreNotCalledApplied() {
+    application()
+        .run(
+            context -> {
+              set(context, "shop.sizes", "3,4");
+
+              assertThat(set(context, "shop.sizes[0]", "5").refused().values())
+                  .singleElement()
+                  .asString()
+                  .contains("shop.sizes has the whole list");
+              assertThat(context.getBean(Lists.class).getSizes()).containsExactly(3, 4);
+            });
+  }
+
+  @Test
+  void listWithoutATypeKeepsItsFormThroughARestartAndADeletion(@TempDir Path folder) {
+    ApplicationContextRunner stored =
+        application().withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(
+        context -> {
+          set(context, "shop.any.ports", "7");
+          assertThat(context.getBean(Lists.class).getAny()).containsEntry("ports", Map.of("0", 7));
+        });
+    stored.run(
+        context -> {
+          assertThat(context.getBean(Lists.class).getAny()).containsEntry("ports", Map.of("0", 7));
+          settings(context).remove("shop.any.ports");
+          assertThat(context.getBean(Lists.class).getAny())
+              .containsEntry("ports", Map.of("0", 1, "1", 2));
+        });
+  }
+
+  @Test
+  void textCannotReplaceAMapWithoutAType() {
+    application()
+        .run(
+            context ->
+                assertThatThrownBy(() -> set(context, "shop.any.mail", "none"))
+                    .hasMessageContaining("is a map or an object"));
+  }
+
+  private static ApplicationContextRunner application() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Lists lists() {
+        return new Lists();
+      }
+    }
+    return member("shop", Beans.class)
+        .withInitializer(
+            configured(
+                Map.of(
+                    "shop.any.ports[0]", 1, "shop.any.ports[1]", 2, "shop.any.mail.host", "home")));
+  }
+}
