@@ -28,6 +28,11 @@ public enum FlagKind {
     return NUMBER.accepts(value) && !LEADING_ZERO.matcher(value).matches() ? NUMBER : TEXT;
   }
 
+  /** Returns the kind that a field of an object has with this value, if it is not configured. */
+  public static FlagKind ofField(String value) {
+    return FlagValues.staysText(value) ? TEXT : of(value);
+  }
+
   /** Returns whether a flag of this kind can have a value. */
   public boolean accepts(String value) {
     return switch (this) {

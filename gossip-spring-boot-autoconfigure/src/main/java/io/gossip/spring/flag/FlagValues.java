@@ -56,10 +56,14 @@ final class FlagValues {
     return leaf.isText() ? new Value(leaf.text()) : likeConfigured(leaf, isOn);
   }
 
+  static boolean staysText(String text) {
+    return leaf(text).isString();
+  }
+
   /** What replaces a boolean or a number is one too, however it is written. */
   private static Value likeConfigured(PropertyTree.Leaf leaf, Predicate<PropertyTree.Leaf> isOn) {
 
-    Value value = leaf(leaf.text());
+    Value value = leaf(leaf.configured() instanceof Number ? leaf.text().strip() : leaf.text());
     if (leaf(leaf.configured().toString()).isBoolean() && FlagKind.SWITCH.accepts(leaf.text())) {
       return new Value(
           Objects.requireNonNullElseGet(toBoolean(leaf.text()), () -> isOn.test(leaf)));

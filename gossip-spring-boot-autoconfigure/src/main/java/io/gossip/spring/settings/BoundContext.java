@@ -62,6 +62,7 @@ final class BoundContext {
   /** What a listener has thrown at the last change of each key. */
   final Map<String, String> listenerFailures = new ConcurrentHashMap<>();
 
+  private final Set<String> toTellAgain = ConcurrentHashMap.newKeySet();
   private final SettingsBinding binding;
   private final boolean hasCloud;
   private final Set<ConfigurationPropertyName> inDefinitions = ConcurrentHashMap.newKeySet();
@@ -161,6 +162,11 @@ final class BoundContext {
     }
   }
 
+  /** Lets a write of the same value reach a listener again that has failed at it. */
+  void retryListeners(Set<String> written) {
+    written.stream().filter(listenerFailures::containsKey).forEach(toTellAgain::add);
+  }
+
   /** Ends a change, and returns whether any value is new. */
   boolean settle() {
     Set<String> changed = differences(settled, bound);
@@ -181,12 +187,14 @@ final class BoundContext {
   /** Tells the listeners what has been bound since the last call. */
   void tell() {
     Map<String, String> values = settled;
-    Set<String> keys = differences(told, values);
+    Set<String> keys = new TreeSet<>(differences(told, values));
+    keys.addAll(toTellAgain);
+    toTellAgain.removeAll(keys);
     told = values;
     listenerFailures.keySet().removeIf(key -> !values.containsKey(key));
     listenerFailures.keySet().removeAll(keys);
     if (!keys.isEmpty()) {
-      announce(keys);
+      announce(Collections.unmodifiableSet(keys));
     }
     if (isStarted && !hasToldStored && binding.accepted.hasFollowedCluster()) {
       hasToldStored = true; // a start looks the same to a listener, with and without a file
@@ -220,12 +228,18 @@ final class BoundContext {
     if (!isStarted) {
       return;
     }
+    ApplicationEvent sent =
+        event instanceof ApplicationEvent own ? own : new PayloadApplicationEvent<>(context, event);
+    // Finding the listeners can fail too, because it creates lazy ones.
+    deliver(
+        keys,
+        event,
+        () -> EachListener.calls(multicaster(), sent).forEach(call -> deliver(keys, event, call)));
+  }
+
+  private void deliver(Set<String> keys, Object event, Runnable call) {
     try {
-      multicaster()
-          .multicastEvent(
-              event instanceof ApplicationEvent own
-                  ? own
-                  : new PayloadApplicationEvent<>(context, event));
+      call.run();
     } catch (Throwable e) { // of the application's code
       keys.forEach(key -> listenerFailures.put(key, e.getClass().getSimpleName()));
       failed("A listener of " + event.getClass().getSimpleName(), e);

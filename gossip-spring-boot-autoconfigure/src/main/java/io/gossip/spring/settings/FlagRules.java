@@ -80,6 +80,15 @@ final class FlagRules {
               ? ", like its last value. For another kind of value, delete it first"
               : ", like its configured value");
     }
+    if (inFile == null
+        && lastGood != null
+        && FlagKind.ofField(lastGood) == kind
+        && FlagKind.ofField(value) != kind
+        && (isInObject(name)
+            || (name.getNumberOfElements() > 2 && records.isRefused(key, value)))) {
+      return needOfField(kind)
+          + ", or it would get another type in its object. For other values, configure this field, or delete it first";
+    }
     Set<FlagKind> read = FlagReads.kindsOf(name, context.context.getBeanFactory());
     return read.isEmpty()
         ? needOfOtherMembers(key, value, model)
@@ -121,6 +130,14 @@ final class FlagRules {
         .map(each -> each.need() + ", because another member has refused this value")
         .findFirst()
         .orElse(null);
+  }
+
+  private static String needOfField(FlagKind kind) {
+    return switch (kind) {
+      case SWITCH -> "true or false";
+      case NUMBER -> "a number in its shortest form, such as 2.5";
+      default -> "a text that is no number or boolean";
+    };
   }
 
   private static FlagKind kindOf(@Nullable String model) {

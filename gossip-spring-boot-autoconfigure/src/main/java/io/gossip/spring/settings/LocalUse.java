@@ -129,7 +129,7 @@ final class LocalUse {
                         State.NEEDS_RESTART,
                         "a listener of the change has thrown "
                             + thrown
-                            + ": see the log, and set another value or restart"));
+                            + ": see the log, and set this or another value again"));
               }
               if (binding.isCopiedAtStart(key) && context.hasChangedSinceStart(key)) {
                 add(

@@ -101,6 +101,9 @@ final class SettingsBinding {
       accepted.offer(entries, rewritten);
       hasChanged |= follow();
       KeyReads.ignoring(() -> contexts.forEach(each -> each.restoreLogLevels(rewritten)));
+      if (accepted.hasFollowedCluster()) {
+        contexts.forEach(each -> each.retryListeners(rewritten));
+      }
       accepted.noteFollowedCluster();
       boundStamps = stamps;
     }

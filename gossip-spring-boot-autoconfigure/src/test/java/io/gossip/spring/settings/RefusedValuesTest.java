@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -429,6 +430,21 @@ class RefusedValuesTest {
               assertThat(set(context, "feature.testers", "ada").applied()).isOne();
               assertThatThrownBy(() -> set(context, "feature.users", "ada"))
                   .hasMessageContaining("configure the flag as []");
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, off, false", "1.99, 2.50, 2.5", "abc, 123, def"})
+  void fieldThatIsOnlyASettingKeepsItsTypeInItsObject(String first, String wrong, String good) {
+    Applications.local()
+        .run(
+            context -> {
+              set(context, "feature.sale.part", first);
+              context.getBean(Client.class).getObjectValue("sale", new dev.openfeature.sdk.Value());
+
+              assertThatThrownBy(() -> set(context, "feature.sale.part", wrong))
+                  .hasMessageContaining("another type in its object");
+              assertThat(set(context, "feature.sale.part", good).applied()).isOne();
             });
   }
 }
