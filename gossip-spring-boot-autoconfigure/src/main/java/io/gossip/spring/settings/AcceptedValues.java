@@ -160,9 +160,9 @@ final class AcceptedValues {
     return true;
   }
 
-  /** Accepts the value of a key again that a bean has refused. */
-  void tryAgain(String key) {
-    lateRefusals.remove(key);
+  /** Accepts the values of keys again that a bean has refused. */
+  void tryAgain(List<String> refused) {
+    refused.forEach(lateRefusals::remove);
     accept(offered);
   }
 
@@ -174,6 +174,19 @@ final class AcceptedValues {
         .sorted()
         .limit(MOST_TRIED_ALONE)
         .toList();
+  }
+
+  /** Returns the keys with which each bean could not be built or initialized. */
+  Map<String, List<String>> refusedByBean() {
+    return lateRefusals.values().stream()
+        .filter(late -> late.kind() != LateRefusal.Kind.SETTER)
+        .collect(
+            Collectors.groupingBy(
+                LateRefusal::bean, Collectors.mapping(LateRefusal::key, Collectors.toList())));
+  }
+
+  void noteTriedAlone(List<String> refused) {
+    refused.forEach(key -> lateRefusals.computeIfPresent(key, (same, late) -> late.alone()));
   }
 
   /** Returns why allowed keys are not accepted. */

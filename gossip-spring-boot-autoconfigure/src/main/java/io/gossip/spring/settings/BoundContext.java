@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class BoundContext {
   private static final int MAX_LOGGED_KEYS = 20;
+  private static final Pattern CHOOSES_FILES = Pattern.compile("spring\\.(config|profiles)\\.");
   private static final Logger log = LoggerFactory.getLogger(BoundContext.class);
 
   /** Spring Cloud exempts it by default, because it fails when all its setters are called. */
@@ -149,6 +151,18 @@ final class BoundContext {
     bound = values;
     setLogLevels(changed);
     return beans.follow(changed, settled, this::mayChange);
+  }
+
+  /** Returns whether these values have a change for a singleton with properties. */
+  boolean wouldChange(String bean, Map<String, String> values) {
+    return !values.equals(bound)
+        && targets().beans.stream()
+            .filter(each -> each.isSingleton() && each.name().equals(bean))
+            .anyMatch(
+                each ->
+                    affectedBy(differences(bound, values)).values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(each::binds));
   }
 
   /** Lets a write of the same value bring back a level that something else has changed. */
@@ -300,6 +314,7 @@ final class BoundContext {
   /** Returns whether Spring reads a property before even the settings of the file are there. */
   boolean isReadBeforeSettings(ConfigurationPropertyName property) {
     return ConditionReads.include(context, property)
+        || CHOOSES_FILES.matcher(property.toString()).lookingAt()
         || inDefinitions.contains(property)
         || targets().isFixed(property)
         || parents.obtain().use(property);

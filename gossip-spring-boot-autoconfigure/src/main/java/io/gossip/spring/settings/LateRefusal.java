@@ -14,7 +14,7 @@ import org.springframework.core.NestedExceptionUtils;
  *
  * @param lastGood the value with which the bean has worked; {@code null} for no setting
  */
-record LateRefusal(String key, String reason, @Nullable String lastGood, Kind kind) {
+record LateRefusal(String key, String bean, String reason, @Nullable String lastGood, Kind kind) {
   /** How the value has failed, which decides when it is tried again. */
   enum Kind {
     /** Its setter has thrown. It may accept the value after a key beside it has changed. */
@@ -26,6 +26,11 @@ record LateRefusal(String key, String reason, @Nullable String lastGood, Kind ki
   }
 
   private static final Logger log = LoggerFactory.getLogger(LateRefusal.class);
+
+  /** Returns this for a value that has failed alone before. */
+  LateRefusal alone() {
+    return kind == Kind.TOGETHER ? new LateRefusal(key, bean, reason, lastGood, Kind.ALONE) : this;
+  }
 
   /** Logs the failure. Its message stays in this log, because it may quote a secret. */
   static List<LateRefusal> of(
@@ -46,6 +51,7 @@ record LateRefusal(String key, String reason, @Nullable String lastGood, Kind ki
             key ->
                 new LateRefusal(
                     key,
+                    bean,
                     key
                         + " is refused by bean "
                         + bean

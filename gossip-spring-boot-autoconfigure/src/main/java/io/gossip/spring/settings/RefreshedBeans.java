@@ -166,14 +166,29 @@ final class RefreshedBeans {
    * their names.
    */
   synchronized Set<String> rebuild(boolean isStarting) {
+    Set<String> refusers = binding.refusedByBean().keySet();
     Set<String> rebuilt = rebuildOnce(isStarting);
     if (hasRefused) {
       for (String key : binding.refusedTogether()) {
-        binding.tryAlone(key);
+        binding.tryAgain(List.of(key));
         rebuildOnce(isStarting);
       }
     }
+    for (String bean : rebuilt) { // a new value may be the one that the refused ones have lacked
+      List<String> refused = binding.refusedByBean().get(shownName(bean));
+      if (refused != null && refusers.contains(shownName(bean)) && !postponed.containsKey(bean)) {
+        binding.tryAgain(refused);
+        rebuildOnce(isStarting);
+        binding.noteTriedAlone(refused);
+      }
+    }
     return rebuilt;
+  }
+
+  private static String shownName(String bean) {
+    return ScopedProxyUtils.isScopedTarget(bean)
+        ? ScopedProxyUtils.getOriginalBeanName(bean)
+        : bean;
   }
 
   private Set<String> rebuildOnce(boolean isStarting) {
@@ -283,8 +298,7 @@ final class RefreshedBeans {
    */
   private boolean recover(String bean, RuntimeException failure) {
     Set<String> keys = inTrial.get(bean);
-    String name =
-        ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean;
+    String name = shownName(bean);
     if (keys != null) {
       hasRefused = true;
       binding.refuse(

@@ -129,10 +129,18 @@ final class SettingsBinding {
     return accepted.refusedTogether();
   }
 
-  /** Binds the refused value of one key again. */
-  synchronized void tryAlone(String key) {
-    accepted.tryAgain(key);
+  /** Binds refused values again. */
+  synchronized void tryAgain(List<String> refused) {
+    accepted.tryAgain(refused);
     follow();
+  }
+
+  synchronized Map<String, List<String>> refusedByBean() {
+    return accepted.refusedByBean();
+  }
+
+  synchronized void noteTriedAlone(List<String> refused) {
+    accepted.noteTriedAlone(refused);
   }
 
   /** Returns whether beans and listeners have got a write, or it is refused. */
@@ -177,12 +185,23 @@ final class SettingsBinding {
 
   private boolean follow() {
     List<String> earlier = refusedTogether();
+    List<String> refusers =
+        refusedByBean().keySet().stream()
+            .filter(
+                bean -> contexts.stream().anyMatch(each -> each.wouldChange(bean, source.values())))
+            .toList();
     bindUntilNothingFails();
     for (String key : refusedTogether()) {
       if (!earlier.contains(key)) {
-        accepted.tryAgain(key);
+        accepted.tryAgain(List.of(key));
         bindUntilNothingFails();
       }
+    }
+    for (String bean : refusers) { // a new value may be the one that the refused ones have lacked
+      List<String> refused = refusedByBean().getOrDefault(bean, List.of());
+      accepted.tryAgain(refused);
+      bindUntilNothingFails();
+      noteTriedAlone(refused);
     }
     boolean hasChanged = false;
     for (BoundContext each : contexts) {

@@ -101,7 +101,9 @@ class CompletedValuesTest {
               assertThat(set(context, "pool.others.c.url", "c c").refused()).isNotEmpty();
               settings(context).update(Map.of("pool.main.url", "m", "pool.others.b.url", "b"));
 
-              assertThat(seen).containsOnly("default/api [a/api]");
+              // The refused value is tried once more after the good ones.
+              assertThat(seen.stream().distinct())
+                  .containsExactly("default/api [a/api]", "m/api [a/api, b/api]");
               assertThat(routes.urls()).isEqualTo("m/api [a/api, b/api]");
             });
   }

@@ -278,4 +278,18 @@ class CopiedAtStartTest {
               assertThat(context.getBean(Lists.class).replaced).containsExactly("c");
             });
   }
+
+  @Test
+  void keyThatChoosesAnImportedFileNeverApplies() {
+    Applications.local()
+        .withInitializer(
+            Applications.configured(
+                Map.of("spring.config.import", "optional:${shop.region:eu}.yml")))
+        .run(
+            context ->
+                assertThat(Applications.set(context, "shop.region", "us").needRestart().values())
+                    .singleElement()
+                    .asString()
+                    .contains("an import"));
+  }
 }
