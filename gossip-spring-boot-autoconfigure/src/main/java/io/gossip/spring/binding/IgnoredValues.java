@@ -2,6 +2,7 @@ package io.gossip.spring.binding;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -17,7 +18,7 @@ import org.springframework.core.convert.TypeDescriptor;
 /**
  * Fails a binding that passes over a setting: one at the key of a map or object, or an empty one
  * that becomes no value, as for a number. The latter would hide the configured value at the next
- * start, but not in a running bean.
+ * start, but not in a running bean. It also fails for a list in brackets.
  */
 final class IgnoredValues extends AbstractBindHandler {
 
@@ -40,7 +41,7 @@ final class IgnoredValues extends AbstractBindHandler {
     Class<?> type = target.getType().toClass();
     if (result == null
         && !canBeEmpty(type)
-        && isEmptySetting(name, context.getConfigurationProperty())) {
+        && isSetting(name, context.getConfigurationProperty(), String::isBlank)) {
       throw new ConversionFailedException(
           TypeDescriptor.valueOf(String.class),
           TypeDescriptor.valueOf(type),
@@ -53,6 +54,11 @@ final class IgnoredValues extends AbstractBindHandler {
         && isHiddenByParts(name, context)) {
       throw new ConversionFailedException(
           TypeDescriptor.valueOf(String.class), TypeDescriptor.valueOf(type), null, new HasParts());
+    }
+    if (result instanceof Collection<?> list
+        && list.stream().anyMatch(each -> each instanceof String text && text.startsWith("["))
+        && isSetting(name, context.getConfigurationProperty(), ListText::hasBrackets)) {
+      throw new DamagedEntry(" needs " + ListText.NEED);
     }
     super.onFinish(name, target, context, result);
   }
@@ -80,11 +86,13 @@ final class IgnoredValues extends AbstractBindHandler {
         || Map.class.isAssignableFrom(type);
   }
 
-  private static boolean isEmptySetting(
-      ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
+  private static boolean isSetting(
+      ConfigurationPropertyName name,
+      @Nullable ConfigurationProperty property,
+      Predicate<String> value) {
     return property != null
         && property.getName().equals(name)
-        && property.getValue().toString().isBlank()
+        && value.test(property.getValue().toString())
         && property.getSource() != null
         && SettingsSource.is(property.getSource().getUnderlyingSource());
   }

@@ -1,6 +1,7 @@
 package io.gossip.spring.file;
 
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -17,9 +18,11 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.ResourceUtils;
 
 /**
  * A small file that is replaced as a whole, so that a crash or a full disk leaves the old content
@@ -38,6 +41,7 @@ public final class SharedFile {
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
   private static final long LOCK_PAUSE_MILLIS = 5;
   private static final int MAX_LINKS = 40;
+  private static final Pattern PREFIX = Pattern.compile("(file|classpath\\*?|optional):|~/");
   private static final Logger log = LoggerFactory.getLogger(SharedFile.class);
 
   private final Path path;
@@ -50,13 +54,31 @@ public final class SharedFile {
   }
 
   /**
-   * Reads the value of a property as a path.
+   * Reads the value of a property as a path, which may begin with {@code file:}.
    *
    * @throws InvalidGossipPropertyException if no file can have this path
    */
   public static Path parse(String property, String path) {
     try {
-      return Path.of(path);
+      if (!PREFIX.matcher(path).lookingAt()) {
+        return Path.of(path);
+      }
+      File literal = new File(path);
+      if (literal.isFile()) { // earlier releases took the prefix for a part of the name
+        log.warn(
+            "{} is {}, but {} exists and is used: move that file to the intended place",
+            property,
+            path,
+            literal.getAbsolutePath());
+        return literal.toPath();
+      }
+      if (!path.startsWith(ResourceUtils.FILE_URL_PREFIX)) {
+        throw new InvalidGossipPropertyException(
+            property,
+            path,
+            "must be the path of a file that can be written, without classpath:, optional: or ~");
+      }
+      return new File(path.substring(ResourceUtils.FILE_URL_PREFIX.length())).toPath();
     } catch (InvalidPathException e) {
       throw new InvalidGossipPropertyException(
           property, path, "must be the path of a file (" + e.getReason() + ")");

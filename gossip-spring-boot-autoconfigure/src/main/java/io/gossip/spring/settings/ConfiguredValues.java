@@ -3,6 +3,7 @@ package io.gossip.spring.settings;
 import io.gossip.spring.beans.PropertyNames;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,16 @@ final class ConfiguredValues {
     return text == null
         ? byName.keySet().stream().anyMatch(name::isAncestorOf) && !hasFields(name)
         : text.isEmpty() || text.contains(",");
+  }
+
+  /** Returns the single values of a list that has a key for each element. */
+  List<Object> elementsOf(ConfigurationPropertyName list) {
+    List<Object> elements = new ArrayList<>();
+    ConfigurationProperty next;
+    while ((next = byName.get(list.append("[" + elements.size() + "]"))) != null) {
+      elements.add(next.getValue());
+    }
+    return elements;
   }
 
   /** Returns the values as they are written, with their placeholders. */

@@ -1,9 +1,11 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.ListText;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.flag.FlagKind;
 import io.gossip.spring.flag.FlagReads;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Keeps a flag from getting a value that its readers would replace by their defaults. */
@@ -90,6 +93,10 @@ final class FlagRules {
           + ", or it would get another type in its object. For other values, configure this field, or delete it first";
     }
     Set<FlagKind> read = FlagReads.kindsOf(name, context.context.getBeanFactory());
+    String ofList = needOfList(name, value, read.contains(FlagKind.LIST));
+    if (ofList != null) {
+      return ofList;
+    }
     return read.isEmpty()
         ? needOfOtherMembers(key, value, model)
         : needOfReaders(name, value, kind, read);
@@ -130,6 +137,21 @@ final class FlagRules {
         .map(each -> each.need() + ", because another member has refused this value")
         .findFirst()
         .orElse(null);
+  }
+
+  private @Nullable String needOfList(
+      ConfigurationPropertyName name, String value, boolean isReadAsList) {
+    List<Object> elements = configured.elementsOf(name);
+    if ((isReadAsList || !elements.isEmpty()) && ListText.hasBrackets(value)) {
+      return ListText.NEED;
+    }
+    boolean areNumbers =
+        !elements.isEmpty() && elements.stream().allMatch(Number.class::isInstance);
+    return areNumbers
+            && Stream.of(StringUtils.commaDelimitedListToStringArray(value))
+                .anyMatch(each -> FlagKind.ofField(each.trim()) != FlagKind.NUMBER)
+        ? "numbers in their shortest form with commas between them, like its configured list"
+        : null;
   }
 
   private static String needOfField(FlagKind kind) {

@@ -109,7 +109,7 @@ public final class SettingsStart
     return bean;
   }
 
-  /** Sets what runs last if the beans cannot be created, and the file has given them values. */
+  /** Sets what runs last if the beans cannot be created, and there is a file for their values. */
   public void onFailureWithStoredValues(Runnable action) {
     onFailure = action;
   }
@@ -139,9 +139,9 @@ public final class SettingsStart
     if (scope != null) {
       scope.close();
     }
-    if (!hasBeans && file != null && !binding.source.values().isEmpty()) {
+    if (!hasBeans && file != null && hasKeys()) {
       log.warn(
-          "The start has failed with the settings {} of {}. If one of them is the cause, correct it at a running member or in the file, or override it on the command line",
+          "The start has failed with the settings {} of {}. If a wrong or missing setting is the cause, set it at a running member or in the file, or override it on the command line",
           binding.source.values().keySet(),
           properties.file());
       onFailure.run();

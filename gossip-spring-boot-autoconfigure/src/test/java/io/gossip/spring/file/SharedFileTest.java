@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedFileTest {
 
@@ -63,6 +65,31 @@ class SharedFileTest {
           });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void pathMayBeWrittenAsSpringWritesAFile(@TempDir Path folder) {
+    assertThat(SharedFile.parse("key", "file:" + folder)).isEqualTo(folder);
+    assertThat(SharedFile.parse("key", "file://" + folder)).isEqualTo(folder);
+    assertThat(SharedFile.parse("key", "file:data/list")).isEqualTo(Path.of("data/list"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"classpath:flags.json", "optional:file:flags.json", "~/flags.json"})
+  void otherPrefixesAreNoPartOfAName(String path) {
+    assertThatThrownBy(() -> SharedFile.parse("key", path)).hasMessageContaining("can be written");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void fileThatAnEarlierReleaseHasNamedWithThePrefixStillOpens() throws IOException {
+    Path stored = Files.createTempFile(Path.of(""), "file:", ".json");
+    try {
+      assertThat(SharedFile.parse("key", stored.toString())).isEqualTo(stored);
+    } finally {
+      Files.delete(stored);
     }
   }
 }

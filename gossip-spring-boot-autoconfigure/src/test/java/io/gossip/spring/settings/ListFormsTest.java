@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
@@ -23,6 +25,12 @@ class ListFormsTest {
   static class Lists {
     private final List<Integer> sizes = new ArrayList<>();
     private final Map<String, Object> any = new HashMap<>();
+
+    private final List<String> names = new ArrayList<>();
+
+    public List<String> getNames() {
+      return names;
+    }
 
     public List<Integer> getSizes() {
       return sizes;
@@ -73,6 +81,35 @@ class ListFormsTest {
             context ->
                 assertThatThrownBy(() -> set(context, "shop.any.mail", "none"))
                     .hasMessageContaining("is a map or an object"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "[a, b]", "[\"a\",\"b\"]"})
+  void listInBracketsIsRefusedForBeansAndFlags(String json) {
+    application()
+        .withInitializer(configured(Map.of("feature.names[0]", "ada")))
+        .run(
+            context -> {
+              for (String key : List.of("shop.names", "feature.names")) {
+                assertThatThrownBy(() -> set(context, key, json))
+                    .hasMessageContaining("without brackets");
+                assertThat(set(context, key, "[::1],[a-z]").refused()).isEmpty();
+              }
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3,4,", "3,4O", "3 4"})
+  void flagWithAListOfNumbersTakesOnlyNumbers(String wrong) {
+    application()
+        .withInitializer(configured(Map.of("feature.ids[0]", 1)))
+        .run(
+            context -> {
+              assertThatThrownBy(() -> set(context, "feature.ids", wrong))
+                  .hasMessageContaining("needs numbers");
+              assertThat(set(context, "feature.ids", "3, 4").refused()).isEmpty();
+              assertThat(set(context, "feature.ids", "").refused()).isEmpty();
+            });
   }
 
   private static ApplicationContextRunner application() {

@@ -447,4 +447,27 @@ class RefusedValuesTest {
               assertThat(set(context, "feature.sale.part", good).applied()).isOne();
             });
   }
+
+  @Test
+  void newMemberThatLacksARequiredKeyHasItAtItsSecondStart(@TempDir Path folder) {
+    class Needs {
+      @Value("${shop.required}")
+      int required;
+    }
+    Applications.member("first")
+        .run(
+            first -> {
+              set(first, "shop.required", "5");
+              ApplicationContextRunner second =
+                  Applications.member("second")
+                      .withBean(Needs.class, Needs::new)
+                      .withPropertyValues(
+                          "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                          "gossip.settings.startup-timeout=30s",
+                          "gossip.settings.file=" + folder.resolve("file"));
+
+              second.run(context -> assertThat(context).hasFailed());
+              second.run(context -> assertThat(context.getBean(Needs.class).required).isEqualTo(5));
+            });
+  }
 }
