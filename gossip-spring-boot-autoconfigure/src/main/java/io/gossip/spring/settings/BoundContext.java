@@ -46,7 +46,9 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class BoundContext {
   private static final int MAX_LOGGED_KEYS = 20;
-  private static final Pattern CHOOSES_FILES = Pattern.compile("spring\\.(config|profiles)\\.");
+  private static final Pattern READ_FIRST =
+      Pattern.compile(
+          "spring\\.(config|profiles)\\.|logging\\.(charset|config|file|group|log4j2|logback|pattern|structured|threshold)\\b");
   private static final Logger log = LoggerFactory.getLogger(BoundContext.class);
 
   /** Spring Cloud exempts it by default, because it fails when all its setters are called. */
@@ -314,7 +316,7 @@ final class BoundContext {
   /** Returns whether Spring reads a property before even the settings of the file are there. */
   boolean isReadBeforeSettings(ConfigurationPropertyName property) {
     return ConditionReads.include(context, property)
-        || CHOOSES_FILES.matcher(property.toString()).lookingAt()
+        || READ_FIRST.matcher(property.toString()).lookingAt()
         || inDefinitions.contains(property)
         || targets().isFixed(property)
         || parents.obtain().use(property);

@@ -35,7 +35,7 @@ final class LocalUse {
   private static final SettingUse READ_BEFORE_SETTINGS =
       new SettingUse(
           State.NEEDS_RESTART,
-          "a condition, an import, a profile, XML, the name of a client or a parent context reads it, which settings never change: put the value into the configuration, and restart");
+          "a condition, an import, a profile, the log, XML, the name of a client or a parent context reads it, which settings never change: put the value into the configuration, and restart");
 
   /**
    * These build their objects from the properties once. Spring's gateway and load balancer read

@@ -150,7 +150,7 @@ final class SettingsBinding {
 
   /** Notes that the application has looked up a name. */
   void noteRead(ConfigurationPropertyName name) {
-    if (keys.concerns(name)) {
+    if (keys.concerns(name) && !isOnlyListed(name)) {
       KeyReads.note(name, hasBeans ? readLater : readAtStart);
       if (telling.isHeldByCurrentThread()
           || Thread.currentThread().getName().startsWith(FLAG_HANDLERS)) {
@@ -173,6 +173,11 @@ final class SettingsBinding {
     int whole = name.getNumberOfElements();
     return (readByCodeAtStart.include(name, whole) && !readLater.include(name, whole))
         || (readOnceAtStart.include(name, whole) && !readByListeners.include(name, whole));
+  }
+
+  /** Looks at the stack only until a name has really been read. */
+  private boolean isOnlyListed(ConfigurationPropertyName name) {
+    return hasBeans && !KeyReads.hasReader() && readLater.lack(name) && ReadSite.isListing();
   }
 
   private boolean addLateRefusals(List<LateRefusal> late) {

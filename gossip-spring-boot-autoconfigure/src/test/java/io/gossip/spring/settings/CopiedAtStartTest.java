@@ -292,4 +292,14 @@ class CopiedAtStartTest {
                     .asString()
                     .contains("an import"));
   }
+
+  @Test
+  void fileOfTheLogNeverApplies() {
+    Applications.local()
+        .withPropertyValues("gossip.settings.keys=logging.*")
+        .run(
+            context ->
+                assertThat(Applications.set(context, "logging.file.name", "shop.log").needRestart())
+                    .hasSize(1));
+  }
 }

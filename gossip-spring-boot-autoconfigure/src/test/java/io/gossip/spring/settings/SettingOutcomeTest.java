@@ -28,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.endpoint.Show;
+import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.task.TaskExecutionProperties;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -35,8 +37,10 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration.RefreshProperties;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -460,5 +464,30 @@ class SettingOutcomeTest {
       values.read(table.entries());
     }
     assertThat(values.find("shop.limit")).isEqualTo("500");
+  }
+
+  @Test
+  void listingAllPropertiesIsNoUseOfAKey() {
+    Applications.local()
+        .run(
+            context -> {
+              Applications.set(context, "shop.typo", "1");
+
+              new ContextRefresher(
+                  context,
+                  new org.springframework.cloud.context.scope.refresh.RefreshScope(),
+                  new RefreshProperties()) {
+                @Override
+                protected void updateEnvironment() {}
+              }.refreshEnvironment();
+              EnvironmentEndpoint endpoint =
+                  new EnvironmentEndpoint(context.getEnvironment(), List.of(), Show.ALWAYS);
+              endpoint.environment(null);
+              endpoint.environmentEntry("shop.typo");
+              assertThat(Applications.settings(context).outcome("shop.typo").notUsing()).hasSize(1);
+
+              assertThat(context.getEnvironment().getProperty("shop.typo")).isEqualTo("1");
+              assertThat(Applications.settings(context).outcome("shop.typo").applied()).isOne();
+            });
   }
 }

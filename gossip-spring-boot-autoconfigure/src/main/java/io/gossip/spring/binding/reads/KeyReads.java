@@ -45,6 +45,11 @@ public final class KeyReads {
     }
   }
 
+  /** Returns whether noting this name would add it. */
+  public boolean lack(ConfigurationPropertyName name) {
+    return !names.contains(name) && names.size() < MOST_NAMES;
+  }
+
   public static boolean hasReader() {
     return READER.get() != null;
   }

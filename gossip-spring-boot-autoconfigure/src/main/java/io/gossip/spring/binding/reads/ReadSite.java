@@ -36,6 +36,24 @@ public enum ReadSite {
           "java\\..*|.*SpringCGLIB.*|org\\.springframework\\.(core|boot|cglib|util|context\\.annotation)\\..*"
               + "|dev\\.openfeature\\..*|io\\.gossip\\.spring\\.flag\\.(FlagProperty|PropertyTree|GossipFlagProvider)");
 
+  private static final Pattern LISTS_ALL =
+      Pattern.compile(
+          "org\\.springframework\\..*\\.(ContextRefresher\\.extract|EnvironmentEndpoint\\..*)");
+  private static final int MOST_FRAMES = 24;
+
+  /**
+   * Returns whether a refresh or the env endpoint goes through all keys, which is no use of them.
+   */
+  public static boolean isListing() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .limit(MOST_FRAMES)
+                    .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                    .anyMatch(LISTS_ALL.asMatchPredicate()));
+  }
+
   /** Returns the kind of the look-up that this thread is making. */
   public static ReadSite current() {
     List<StackFrame> stack = StackWalker.getInstance().walk(Stream::toList);
