@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.spring.Cluster;
 import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -88,6 +89,41 @@ class PoolsTest {
       }
     }
     growsAndKeepsItsConnections(Beans.class, "pool.url", "pool.max-total");
+  }
+
+  @Test
+  void poolGetsOnlyALoginThatItsDatabaseAccepts() {
+    record Beans() {
+      @Bean
+      @ConfigurationProperties("pool")
+      HikariDataSource pool() {
+        return new HikariDataSource();
+      }
+    }
+    local(Beans.class)
+        .withInitializer(
+            configured(
+                Map.of(
+                    "pool.jdbc-url",
+                    "jdbc:h2:mem:login",
+                    "pool.username",
+                    "ada",
+                    "pool.password",
+                    "one")))
+        .run(
+            context -> {
+              HikariDataSource pool = context.getBean(HikariDataSource.class);
+              try (Connection open = pool.getConnection();
+                  Statement sql = open.createStatement()) {
+                sql.execute("create user bob password 'two'");
+              }
+
+              assertThat(set(context, "pool.password", "two").refused()).hasSize(1);
+              assertThat(pool.getPassword()).isEqualTo("one");
+
+              assertThat(set(context, "pool.username", "bob").applied()).isOne();
+              assertThat(pool.getUsername() + " " + pool.getPassword()).isEqualTo("bob two");
+            });
   }
 
   private static void growsAndKeepsItsConnections(Class<?> beans, String url, String size) {

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.live;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -30,24 +31,32 @@ public final class ConnectionTrial {
     }
     DataSource source = (DataSource) bean;
     boolean isKnown = KnownPools.isUnstarted(bean);
+    try {
+      connect(source::getConnection, PATIENCE_SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      // One that routes by tenant throws an unchecked exception outside a request.
+      if (isKnown || !(e.getCause() instanceof RuntimeException)) {
+        throw new IllegalStateException("the data source gets no connection", e);
+      }
+    }
+  }
+
+  /** Opens and closes a connection on another thread, which may never return. */
+  static void connect(Callable<AutoCloseable> open, int seconds)
+      throws ExecutionException, TimeoutException {
     FutureTask<Boolean> trial =
         new FutureTask<>(
             () -> {
-              source.getConnection().close();
+              open.call().close();
               return true;
             });
     Thread thread = new Thread(trial, "gossip-settings-connection");
     thread.setDaemon(true);
     thread.start();
     try {
-      trial.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      trial.get(seconds, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      // One that routes by tenant throws an unchecked exception outside a request.
-      if (isKnown || !(e.getCause() instanceof RuntimeException)) {
-        throw new IllegalStateException("the data source gets no connection", e);
-      }
     } finally {
       trial.cancel(true);
     }

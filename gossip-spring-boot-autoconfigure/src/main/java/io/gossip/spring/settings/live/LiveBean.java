@@ -182,7 +182,14 @@ public final class LiveBean {
   /** A setter may take a value only after another one, as with the two sizes of a pool. */
   private Map<ConfigurationPropertyName, Throwable> setAll(
       Object target, Collection<ConfigurationPropertyName> properties, Binder binder) {
-    return setEach(target, setEach(target, properties, binder).keySet(), binder);
+    Map<ConfigurationPropertyName, Throwable> failed = new HashMap<>();
+    if (ConnectionTrial.appliesTo(target)) {
+      failed.putAll(new LoginTrial(target, prefix, binder).rejected(properties));
+    }
+    List<ConfigurationPropertyName> allowed =
+        properties.stream().filter(each -> !failed.containsKey(each)).toList();
+    failed.putAll(setEach(target, setEach(target, allowed, binder).keySet(), binder));
+    return failed;
   }
 
   private Map<ConfigurationPropertyName, Throwable> setEach(
