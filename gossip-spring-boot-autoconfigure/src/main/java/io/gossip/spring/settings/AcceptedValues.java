@@ -5,6 +5,7 @@ import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
 import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.flag.FlagKind;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +42,7 @@ final class AcceptedValues {
   private final List<BoundContext> contexts;
   private Map<String, String> offered = Map.of();
   private final Map<String, LateRefusal> lateRefusals = new HashMap<>();
+  private final Map<String, String> inRetry = new ConcurrentHashMap<>();
   private volatile boolean hasFollowedCluster;
   private volatile Map<String, String> refusals = Map.of();
 
@@ -185,8 +188,27 @@ final class AcceptedValues {
                 LateRefusal::bean, Collectors.mapping(LateRefusal::key, Collectors.toList())));
   }
 
-  void noteTriedAlone(List<String> refused) {
+  /** Like {@link #tryAgain}, but the keys count as refused until {@link #endRetry}. */
+  void beginRetry(List<String> refused) {
+    refused.forEach(key -> inRetry.compute(key, (same, old) -> refusals.get(key)));
+    tryAgain(refused);
+  }
+
+  void endRetry(List<String> refused) {
+    refused.forEach(inRetry::remove);
     refused.forEach(key -> lateRefusals.computeIfPresent(key, (same, late) -> late.alone()));
+    noteTaken(refused);
+  }
+
+  /** Notes those of some refused keys that are accepted now. */
+  void noteTaken(Collection<String> refused) {
+    refused.stream().filter(key -> !refusals.containsKey(key)).forEach(lastGood.takenLater::add);
+  }
+
+  /** Returns the reason that the writer of a key is told. */
+  @Nullable String whyRefused(String key) {
+    String reason = refusals.get(key);
+    return reason != null ? reason : inRetry.get(key);
   }
 
   /** Returns why allowed keys are not accepted. */
@@ -204,6 +226,7 @@ final class AcceptedValues {
         });
     offered = values;
     refusals = choice.refusals;
+    lastGood.takenLater.removeAll(refusals.keySet());
 
     source.set(choice.accepted);
     contexts.forEach(each -> source.placeIn(each.context.getEnvironment()));

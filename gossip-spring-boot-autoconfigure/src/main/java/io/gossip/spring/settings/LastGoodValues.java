@@ -6,6 +6,7 @@ import io.gossip.setting.SettingRefusedException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -25,6 +26,9 @@ final class LastGoodValues {
   private volatile Map<String, Setting> held = Map.of();
   private volatile Map<String, Setting> refusedWrites = Map.of();
   private final Map<String, Setting> handled = new ConcurrentHashMap<>();
+
+  /** Keys whose last write was refused here, until another key allowed it. */
+  final Set<String> takenLater = ConcurrentHashMap.newKeySet();
 
   static boolean isRecord(String key) {
     return key.startsWith(PREFIX);
@@ -104,6 +108,26 @@ final class LastGoodValues {
         && table.whyReadOnly().isEmpty()
         && !refused.equals(handled.put(refused.key(), refused))) {
       write(table, refused.key(), value);
+    }
+  }
+
+  /**
+   * Returns the writes that were taken later, but whose records still have the values from before.
+   * A start would mix those with the keys that need the new ones.
+   */
+  List<Setting> withOutdatedRecords() {
+    return refusedWrites.values().stream()
+        .filter(
+            write ->
+                takenLater.contains(write.key())
+                    && !Objects.equals(find(write.key()), write.value()))
+        .toList();
+  }
+
+  /** Records that a write is good itself, unless this member may not write. */
+  void noteGood(Settings table, Setting write) {
+    if (takenLater.remove(write.key()) && table.whyReadOnly().isEmpty()) {
+      write(table, write.key(), write.value());
     }
   }
 

@@ -67,7 +67,7 @@ final class LocalUse {
   }
 
   SettingUse of(String key) {
-    String refusal = binding.accepted.refusals().get(key);
+    String refusal = binding.accepted.whyRefused(key);
     return refusal != null
         ? new SettingUse(State.REFUSED, refusal)
         : uses.getOrDefault(key, SettingUse.of(State.UNUSED));

@@ -166,23 +166,36 @@ final class RefreshedBeans {
    * their names.
    */
   synchronized Set<String> rebuild(boolean isStarting) {
-    Set<String> refusers = binding.refusedByBean().keySet();
+    List<String> refusers = refusersWithOtherChanges();
     Set<String> rebuilt = rebuildOnce(isStarting);
     if (hasRefused) {
       for (String key : binding.refusedTogether()) {
-        binding.tryAgain(List.of(key));
+        binding.tryAlone(key);
         rebuildOnce(isStarting);
       }
     }
-    for (String bean : rebuilt) { // a new value may be the one that the refused ones have lacked
+    for (String bean : refusers) { // a new value may be the one that the refused ones have lacked
       List<String> refused = binding.refusedByBean().get(shownName(bean));
-      if (refused != null && refusers.contains(shownName(bean)) && !postponed.containsKey(bean)) {
-        binding.tryAgain(refused);
+      if (refused != null && rebuilt.contains(bean) && !postponed.containsKey(bean)) {
+        binding.beginRetry(refused);
         rebuildOnce(isStarting);
-        binding.noteTriedAlone(refused);
+        binding.endRetry(refused);
       }
     }
     return rebuilt;
+  }
+
+  /** Returns the beans that have refused some keys, and for which others have changed. */
+  private List<String> refusersWithOtherChanges() {
+    Map<String, List<String>> refused = binding.refusedByBean();
+    if (refused.isEmpty()) {
+      return List.of();
+    }
+    Set<String> others = new HashSet<>(BoundContext.differences(builtWith, bound.values()));
+    refused.values().forEach(others::removeAll);
+    return users(others).keySet().stream()
+        .filter(bean -> refused.containsKey(shownName(bean)))
+        .toList();
   }
 
   private static String shownName(String bean) {

@@ -97,9 +97,13 @@ final class SettingsBinding {
       Map<String, Long> stamps =
           entries.stream().collect(Collectors.toMap(Setting::key, Setting::stamp));
       Set<String> rewritten = BoundContext.differences(boundStamps, stamps);
+      List<String> refused =
+          accepted.refusals().keySet().stream().filter(key -> !rewritten.contains(key)).toList();
+      accepted.lastGood.takenLater.removeAll(rewritten);
       hasChanged = accepted.offerLastGood(entries, rewritten) && follow();
       accepted.offer(entries, rewritten);
       hasChanged |= follow();
+      accepted.noteTaken(refused);
       KeyReads.ignoring(() -> contexts.forEach(each -> each.restoreLogLevels(rewritten)));
       if (accepted.hasFollowedCluster()) {
         contexts.forEach(each -> each.retryListeners(rewritten));
@@ -129,9 +133,15 @@ final class SettingsBinding {
     return accepted.refusedTogether();
   }
 
-  /** Binds refused values again. */
-  synchronized void tryAgain(List<String> refused) {
-    accepted.tryAgain(refused);
+  /** Binds the refused value of one key again. */
+  synchronized void tryAlone(String key) {
+    accepted.tryAgain(List.of(key));
+    follow();
+  }
+
+  /** Binds values again that a scoped bean has refused. */
+  synchronized void beginRetry(List<String> refused) {
+    accepted.beginRetry(refused);
     follow();
   }
 
@@ -139,8 +149,8 @@ final class SettingsBinding {
     return accepted.refusedByBean();
   }
 
-  synchronized void noteTriedAlone(List<String> refused) {
-    accepted.noteTriedAlone(refused);
+  synchronized void endRetry(List<String> refused) {
+    accepted.endRetry(refused);
   }
 
   /** Returns whether beans and listeners have got a write, or it is refused. */
@@ -204,9 +214,9 @@ final class SettingsBinding {
     }
     for (String bean : refusers) { // a new value may be the one that the refused ones have lacked
       List<String> refused = refusedByBean().getOrDefault(bean, List.of());
-      accepted.tryAgain(refused);
+      accepted.beginRetry(refused);
       bindUntilNothingFails();
-      noteTriedAlone(refused);
+      accepted.endRetry(refused);
     }
     boolean hasChanged = false;
     for (BoundContext each : contexts) {

@@ -6,6 +6,7 @@ import io.gossip.Subscription;
 import io.gossip.membership.OneLine;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingConflict;
+import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Timeouts;
@@ -219,11 +220,10 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
             () -> refreshScope(false),
             properties.waveInterval().multipliedBy(node == null ? 0 : Waves.of(node.members())));
       }
-      if (node != null
-          && !binding
-              .accepted
-              .refusals()
-              .isEmpty()) { // at random times, so that usually one member writes
+      boolean needsRecords =
+          !binding.accepted.refusals().isEmpty()
+              || !binding.accepted.lastGood.withOutdatedRecords().isEmpty();
+      if (node != null && needsRecords) { // at random times, so that usually one member writes
         records.once(
             this::keepLastGood,
             Duration.ofMillis(
@@ -244,6 +244,12 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   }
 
   private void keepLastGood() {
+    for (Setting write : binding.accepted.lastGood.withOutdatedRecords()) {
+      SettingUse.State state = LocalUse.answer(this, write).state();
+      if (state == SettingUse.State.APPLIED || state == SettingUse.State.NEEDS_RESTART) {
+        binding.accepted.lastGood.noteGood(table, write);
+      }
+    }
     for (Setting write : table.entries()) {
       if (binding.hasHandled(write) && binding.accepted.refusals().containsKey(write.key())) {
         binding.accepted.lastGood.keep(table, write, binding.source.valueOf(write.key()));

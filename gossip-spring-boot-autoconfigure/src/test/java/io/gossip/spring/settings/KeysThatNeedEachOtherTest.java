@@ -1,11 +1,14 @@
 package io.gossip.spring.settings;
 
-import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.gossip.spring.Cluster;
+import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.InitializingBean;
@@ -76,6 +79,26 @@ class KeysThatNeedEachOtherTest {
             });
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void memberStartsWithAPairOfWhichOneKeyWasRefusedAtFirst(boolean isScoped, @TempDir Path folder) {
+    ApplicationContextRunner stored =
+        application(isScoped).withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+    stored.run(
+        context -> {
+          LastGoodValues records = context.getBean(SettingsService.class).binding.accepted.lastGood;
+          set(context, "shop.min", "1");
+          await().atMost(Cluster.PATIENCE).until(() -> records.refusedKeys().contains("shop.min"));
+          set(context, "shop.max", "10");
+          await()
+              .atMost(Cluster.PATIENCE)
+              .until(
+                  () -> records.refusedKeys().stream().allMatch(key -> records.find(key) != null));
+        });
+
+    stored.run(context -> assertThat(context.getBean(Range.class).text()).isEqualTo("1..10"));
+  }
+
   private static ApplicationContextRunner application(boolean isScoped) {
     record Single() {
       @Bean
@@ -92,6 +115,6 @@ class KeysThatNeedEachOtherTest {
         return new Range();
       }
     }
-    return local(isScoped ? Scoped.class : Single.class);
+    return Applications.member("shop", isScoped ? Scoped.class : Single.class);
   }
 }
