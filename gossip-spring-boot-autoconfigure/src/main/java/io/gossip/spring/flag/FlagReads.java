@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -16,18 +17,42 @@ public final class FlagReads {
 
   private final Map<ConfigurationPropertyName, Set<FlagKind>> kinds = new ConcurrentHashMap<>();
 
+  /** Whether any evaluation of a switch has had a targeting key. */
+  private final Map<ConfigurationPropertyName, Boolean> hasKey = new ConcurrentHashMap<>();
+
   FlagReads() {}
 
   /** Returns the kinds as which a flag has been read in a context. It creates no bean. */
   public static Set<FlagKind> kindsOf(
       ConfigurationPropertyName flag, ConfigurableListableBeanFactory beans) {
     Set<FlagKind> found = EnumSet.noneOf(FlagKind.class);
-    for (String name : beans.getBeanNamesForType(GossipFlagProvider.class, false, false)) {
-      if (beans.getSingleton(name) instanceof GossipFlagProvider provider) {
-        found.addAll(provider.reads.kinds.getOrDefault(flag, Set.of()));
-      }
-    }
+    in(beans).forEach(reads -> found.addAll(reads.kinds.getOrDefault(flag, Set.of())));
     return found;
+  }
+
+  /** Returns whether a value needs a targeting key, and the flag has been read only without one. */
+  public static boolean lackTargetingKey(
+      ConfigurationPropertyName flag, String value, ConfigurableListableBeanFactory beans) {
+    Percentage share = Percentage.parse(value.strip());
+    return share != null
+        && share.splits()
+        && in(beans).anyMatch(reads -> !reads.hasKey.getOrDefault(flag, true));
+  }
+
+  private static Stream<FlagReads> in(ConfigurableListableBeanFactory beans) {
+    return Stream.of(beans.getBeanNamesForType(GossipFlagProvider.class, false, false))
+        .flatMap(
+            name ->
+                beans.getSingleton(name) instanceof GossipFlagProvider provider
+                    ? Stream.of(provider.reads)
+                    : Stream.empty());
+  }
+
+  void noteTargetingKey(ConfigurationPropertyName flag, boolean isGiven) {
+    Boolean known = hasKey.get(flag);
+    if (known == null ? hasKey.size() < MOST_FLAGS : isGiven && !known) {
+      hasKey.merge(flag, isGiven, Boolean::logicalOr);
+    }
   }
 
   void note(ConfigurationPropertyName flag, FlagKind kind, @Nullable String value) {

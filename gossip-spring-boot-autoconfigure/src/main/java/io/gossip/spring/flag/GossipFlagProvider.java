@@ -25,6 +25,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * The OpenFeature provider for the properties {@code feature.*}. It reads the environment at each
@@ -52,9 +53,14 @@ public final class GossipFlagProvider extends EventProvider {
   @Override
   public ProviderEvaluation<Boolean> getBooleanEvaluation(
       String key, Boolean fallback, @Nullable EvaluationContext context) {
-    String text = text(key, FlagKind.SWITCH);
+    FlagProperty property = property(key);
+    String text = text(property, FlagKind.SWITCH);
+    String targetingKey = context == null ? null : context.getTargetingKey();
+    property
+        .names()
+        .forEach(name -> reads.noteTargetingKey(name, StringUtils.hasLength(targetingKey)));
     return text != null && text.strip().endsWith("%")
-        ? split(key, text.strip(), fallback, context == null ? null : context.getTargetingKey())
+        ? split(key, text.strip(), fallback, targetingKey)
         : typed(key, text, fallback, FlagValues::toBoolean, "true, false or a percentage");
   }
 
@@ -144,7 +150,10 @@ public final class GossipFlagProvider extends EventProvider {
   }
 
   private @Nullable String text(String key, FlagKind kind) {
-    FlagProperty property = property(key);
+    return text(property(key), kind);
+  }
+
+  private @Nullable String text(FlagProperty property, FlagKind kind) {
     String text = property.text();
     property.names().forEach(name -> reads.note(name, kind, text));
     return text;

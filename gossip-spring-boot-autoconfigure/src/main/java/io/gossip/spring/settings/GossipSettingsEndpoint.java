@@ -3,10 +3,11 @@ package io.gossip.spring.settings;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingUse;
+import io.gossip.spring.binding.SettingKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** The settings of the cluster: {@code /actuator/gossipsettings}. Read-only by default. */
 @Endpoint(id = "gossipsettings", defaultAccess = Access.READ_ONLY)
@@ -139,10 +141,15 @@ public final class GossipSettingsEndpoint {
       OutcomeQuery query = new OutcomeQuery(service, key, null);
       Setting before = query.lastWrite();
 
-      CompletionStage<ClusterSettings.Receipt> kept =
-          service.settings().update(Collections.singletonMap(key, value));
+      boolean deletesUnsetKey = value == null && (before == null || before.value() == null);
+      Map<String, @Nullable String> changes = new LinkedHashMap<>();
+      changes.put(key, value);
+      if (deletesUnsetKey) {
+        elementsOf(key).forEach(element -> changes.put(element, null));
+      }
+      CompletionStage<ClusterSettings.Receipt> kept = service.settings().update(changes);
       SettingOutcome outcome = query.ask(value, OutcomeQuery.ROUND);
-      if (value == null && (before == null || before.value() == null)) {
+      if (deletesUnsetKey && changes.size() == 1) {
         outcome =
             outcome.withWarning(
                 key + " was not set here, and a deletion never removes a configured value");
@@ -164,6 +171,18 @@ public final class GossipSettingsEndpoint {
       return new WebEndpointResponse<>(
           new Refusal(e.reason(), String.valueOf(e.getMessage())), status);
     }
+  }
+
+  /** Returns the settings for the elements of a list, which may be valid only together. */
+  private List<String> elementsOf(String key) {
+    ConfigurationPropertyName list = SettingKeys.parse(key);
+    return service.table.values().keySet().stream()
+        .filter(
+            each -> {
+              ConfigurationPropertyName name = SettingKeys.parse(each);
+              return list.isAncestorOf(name) && name.isNumericIndex(list.getNumberOfElements());
+            })
+        .toList();
   }
 
   private List<SettingsDescriptor.Entry> entries() {

@@ -8,6 +8,7 @@ import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
 import io.gossip.spring.binding.reads.KeyReads;
+import io.gossip.spring.flag.FlagReads;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,10 @@ final class LocalUse {
       new SettingUse(
           State.NEEDS_RESTART,
           "a reload of the logging configuration or the loggers endpoint has changed the level: set it again");
+  private static final SettingUse NO_TARGETING_KEY =
+      new SettingUse(
+          State.NEEDS_RESTART,
+          "the flag has been read only without a targeting key, so callers get their defaults: set on or off, or pass a key in the code");
   private static final SettingUse READ_BEFORE_SETTINGS =
       new SettingUse(
           State.NEEDS_RESTART,
@@ -105,6 +110,12 @@ final class LocalUse {
                     && context.isReadBeforeSettings(property)
                     && !value.equalsIgnoreCase(configured.valueOf(SettingKeys.parse(key)))) {
                   add(key, READ_BEFORE_SETTINGS);
+                }
+                if (value != null
+                    && ConfiguredValues.isFlag(property)
+                    && FlagReads.lackTargetingKey(
+                        property, value, context.context.getBeanFactory())) {
+                  add(key, NO_TARGETING_KEY);
                 }
                 if (value != null && binding.logLevels.isLost(property)) {
                   add(key, LEVEL_LOST);

@@ -112,6 +112,31 @@ class ListFormsTest {
             });
   }
 
+  @Test
+  void endpointDeletesAllElementsByTheKeyOfTheirList() {
+    application()
+        .run(
+            context -> {
+              settings(context)
+                  .update(
+                      Map.of(
+                          "shop.sizes[0]",
+                          "1",
+                          "shop.sizes[1]",
+                          "2",
+                          "shop.any.mail.host",
+                          "away"));
+              GossipSettingsEndpoint endpoint =
+                  new GossipSettingsEndpoint(context.getBean(SettingsService.class));
+
+              endpoint.remove("shop.sizes");
+              endpoint.remove("shop.any");
+
+              assertThat(settings(context).values()).containsOnlyKeys("shop.any.mail.host");
+              assertThat(context.getBean(Lists.class).getSizes()).isEmpty();
+            });
+  }
+
   private static ApplicationContextRunner application() {
     record Beans() {
       @Bean

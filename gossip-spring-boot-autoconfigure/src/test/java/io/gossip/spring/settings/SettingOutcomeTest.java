@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.openfeature.sdk.Client;
+import dev.openfeature.sdk.ImmutableContext;
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
 import io.gossip.spring.Cluster;
@@ -488,6 +489,26 @@ class SettingOutcomeTest {
 
               assertThat(context.getEnvironment().getProperty("shop.typo")).isEqualTo("1");
               assertThat(Applications.settings(context).outcome("shop.typo").applied()).isOne();
+            });
+  }
+
+  @Test
+  void percentageIsNotAppliedWhileNoCallerPassesATargetingKey() {
+    Applications.local()
+        .run(
+            context -> {
+              Client flags = context.getBean(Client.class);
+              flags.getBooleanValue("beta", false);
+
+              assertThat(Applications.set(context, "feature.beta", "100%").applied()).isOne();
+              assertThat(Applications.set(context, "feature.beta", "25%").needRestart().values())
+                  .singleElement()
+                  .asString()
+                  .contains("targeting key");
+
+              flags.getBooleanValue("beta", false, new ImmutableContext("ada"));
+              flags.getBooleanValue("beta", false);
+              assertThat(Applications.settings(context).outcome("feature.beta").applied()).isOne();
             });
   }
 }
