@@ -17,6 +17,9 @@ public final class FlagReads {
 
   private final Map<ConfigurationPropertyName, Set<FlagKind>> kinds = new ConcurrentHashMap<>();
 
+  /** The kind of the first read that could not use the value. */
+  private final Map<ConfigurationPropertyName, FlagKind> failed = new ConcurrentHashMap<>();
+
   /** Whether any evaluation of a switch has had a targeting key. */
   private final Map<ConfigurationPropertyName, Boolean> hasKey = new ConcurrentHashMap<>();
 
@@ -30,13 +33,24 @@ public final class FlagReads {
     return found;
   }
 
-  /** Returns whether a value needs a targeting key, and the flag has been read only without one. */
-  public static boolean lackTargetingKey(
+  /** Returns why all callers so far would get their defaults with a value; {@code null} if not. */
+  public static @Nullable String whyUnusable(
       ConfigurationPropertyName flag, String value, ConfigurableListableBeanFactory beans) {
+    return in(beans)
+        .flatMap(reads -> Stream.ofNullable(reads.whyUnusable(flag, value)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private @Nullable String whyUnusable(ConfigurationPropertyName flag, String value) {
+    FlagKind asked = failed.get(flag);
+    if (asked != null && !asked.accepts(value) && !kinds.containsKey(flag)) {
+      return "callers of the flag get their defaults: set " + asked.need();
+    }
     Percentage share = Percentage.parse(value.strip());
-    return share != null
-        && share.splits()
-        && in(beans).anyMatch(reads -> !reads.hasKey.getOrDefault(flag, true));
+    return share != null && share.splits() && !hasKey.getOrDefault(flag, true)
+        ? "the flag has been read only without a targeting key, so callers get their defaults: set on or off, or pass a key in the code"
+        : null;
   }
 
   private static Stream<FlagReads> in(ConfigurableListableBeanFactory beans) {
@@ -61,6 +75,8 @@ public final class FlagReads {
         && kinds.size() < MOST_FLAGS
         && (value == null || kind.accepts(value))) {
       kinds.computeIfAbsent(flag, any -> new CopyOnWriteArraySet<>()).add(kind);
+    } else if (!kinds.containsKey(flag) && failed.size() < MOST_FLAGS) {
+      failed.putIfAbsent(flag, kind);
     }
   }
 }

@@ -48,7 +48,7 @@ final class BoundContext {
   private static final int MAX_LOGGED_KEYS = 20;
   private static final Pattern READ_FIRST =
       Pattern.compile(
-          "spring\\.(config|profiles)\\.|logging\\.(charset|config|file|group|log4j2|logback|pattern|structured|threshold)\\b");
+          "dubbo\\.|spring\\.(config|profiles)\\.|logging\\.(charset|config|file|group|log4j2|logback|pattern|structured|threshold)\\b");
   private static final Logger log = LoggerFactory.getLogger(BoundContext.class);
 
   /** Spring Cloud exempts it by default, because it fails when all its setters are called. */

@@ -33,14 +33,11 @@ final class LocalUse {
       new SettingUse(
           State.NEEDS_RESTART,
           "a reload of the logging configuration or the loggers endpoint has changed the level: set it again");
-  private static final SettingUse NO_TARGETING_KEY =
-      new SettingUse(
-          State.NEEDS_RESTART,
-          "the flag has been read only without a targeting key, so callers get their defaults: set on or off, or pass a key in the code");
+
   private static final SettingUse READ_BEFORE_SETTINGS =
       new SettingUse(
           State.NEEDS_RESTART,
-          "a condition, an import, a profile, the log, XML, the name of a client or a parent context reads it, which settings never change: put the value into the configuration, and restart");
+          "a condition, an import, a profile, the log, Dubbo, XML, the name of a client or a parent context reads it, which settings never change: put the value into the configuration, and restart");
 
   /**
    * These build their objects from the properties once. Spring's gateway and load balancer read
@@ -111,11 +108,13 @@ final class LocalUse {
                     && !value.equalsIgnoreCase(configured.valueOf(SettingKeys.parse(key)))) {
                   add(key, READ_BEFORE_SETTINGS);
                 }
-                if (value != null
-                    && ConfiguredValues.isFlag(property)
-                    && FlagReads.lackTargetingKey(
-                        property, value, context.context.getBeanFactory())) {
-                  add(key, NO_TARGETING_KEY);
+                if (value != null && ConfiguredValues.isFlag(property)) {
+                  String why =
+                      FlagReads.whyUnusable(
+                          SettingKeys.parse(key), value, context.context.getBeanFactory());
+                  if (why != null) {
+                    add(key, new SettingUse(State.NEEDS_RESTART, why));
+                  }
                 }
                 if (value != null && binding.logLevels.isLost(property)) {
                   add(key, LEVEL_LOST);

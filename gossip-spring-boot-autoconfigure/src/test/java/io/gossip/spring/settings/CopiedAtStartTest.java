@@ -293,13 +293,11 @@ class CopiedAtStartTest {
                     .contains("an import"));
   }
 
-  @Test
-  void fileOfTheLogNeverApplies() {
+  @ParameterizedTest
+  @ValueSource(strings = {"logging.file.name", "dubbo.consumer.timeout"})
+  void keyOfALibraryThatStartsEarlierNeverApplies(String key) {
     Applications.local()
-        .withPropertyValues("gossip.settings.keys=logging.*")
-        .run(
-            context ->
-                assertThat(Applications.set(context, "logging.file.name", "shop.log").needRestart())
-                    .hasSize(1));
+        .withPropertyValues("gossip.settings.keys=" + key)
+        .run(context -> assertThat(Applications.set(context, key, "1").needRestart()).hasSize(1));
   }
 }

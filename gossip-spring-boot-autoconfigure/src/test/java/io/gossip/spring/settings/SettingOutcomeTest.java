@@ -511,4 +511,21 @@ class SettingOutcomeTest {
               assertThat(Applications.settings(context).outcome("feature.beta").applied()).isOne();
             });
   }
+
+  @Test
+  void newFlagThatItsCallersCannotReadIsNotApplied() {
+    Applications.local()
+        .run(
+            context -> {
+              Applications.set(context, "feature.beta", "ture");
+              context.getBean(Client.class).getBooleanValue("beta", false);
+
+              assertThat(
+                      Applications.settings(context).outcome("feature.beta").needRestart().values())
+                  .singleElement()
+                  .asString()
+                  .contains("set true, false");
+              assertThat(Applications.set(context, "feature.beta", "on").applied()).isOne();
+            });
+  }
 }
