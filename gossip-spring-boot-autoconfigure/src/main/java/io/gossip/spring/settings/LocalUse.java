@@ -8,6 +8,7 @@ import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
 import io.gossip.spring.binding.reads.KeyReads;
+import io.gossip.spring.flag.FlagKind;
 import io.gossip.spring.flag.FlagReads;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** What this application does with some keys, at one moment. */
@@ -109,12 +111,7 @@ final class LocalUse {
                   add(key, READ_BEFORE_SETTINGS);
                 }
                 if (value != null && ConfiguredValues.isFlag(property)) {
-                  String why =
-                      FlagReads.whyUnusable(
-                          SettingKeys.parse(key), value, context.context.getBeanFactory());
-                  if (why != null) {
-                    add(key, new SettingUse(State.NEEDS_RESTART, why));
-                  }
+                  inspectFlag(context, key, value, configured.valueOf(property));
                 }
                 if (value != null && binding.logLevels.isLost(property)) {
                   add(key, LEVEL_LOST);
@@ -148,6 +145,16 @@ final class LocalUse {
                         "a bean has taken it from the environment during the start, and may keep the old value"));
               }
             });
+  }
+
+  private void inspectFlag(
+      BoundContext context, String key, String value, @Nullable String configured) {
+    String why =
+        FlagReads.whyUnusable(SettingKeys.parse(key), value, context.context.getBeanFactory());
+    // A caller that cannot read a configured text or number has made the mistake itself.
+    if (why != null && (configured == null || FlagKind.of(configured) == FlagKind.SWITCH)) {
+      add(key, new SettingUse(State.NEEDS_RESTART, why));
+    }
   }
 
   private void inspectOverrides(BoundContext context, String key) {
