@@ -176,7 +176,14 @@ public final class GossipSettingsEndpoint {
   /** Returns the settings for the elements of a list, which may be valid only together. */
   private List<String> elementsOf(String key) {
     ConfigurationPropertyName list = SettingKeys.parse(key);
-    return service.table.values().keySet().stream()
+    ConfigurationPropertyName first = list.append("[0]");
+    Set<String> held = service.table.values().keySet();
+    if (held.stream()
+        .map(SettingKeys::parse)
+        .noneMatch(name -> first.equals(name) || first.isAncestorOf(name))) {
+      return List.of(); // it may be a map with numbers as keys
+    }
+    return held.stream()
         .filter(
             each -> {
               ConfigurationPropertyName name = SettingKeys.parse(each);

@@ -130,9 +130,11 @@ class ListFormsTest {
                   new GossipSettingsEndpoint(context.getBean(SettingsService.class));
 
               endpoint.remove("shop.sizes");
+              settings(context).set("shop.any[404]", "missing");
               endpoint.remove("shop.any");
 
-              assertThat(settings(context).values()).containsOnlyKeys("shop.any.mail.host");
+              assertThat(settings(context).values())
+                  .containsOnlyKeys("shop.any.mail.host", "shop.any[404]");
               assertThat(context.getBean(Lists.class).getSizes()).isEmpty();
             });
   }
