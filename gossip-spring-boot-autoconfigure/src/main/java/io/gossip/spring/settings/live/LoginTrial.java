@@ -27,7 +27,14 @@ record LoginTrial(Object source, ConfigurationPropertyName prefix, Binder binder
 
   /** The state and code with which PostgreSQL, MySQL, H2, Oracle and SQL Server reject a login. */
   private static final Set<String> REJECTIONS =
-      Set.of("28P01 0", "28000 1045", "28000 28000", "72000 1017", "S0001 18456");
+      Set.of(
+          "28P01 0",
+          "08004 0",
+          "28000 1045",
+          "42000 1044",
+          "28000 28000",
+          "72000 1017",
+          "S0001 18456");
 
   /** Returns the answer of the database for those of the changed properties that it rejects. */
   Map<ConfigurationPropertyName, Throwable> rejected(
