@@ -1,5 +1,6 @@
 package io.gossip.spring.binding;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -55,7 +56,8 @@ final class IgnoredValues extends AbstractBindHandler {
       throw new ConversionFailedException(
           TypeDescriptor.valueOf(String.class), TypeDescriptor.valueOf(type), null, new HasParts());
     }
-    if (result instanceof Collection<?> list
+    Object elements = result instanceof Object[] array ? Arrays.asList(array) : result;
+    if (elements instanceof Collection<?> list
         && list.stream().anyMatch(each -> each instanceof String text && text.startsWith("["))
         && isSetting(name, context.getConfigurationProperty(), ListText::hasBrackets)) {
       throw new DamagedEntry(" needs " + ListText.NEED);

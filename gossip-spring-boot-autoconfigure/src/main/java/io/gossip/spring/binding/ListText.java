@@ -9,12 +9,17 @@ public final class ListText {
   public static final String NEED =
       "a list without brackets and quotes, such as a,b, or an empty text for an empty list";
 
+  /** Has no element, quoted ones, or a word before a comma. */
   private static final Pattern JSON =
-      Pattern.compile("\\[\\s*+(|\".*\"\\s*|[\\w\\s.]*,[\\w\\s.,]*)]", Pattern.DOTALL);
+      Pattern.compile(
+          "\\[\\s*+(|[\"'].*[\"']\\s*|[^\\[\\],]*[\\w/*]\\s*+,[^\\[\\]]++)]", Pattern.DOTALL);
 
   private ListText() {}
 
-  /** Returns whether a value looks so. An address such as {@code [::1]} does not. */
+  /**
+   * Returns whether a value looks so. One word in brackets, such as {@code [::1]} or {@code
+   * [INFO]}, may be meant so.
+   */
   public static boolean hasBrackets(String value) {
     return JSON.matcher(value.strip()).matches();
   }

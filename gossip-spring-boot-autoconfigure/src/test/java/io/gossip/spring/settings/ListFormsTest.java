@@ -28,6 +28,16 @@ class ListFormsTest {
 
     private final List<String> names = new ArrayList<>();
 
+    private String[] tags = {};
+
+    public String[] getTags() {
+      return tags;
+    }
+
+    public void setTags(String[] tags) {
+      this.tags = tags;
+    }
+
     public List<String> getNames() {
       return names;
     }
@@ -84,16 +94,27 @@ class ListFormsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"[]", "[a, b]", "[\"a\",\"b\"]"})
+  @ValueSource(
+      strings = {
+        "[]",
+        "[a, b]",
+        "[eu-west, us-east]",
+        "['a']",
+        "[http://a:80/, b@c.de]",
+        "[\"a\",\"b\"]"
+      })
   void listInBracketsIsRefusedForBeansAndFlags(String json) {
     application()
         .withInitializer(configured(Map.of("feature.names[0]", "ada")))
         .run(
             context -> {
-              for (String key : List.of("shop.names", "feature.names")) {
+              for (String key : List.of("shop.names", "shop.tags", "feature.names")) {
                 assertThatThrownBy(() -> set(context, key, json))
                     .hasMessageContaining("without brackets");
-                assertThat(set(context, key, "[::1],[a-z]").refused()).isEmpty();
+                for (String text :
+                    List.of("[::1],[a-z]", "[fe80::1]", "[a-z0-9]", "[,;]", "[ERROR],[WARN]")) {
+                  assertThat(set(context, key, text).refused()).isEmpty();
+                }
               }
             });
   }
