@@ -116,12 +116,19 @@ final class LastGoodValues {
    * A start would mix those with the keys that need the new ones.
    */
   List<Setting> withOutdatedRecords() {
+    return withOtherRecords().stream().filter(write -> takenLater.contains(write.key())).toList();
+  }
+
+  /** Returns the refused writes that a start would replace with other values. */
+  List<Setting> withOtherRecords() {
     return refusedWrites.values().stream()
-        .filter(
-            write ->
-                takenLater.contains(write.key())
-                    && !Objects.equals(find(write.key()), write.value()))
+        .filter(write -> !Objects.equals(find(write.key()), write.value()))
         .toList();
+  }
+
+  /** Records that a write is good itself, for members without the private key. */
+  void noteGoodForOthers(Settings table, Setting write) {
+    write(table, write.key(), write.value());
   }
 
   /** Records that a write is good itself, unless this member may not write. */

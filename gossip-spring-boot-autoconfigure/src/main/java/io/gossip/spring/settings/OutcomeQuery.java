@@ -95,7 +95,7 @@ final class OutcomeQuery {
                 ? Map.of(new NodeId("local"), LocalUse.answer(settings, write))
                 : askMembers(node, write, timeout));
     if (!outcome.refused().isEmpty()) {
-      settings.refusalWatch.refused(write);
+      settings.refusalWatch.refused(write, outcome.refused().keySet());
     }
     return outcome;
   }

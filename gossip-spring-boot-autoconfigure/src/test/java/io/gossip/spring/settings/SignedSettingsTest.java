@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
+import io.gossip.spring.settings.KeysThatNeedEachOtherTest.Range;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -81,6 +83,42 @@ class SignedSettingsTest {
                   shop ->
                       assertThat(shop.getBean("zone", Supplier.class).get())
                           .isEqualTo(wasSet ? "CET" : "UTC"));
+            });
+  }
+
+  @Test
+  void valueThatAnotherKeyHasAllowedDoesNotFailTheNextStart() {
+    record Ranges() {
+      @Bean
+      @ConfigurationProperties("shop")
+      Range range() {
+        return new Range();
+      }
+    }
+    admin()
+        .run(
+            admin -> {
+              ApplicationContextRunner shops =
+                  trusting("shop", Ranges.class)
+                      .withPropertyValues(joining(admin))
+                      .withPropertyValues("gossip.settings.file=" + folder.resolve("settings"));
+              shops.run(
+                  shop -> {
+                    LastGoodValues records =
+                        shop.getBean(SettingsService.class).binding.accepted.lastGood;
+                    settings(admin).set("shop.min", "1");
+                    await()
+                        .atMost(Cluster.PATIENCE)
+                        .until(() -> records.refusedKeys().contains("shop.min"));
+                    settings(admin).set("shop.max", "10");
+                    await()
+                        .atMost(Cluster.PATIENCE)
+                        .until(
+                            () ->
+                                records.refusedKeys().stream()
+                                    .allMatch(key -> records.find(key) != null));
+                  });
+              shops.run(shop -> assertThat(shop.getBean(Range.class).text()).isEqualTo("1..10"));
             });
   }
 
