@@ -10,6 +10,7 @@ import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.binding.reads.CreationCalls;
 import io.gossip.spring.binding.reads.StartPhase;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -257,7 +258,11 @@ final class BoundContext {
     try {
       call.run();
     } catch (Throwable e) { // of the application's code
-      keys.forEach(key -> listenerFailures.put(key, e.getClass().getSimpleName()));
+      Throwable own =
+          e instanceof UndeclaredThrowableException
+              ? Objects.requireNonNullElse(e.getCause(), e)
+              : e;
+      keys.forEach(key -> listenerFailures.put(key, own.getClass().getSimpleName()));
       failed("A listener of " + event.getClass().getSimpleName(), e);
     }
   }

@@ -108,7 +108,7 @@ final class LocalUse {
                 if (value != null
                     && context.isReadBeforeSettings(property)
                     && !value.equalsIgnoreCase(configured.valueOf(SettingKeys.parse(key)))) {
-                  add(key, READ_BEFORE_SETTINGS);
+                  addObstacle(key, READ_BEFORE_SETTINGS);
                 }
                 if (value != null && ConfiguredValues.isFlag(property)) {
                   inspectFlag(context, key, value, configured.valueOf(property));
@@ -130,7 +130,7 @@ final class LocalUse {
               }
               String thrown = context.listenerFailures.get(key);
               if (thrown != null) {
-                add(
+                addObstacle(
                     key,
                     new SettingUse(
                         State.NEEDS_RESTART,
@@ -153,7 +153,7 @@ final class LocalUse {
         FlagReads.whyUnusable(SettingKeys.parse(key), value, context.context.getBeanFactory());
     // A caller that cannot read a configured text or number has made the mistake itself.
     if (why != null && (configured == null || FlagKind.of(configured) == FlagKind.SWITCH)) {
-      add(key, new SettingUse(State.NEEDS_RESTART, why));
+      addObstacle(key, new SettingUse(State.NEEDS_RESTART, why));
     }
   }
 
@@ -340,6 +340,11 @@ final class LocalUse {
             + (service.keeper == null
                 ? ": it needs a restart with gossip.settings.file"
                 : ": it waits for the next start"));
+  }
+
+  /** Adds a reason that a restart does not remove, in place of the advice to restart. */
+  private void addObstacle(String key, SettingUse use) {
+    uses.merge(key, use, (before, obstacle) -> before.state() == State.REFUSED ? before : obstacle);
   }
 
   private void add(String key, SettingUse use) {

@@ -4,9 +4,12 @@ import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.util.Assert;
@@ -53,5 +56,28 @@ class FailingListenerTest {
               set(context, "shop.limit", "5");
               assertThat(listeners.heard).containsOnlyOnce("first");
             });
+  }
+
+  @Test
+  void adviceToRestartDoesNotHideTheFailure() {
+    record Database(String url) {}
+    record Swap() {
+      @Bean
+      Database database(@Value("${shop.url:here}") String url) {
+        return new Database(url);
+      }
+
+      @EventListener(SettingsChangedEvent.class)
+      void connect() throws SQLException {
+        throw new SQLException("no such host");
+      }
+    }
+    local(Swap.class)
+        .run(
+            context ->
+                assertThat(set(context, "shop.url", "nowhere").needRestart().values())
+                    .singleElement()
+                    .asString()
+                    .contains("has thrown SQLException"));
   }
 }
