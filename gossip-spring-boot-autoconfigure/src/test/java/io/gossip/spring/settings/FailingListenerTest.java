@@ -4,12 +4,12 @@ import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.util.Assert;
@@ -30,6 +30,16 @@ class FailingListenerTest {
     @EventListener(SettingsChangedEvent.class)
     void second() {
       heard.add("second");
+    }
+  }
+
+  static class Swap {
+    @Value("${shop.url:here}")
+    String url = "";
+
+    @EventListener(SettingsChangedEvent.class)
+    void connect() throws SQLException {
+      DriverManager.getConnection(url).close();
     }
   }
 
@@ -60,18 +70,6 @@ class FailingListenerTest {
 
   @Test
   void adviceToRestartDoesNotHideTheFailure() {
-    record Database(String url) {}
-    record Swap() {
-      @Bean
-      Database database(@Value("${shop.url:here}") String url) {
-        return new Database(url);
-      }
-
-      @EventListener(SettingsChangedEvent.class)
-      void connect() throws SQLException {
-        throw new SQLException("no such host");
-      }
-    }
     local(Swap.class)
         .run(
             context ->
