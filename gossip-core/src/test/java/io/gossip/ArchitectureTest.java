@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.gossip.swim.extension.Extension;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -101,6 +102,14 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.gossip.swim.*..");
+
+  @ArchTest
+  static final ArchRule extensionsLieWhereTheRulesOfTheStateMachineApply =
+      noClasses()
+          .that()
+          .implement(Extension.class)
+          .should()
+          .resideOutsideOfPackage("io.gossip.addon.*.protocol");
 
   @ArchTest
   static final ArchRule cryptoImportsNoOtherPackage =

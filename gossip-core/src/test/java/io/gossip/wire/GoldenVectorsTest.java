@@ -42,7 +42,7 @@ class GoldenVectorsTest {
         Samples.oneOfEach().stream()
             .filter(m -> MessageType.of(m) == type)
             .findFirst()
-            .orElseThrow();
+            .orElseThrow(() -> new AssertionError("Add a message of type " + type + " to Samples"));
 
     check(type.name(), Samples.HEADER, message);
   }

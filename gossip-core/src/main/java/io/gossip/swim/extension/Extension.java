@@ -25,7 +25,8 @@ public interface Extension {
 
   /**
    * Returns what this node passes on for a broadcast that {@link #packet} has just got; {@code
-   * null} if it has not accepted the news.
+   * null} if it has not accepted the news. Then the sender has to reach the members that this node
+   * was to tell, so an extension that broadcasts must override this.
    */
   default @Nullable News forward(long now, List<Message> messages) {
     return null;

@@ -23,6 +23,9 @@ public record ExtensionHost(
     PacketOrigin origin,
     Channels channels) {
 
-  /** The ways to send: to all members, on a stream, and in one datagram. */
+  /**
+   * The ways to send: to all members with {@link Broadcasts#begin}, on a stream, and in one
+   * datagram with {@link Outbox#sendTogether}.
+   */
   public record Channels(Broadcasts broadcasts, Streams streams, Outbox outbox) {}
 }
