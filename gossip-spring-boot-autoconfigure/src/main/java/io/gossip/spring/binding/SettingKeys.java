@@ -1,18 +1,10 @@
 package io.gossip.spring.binding;
 
-import io.gossip.Settings;
-import io.gossip.setting.Setting;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
@@ -100,28 +92,6 @@ public final class SettingKeys {
       }
     }
     return null;
-  }
-
-  /** Returns the values of the allowed keys. Of two spellings, the newer one counts. */
-  public Map<String, String> allowed(List<Setting> entries) {
-    Map<ConfigurationPropertyName, Setting> newest = new HashMap<>();
-    Set<ConfigurationPropertyName> deleted =
-        entries.stream()
-            .filter(entry -> entry.value() == null)
-            .map(entry -> parse(entry.key()))
-            .collect(Collectors.toSet());
-    for (Setting entry : entries) {
-      if (entry.value() != null
-          && isAllowed(entry.key())
-          && !(Settings.isFill(entry) && deleted.contains(parse(entry.key())))) {
-        newest.merge(parse(entry.key()), entry, (a, b) -> a.winsAgainst(b) ? a : b);
-      }
-    }
-    Map<String, String> values = new TreeMap<>();
-    newest
-        .values()
-        .forEach(entry -> values.put(entry.key(), Objects.requireNonNull(entry.value())));
-    return values;
   }
 
   public boolean isAllowed(String key) {

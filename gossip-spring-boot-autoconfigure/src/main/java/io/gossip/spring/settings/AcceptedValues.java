@@ -117,7 +117,7 @@ final class AcceptedValues {
 
   /** Decides about the entries of a table, in which these keys have new writes. */
   void offer(List<Setting> entries, Set<String> rewritten) {
-    Map<String, String> values = keys.allowed(entries);
+    Map<String, String> values = AllowedValues.of(keys, entries);
     boolean hasNewRecords = lastGood.read(entries);
     Set<String> written = new HashSet<>(rewritten);
     written.addAll(BoundContext.differences(offered, values));
@@ -139,7 +139,7 @@ final class AcceptedValues {
     if (earlier.equals(entries)) {
       return false;
     }
-    accept(keys.allowed(earlier));
+    accept(AllowedValues.of(keys, earlier));
     return true;
   }
 

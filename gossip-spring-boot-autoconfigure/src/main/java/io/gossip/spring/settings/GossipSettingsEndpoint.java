@@ -195,7 +195,7 @@ public final class GossipSettingsEndpoint {
   private List<SettingsDescriptor.Entry> entries() {
     SettingsBinding binding = service.binding;
     List<Setting> held = service.table.entries();
-    Map<String, String> allowed = binding.keys.allowed(held);
+    Map<String, String> allowed = AllowedValues.of(binding.keys, held);
     Map<String, String> values = binding.source.values();
     LocalUse uses = new LocalUse(service, allowed.keySet());
     List<SettingsDescriptor.Entry> entries = new ArrayList<>();

@@ -170,7 +170,8 @@ public final class SettingsStart
     }
     binding.accepted.lastGood.read(file.writes());
     Map<String, String> written =
-        binding.keys.allowed(
+        AllowedValues.of(
+            binding.keys,
             binding.accepted.lastGood.withoutRefused(
                 file.writes(),
                 key -> context.targets().isOnlyInImmutableBeans(SettingKeys.parse(key))));

@@ -132,7 +132,7 @@ final class SettingsWriter {
   }
 
   private void checkValues(Map<String, @Nullable String> changes) {
-    Map<String, String> before = binding.keys.allowed(table.entries());
+    Map<String, String> before = AllowedValues.of(binding.keys, table.entries());
     binding
         .accepted
         .refusals()
