@@ -44,6 +44,21 @@ class ArchitectureTest {
         });
   }
 
+  /** The revocation list is left out, because it is a part of the API of discovery. */
+  @ArchTest
+  static final ArchRule onlyAddOnsUseTheAddOnsOfTheNode =
+      noClasses()
+          .that()
+          .haveNameNotMatching(
+              "io\\.gossip\\.spring\\.(" + String.join("|", ADD_ONS.keySet()) + ")\\..*")
+          .and()
+          .haveNameNotMatching(
+              ".*\\.autoconfigure\\.(" + String.join("|", ADD_ONS.values()) + ").*")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "io\\.gossip\\.(Messages|Numbers|Settings|(addon|message|number|setting)\\..*)");
+
   /** Limits and formats, of which a copy could drift apart from what the node accepts. */
   private static final String SHARED_WITH_THE_CORE =
       "JournalEntry|Limits|MessageQuota|MessageType|NumberNames|PacketWriter|Protocol|Sha256|Table|TableEntry|TableName|Utf8";

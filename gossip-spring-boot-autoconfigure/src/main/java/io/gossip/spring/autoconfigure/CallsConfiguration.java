@@ -1,10 +1,8 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.addon.numbers.protocol.NumberNames;
-import io.gossip.membership.Identity;
-import io.gossip.number.MemberNumber;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.calls.AnnouncedLoad;
 import io.gossip.spring.calls.CallRules;
 import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.calls.LeastBusy;
@@ -58,16 +56,9 @@ class CallsConfiguration {
   }
 
   @Bean
-  LeastBusy gossipLeastBusy(GossipNode node, GossipProperties properties) {
-    String number = Objects.requireNonNullElse(properties.loadbalancer().loadNumber(), "");
-    if (!number.isEmpty() && !NumberNames.isValid(number)) {
-      throw new InvalidGossipPropertyException(
-          PREFIX + "load-number",
-          number,
-          "must be the name of a number: 1 to 32 letters, digits, dots, hyphens or underscores");
-    }
+  LeastBusy gossipLeastBusy(ObjectProvider<AnnouncedLoad> load) {
     return new LeastBusy(
-        instance -> number.isEmpty() ? Double.NaN : load(node, number, instance),
+        load.getIfAvailable(() -> instance -> Double.NaN),
         bound -> ThreadLocalRandom.current().nextInt(bound));
   }
 
@@ -94,13 +85,5 @@ class CallsConfiguration {
         minWait,
         feedback.phiThreshold(),
         balancer.slowStart());
-  }
-
-  private static double load(GossipNode node, String number, Identity instance) {
-    return node.members()
-        .find(instance.id())
-        .flatMap(member -> node.numbers().find(number, member))
-        .map(MemberNumber::value)
-        .orElse(Double.NaN);
   }
 }

@@ -4,7 +4,6 @@ import io.gossip.membership.Identity;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
-import java.util.function.ToDoubleFunction;
 
 /**
  * The choice of the less busy of two random instances, by (calls under way + 1) × recent answer
@@ -20,16 +19,15 @@ public final class LeastBusy {
   /** The factor by which an instance must be better to take the turn of another. */
   static final double MARGIN = 1.5;
 
-  private final ToDoubleFunction<Identity> load;
+  private final AnnouncedLoad load;
   private final IntUnaryOperator random;
 
   /**
    * Creates the choice.
    *
-   * @param load returns the load that an instance announces, in any unit; NaN if there is none
    * @param random returns a number from 0 to below its argument
    */
-  public LeastBusy(ToDoubleFunction<Identity> load, IntUnaryOperator random) {
+  public LeastBusy(AnnouncedLoad load, IntUnaryOperator random) {
     this.load = load;
     this.random = random;
   }
@@ -72,8 +70,8 @@ public final class LeastBusy {
 
   private boolean keepsTurn(
       ServiceCalls service, Identity firstId, Identity secondId, double weightRatio) {
-    double firstLoad = load.applyAsDouble(firstId);
-    double secondLoad = load.applyAsDouble(secondId);
+    double firstLoad = load.of(firstId);
+    double secondLoad = load.of(secondId);
     long now = service.now();
     synchronized (service) {
       InstanceCalls inTurn = service.instance(now, firstId);

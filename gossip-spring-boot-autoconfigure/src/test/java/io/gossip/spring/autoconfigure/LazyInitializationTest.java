@@ -32,7 +32,7 @@ class LazyInitializationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"feedback.phi-threshold, 0.5", "load-number, my queue"})
+  @CsvSource({"feedback.phi-threshold, 0.5"})
   void anInvalidValueStopsTheStartAndNotTheFirstCall(String name, String value) {
     lazy.withPropertyValues("gossip.loadbalancer." + name + "=" + value)
         .run(

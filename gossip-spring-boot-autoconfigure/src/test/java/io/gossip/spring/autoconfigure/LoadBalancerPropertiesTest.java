@@ -10,11 +10,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 class LoadBalancerPropertiesTest {
 
   @ParameterizedTest
-  @CsvSource({
-    "feedback.phi-threshold, 0.5",
-    "feedback.phi-threshold, NaN",
-    "load-number, my queue"
-  })
+  @CsvSource({"feedback.phi-threshold, 0.5", "feedback.phi-threshold, NaN"})
   void aWrongValueStopsTheStartAndIsNamed(String name, String value) {
     new ApplicationContextRunner()
         .withConfiguration(

@@ -1,0 +1,11 @@
+package io.gossip.spring.calls;
+
+import io.gossip.membership.Identity;
+
+/** What instances say about their own load. */
+@FunctionalInterface
+public interface AnnouncedLoad {
+
+  /** Returns the load of an instance, in any unit; NaN if it announces none. */
+  double of(Identity instance);
+}
