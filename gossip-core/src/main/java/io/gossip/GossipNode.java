@@ -41,9 +41,13 @@ import org.jspecify.annotations.Nullable;
  * node.subscribe((event, view) -> log.info("{}", event));
  * node.start();
  * node.put("role", "stock");
+ * node.joined().toCompletableFuture().get(10, TimeUnit.SECONDS); // unless it is the first node
  * node.members().members().forEach(System.out::println);
  * node.close();
  * }</pre>
+ *
+ * <p>Its threads do not keep the JVM alive. Call {@link #close} before the process ends, for
+ * example in a shutdown hook; otherwise the others take the end for a crash.
  */
 public final class GossipNode implements AutoCloseable {
 
@@ -97,6 +101,7 @@ public final class GossipNode implements AutoCloseable {
    * @throws PortInUseException if the port is in use
    * @throws GossipStartException if it cannot listen for another reason, or has no address to
    *     announce
+   * @throws IllegalStateException if it has been closed
    */
   public void start() {
     lifecycle.lock();

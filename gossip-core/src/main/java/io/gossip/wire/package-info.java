@@ -1,6 +1,8 @@
 /**
  * The messages between members and their binary format, as docs/PROTOCOL.md describes them. The
  * package does no I/O: it reads and writes {@code ByteBuffer}s.
+ *
+ * <p>Applications may use only the types that docs/PUBLIC-API.md lists. The others may change.
  */
 @NullMarked
 package io.gossip.wire;

@@ -24,5 +24,6 @@ class EngineClassesTest {
 
     assertThat(found).contains("membership.Evidence");
     assertThat(EngineClasses.NAMES).containsAll(found);
+    assertThat(EngineClasses.NAMES).allSatisfy(name -> Class.forName("io.gossip." + name));
   }
 }
