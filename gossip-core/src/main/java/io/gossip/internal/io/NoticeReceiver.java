@@ -91,7 +91,7 @@ final class NoticeReceiver extends ChannelDuplexHandler {
     Keyring ring = protection.keyring();
     String key = ring == null || !protection.seals() ? "no key" : "key " + ring.primary().idText();
     return Phrases.CLOSED
-        + "; if it refuses this node, it says why only in its own log and health. This node has "
+        + "; if it refuses this node, it says why only in its own log and health. A web port in place of the gossip port looks the same. This node has "
         + key
         + " and the cluster name '"
         + cluster
