@@ -16,6 +16,7 @@ import org.springframework.cloud.client.loadbalancer.EmptyResponse;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.loadbalancer.core.NoopServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.core.RetryAwareServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.RoundRobinLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -63,15 +64,18 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
   public Mono<Response<ServiceInstance>> choose(Request request) {
     List<Identity> failed = Retries.formerInstances(request, identity);
     ServiceInstance previous = Retries.previousInstance(request);
-    // With avoid-previous-instance=false, Spring Cloud leaves that instance in the list.
+    // With avoid-previous-instance=false, Spring Cloud leaves that instance in the list. Otherwise
+    // it
+    // removes one copy, and a weighted list has several.
+    boolean mayRepeat =
+        previous != null && !(list.obtain() instanceof RetryAwareServiceInstanceListSupplier);
     return list.obtain()
         .get(request)
         .next()
         .map(
             selection ->
                 chooseFrom(
-                    selection,
-                    previous != null && selection.contains(previous) ? List.of() : failed));
+                    selection, mayRepeat && selection.contains(previous) ? List.of() : failed));
   }
 
   private Response<ServiceInstance> chooseFrom(

@@ -104,6 +104,16 @@ class FaultyInstanceTest {
   }
 
   @Test
+  void springCloudsRetryLeavesAnInstanceWithAGreatWeight() {
+    Fleet fleet = new Fleet(1, 2);
+    fleet.retryAmongWeighted();
+    var retry = new RetryableRequestContext(Stock.instance(fleet.first().member));
+
+    assertThat(Stream.generate(() -> fleet.choose(retry).getInstanceId()).limit(20))
+        .containsOnly(fleet.servers.get(1).id());
+  }
+
+  @Test
   void aMemberThatHasLeftIsAvoidedInAnOutdatedListOfTheApplication() {
     Fleet fleet = new Fleet(1, 3);
     fleet.leaveOut(fleet.servers.get(2));

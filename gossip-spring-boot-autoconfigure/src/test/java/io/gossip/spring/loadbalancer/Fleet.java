@@ -14,6 +14,7 @@ import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
@@ -258,6 +260,19 @@ final class Fleet {
   /** Adds the list with which Spring Cloud's retry leaves out the previous instance. */
   void retryElsewhere() {
     balancer = balancer(new RetryAwareServiceInstanceListSupplier(list(null)), null);
+  }
+
+  /** Does the same with a list that has the first instance nine times, as its weight may. */
+  void retryAmongWeighted() {
+    ServiceInstance[] repeated =
+        Stream.concat(Collections.nCopies(8, first().member).stream(), members.stream())
+            .map(Stock::instance)
+            .toArray(ServiceInstance[]::new);
+    balancer =
+        balancer(
+            new RetryAwareServiceInstanceListSupplier(
+                ServiceInstanceListSuppliers.from("stock", repeated)),
+            null);
   }
 
   /** Begins one call. */
