@@ -119,6 +119,10 @@ public final class GossipKeys implements SmartLifecycle {
   public synchronized void remove(String id) {
     Keyring ring = Keyring.of(rotation.wanted());
     if (ring.find(parse(id)) == null) {
+      if (ring().find(parse(id)) != null) {
+        throw new IllegalArgumentException(
+            "the key " + id + " is being removed already, but " + whyWaiting(stage));
+      }
       throw new IllegalArgumentException("there is no key " + id + " in " + ring);
     }
     change(ring.remove(parse(id)).keys());
@@ -144,12 +148,18 @@ public final class GossipKeys implements SmartLifecycle {
           ids(before.keys()));
     }
     if (!next.reason().equals(stage.reason()) && !next.done()) {
-      log.info("The change of the gossip keys waits, and continues by itself: {}", next.reason());
+      log.info(
+          "The change of the gossip keys waits, and continues by itself: {}", whyWaiting(next));
     }
     stage = next;
     if (!stage.done()) {
       background.once(this::continueChange, interval);
     }
+  }
+
+  private static String whyWaiting(KeyRotation.Stage stage) {
+    return stage.reason()
+        + (stage.waitingFor().isEmpty() ? "" : "; it waits for " + stage.waitingFor());
   }
 
   private void continueChange() {
