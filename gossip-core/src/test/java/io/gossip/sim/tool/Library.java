@@ -27,7 +27,11 @@ final class Library {
     }
     if (!names().contains(name)) {
       throw new ScenarioException(
-          name + " is neither a file nor one of " + String.join(", ", names()));
+          name
+              + " is neither a file nor one of "
+              + String.join(", ", names())
+              + "; the file would be "
+              + file.toAbsolutePath());
     }
     return read(FOLDER + name + ENDING);
   }
