@@ -7,6 +7,8 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
 @FunctionalInterface
 public interface GossipConnectionDetails extends ConnectionDetails {
 
-  /** Returns the seeds, each as {@code host[:port]}; may be empty. */
+  /**
+   * Returns the seeds, each as {@code host[:port]}; may be empty. They are read once, at the start.
+   */
   List<String> getSeeds();
 }

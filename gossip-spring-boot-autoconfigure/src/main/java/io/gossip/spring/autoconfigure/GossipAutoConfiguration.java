@@ -152,7 +152,7 @@ public final class GossipAutoConfiguration {
     GossipNode node =
         factory.create(
             swim,
-            connection.getSeeds(),
+            NodeFactory.seedsOf(connection),
             tls,
             signing,
             filter.getIfAvailable(),

@@ -9,6 +9,7 @@ import io.gossip.netty.Encryption;
 import io.gossip.netty.MemberFilter;
 import io.gossip.netty.Protection;
 import io.gossip.netty.Signing;
+import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
@@ -186,6 +187,25 @@ final class NodeFactory {
       text.append(BASE32.charAt(random.nextInt(BASE32.length())));
     }
     return text.toString();
+  }
+
+  /** Returns the seeds. If a bean gives a wrong one, the error names that source. */
+  static List<String> seedsOf(GossipConnectionDetails connection) {
+    List<String> seeds = connection.getSeeds();
+    if (!(connection instanceof PropertiesConnectionDetails)) {
+      try {
+        parse(seeds);
+      } catch (InvalidGossipPropertyException e) {
+        InvalidGossipPropertyException named =
+            new InvalidGossipPropertyException(
+                e.property(),
+                e.value(),
+                "comes from a GossipConnectionDetails bean, and " + e.rule());
+        named.initCause(e.getCause());
+        throw named;
+      }
+    }
+    return seeds;
   }
 
   static List<Seed> parse(List<String> texts) {

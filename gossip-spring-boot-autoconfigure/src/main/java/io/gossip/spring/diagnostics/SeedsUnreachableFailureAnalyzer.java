@@ -36,7 +36,10 @@ final class SeedsUnreachableFailureAnalyzer
   private static String sentence(SeedReport seed) {
     String problem = seed.problem();
     if (problem == null) {
-      problem = Boolean.TRUE.equals(seed.reachable()) ? "answered" : "has not answered yet";
+      problem =
+          Boolean.TRUE.equals(seed.reachable())
+              ? "answered, or is this node itself"
+              : "has not answered yet";
     }
     String resolved = seed.resolved().isEmpty() ? "no address" : seed.resolved().toString();
     return seed.seed() + " (" + resolved + "): " + OneLine.of(problem);

@@ -74,7 +74,10 @@ final class KeyRotation {
       held = held.promote(primary.id());
     }
     if (held.keys().size() > wanted.size()) {
-      return waiting(held, users(held, others), "old keys are kept until no member uses them");
+      return waiting(
+          held,
+          users(held, others),
+          "old keys are kept until no member has used them for gossip.encryption.retire-after");
     }
     return new Stage(held, true, List.of(), "");
   }

@@ -8,8 +8,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
 /**
- * This application's own instance. Metadata can be added until it is registered, for example in a
- * {@code RegistrationLifecycle}.
+ * This application's own instance. Metadata that you add, for example in a {@code
+ * RegistrationLifecycle}, are announced by the next {@link GossipServiceRegistry#register}. Those
+ * of {@code gossip.instance.metadata} have priority.
  */
 public final class GossipRegistration implements Registration {
 

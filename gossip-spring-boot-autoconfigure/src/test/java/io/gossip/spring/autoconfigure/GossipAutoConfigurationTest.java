@@ -338,6 +338,18 @@ class GossipAutoConfigurationTest {
   }
 
   @Test
+  void wrongSeedOfABeanNamesThatBean() {
+    application
+        .withBean(GossipConnectionDetails.class, () -> () -> List.of("127.0.0.1:abc"))
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContainingAll(
+                        "from a GossipConnectionDetails bean", "127.0.0.1:abc"));
+  }
+
+  @Test
   void anInvalidPropertyFailsTheStart() {
     failsWith(InvalidGossipPropertyException.class, "gossip.bind.port=70000");
     failsWith(InvalidGossipPropertyException.class, "gossip.bind.port-attempts=0");

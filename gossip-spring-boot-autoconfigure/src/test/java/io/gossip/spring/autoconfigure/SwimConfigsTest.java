@@ -123,8 +123,9 @@ class SwimConfigsTest {
       metadata = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     }
     assertThat(SwimSetting.all().stream().filter(SwimConfigs::hasProperty).map(SwimSetting::name))
-        .allSatisfy(
-            name -> assertThat(metadata).contains("\"" + SwimConfigs.property(name) + "\""));
+        .filteredOn(name -> !metadata.contains("\"" + SwimConfigs.property(name) + "\""))
+        .as("values to add to GossipSwimProperties")
+        .isEmpty();
   }
 
   @Test
