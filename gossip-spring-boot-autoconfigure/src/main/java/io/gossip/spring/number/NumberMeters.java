@@ -18,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The meters {@code gossip.numbers*}. Once the application uses numbers, they exist while an active
@@ -63,10 +62,12 @@ public final class NumberMeters implements MeterBinder, AutoCloseable {
     private final MeterRegistry registry;
     private final Map<String, List<Meter>> byName = new HashMap<>();
     private final AtomicInteger omitted = new AtomicInteger();
-    private @Nullable Gauge omittedGauge;
 
     Gauges(MeterRegistry registry) {
       this.registry = registry;
+      Gauge.builder("gossip.numbers.omitted", omitted::get)
+          .description("Numbers without meters, because the cluster has too many names")
+          .register(registry);
     }
 
     @Override
@@ -94,12 +95,6 @@ public final class NumberMeters implements MeterBinder, AutoCloseable {
       byName.keySet().retainAll(shown);
       shown.forEach(name -> byName.computeIfAbsent(name, this::register));
       omitted.set(all.size() - shown.size());
-      if (omittedGauge == null && omitted.get() > 0) {
-        omittedGauge =
-            Gauge.builder("gossip.numbers.omitted", omitted::get)
-                .description("Numbers without meters, because the cluster has too many names")
-                .register(registry);
-      }
     }
 
     private List<Meter> register(String name) {

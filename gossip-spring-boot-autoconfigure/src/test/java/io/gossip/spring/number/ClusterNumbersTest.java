@@ -76,6 +76,7 @@ class ClusterNumbersTest {
         context -> {
           context.getBean(NumberMeters.class).bindTo(registry);
           context.getBean(ClusterNumbers.class).set("z", 1);
+          assertThat(registry.get("gossip.numbers.omitted").gauge().value()).isZero();
           List<GossipNode> others = new ArrayList<>();
           try {
             for (int i = 0; i < 8; i++) {
