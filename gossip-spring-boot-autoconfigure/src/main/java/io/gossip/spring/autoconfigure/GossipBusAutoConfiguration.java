@@ -20,6 +20,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -89,7 +90,13 @@ public final class GossipBusAutoConfiguration {
   @Bean
   BusRules gossipBusRules(
       GossipNode node, GossipBusProperties properties, ConfigurableApplicationContext context) {
+    return rules(node, properties, context);
+  }
 
+  static BusRules rules(
+      @Nullable GossipNode node,
+      GossipBusProperties properties,
+      ConfigurableApplicationContext context) {
     return new BusRules(
         node,
         new SettingKeys(

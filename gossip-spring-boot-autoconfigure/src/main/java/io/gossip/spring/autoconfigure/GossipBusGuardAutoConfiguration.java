@@ -16,7 +16,8 @@ import org.springframework.core.Ordered;
  * Keeps {@code busenv} to the allowed properties, also in a child context that uses the bus of its
  * parent.
  */
-@AutoConfiguration(after = GossipBusAutoConfiguration.class)
+@AutoConfiguration(
+    after = {GossipBusAutoConfiguration.class, GossipBusWithoutNodeAutoConfiguration.class})
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass(BusBridge.class)
 @ConditionalOnBean(BusRules.class)

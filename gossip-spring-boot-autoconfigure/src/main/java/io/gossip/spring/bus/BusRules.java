@@ -24,7 +24,7 @@ public final class BusRules {
 
   private static final long REPORT_SECONDS = 10;
 
-  private final GossipNode node;
+  private final @Nullable GossipNode node;
   private final SettingKeys keys;
   private final TrialBinding trial;
   private final boolean allowShutdown;
@@ -32,7 +32,8 @@ public final class BusRules {
   private volatile @Nullable InetAddress bound;
 
   /** Creates the rules of one application. */
-  public BusRules(GossipNode node, SettingKeys keys, TrialBinding trial, boolean allowShutdown) {
+  public BusRules(
+      @Nullable GossipNode node, SettingKeys keys, TrialBinding trial, boolean allowShutdown) {
     this.node = node;
     this.keys = keys;
     this.trial = trial;
@@ -44,10 +45,10 @@ public final class BusRules {
    * not count: a node that listens on the network gets packets from there in any name.
    */
   @Nullable String whyClosed() {
-    if (node.protection().refusesPlain()) {
+    if (node == null || node.protection().refusesPlain()) {
       return null;
     }
-    InetAddress address = bound();
+    InetAddress address = bound(node);
     if (address == null) {
       return "the gossip node is not running: publish events after the start of the application and"
           + " before its stop";
@@ -111,7 +112,7 @@ public final class BusRules {
   }
 
   /** Asks the node, because a customizer may have overruled {@code gossip.bind.host}. */
-  private @Nullable InetAddress bound() {
+  private @Nullable InetAddress bound(GossipNode node) {
     if (bound == null) {
       try {
         bound =

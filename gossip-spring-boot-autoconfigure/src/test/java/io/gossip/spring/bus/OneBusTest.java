@@ -7,6 +7,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.message.ReceivedMessage;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipBusAutoConfiguration;
+import io.gossip.spring.autoconfigure.GossipBusWithoutNodeAutoConfiguration;
 import io.gossip.spring.bus.BusCounts.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -45,6 +46,7 @@ class OneBusTest {
               AutoConfigurations.of(
                   GossipAutoConfiguration.class,
                   GossipBusAutoConfiguration.class,
+                  GossipBusWithoutNodeAutoConfiguration.class,
                   BusAutoConfiguration.class,
                   PathServiceMatcherAutoConfiguration.class))
           .withBean(SubtypeModule.class, () -> new SubtypeModule(PriceEvent.class))
@@ -146,6 +148,20 @@ class OneBusTest {
                     .doesNotHaveBean(BusSender.class)
                     .doesNotHaveBean(BusId.class)
                     .doesNotHaveBean(EnvironmentGuard.class));
+  }
+
+  @Test
+  void withoutANodeEventsStayInTheApplicationAndKeepTheirRules() {
+    runner
+        .withPropertyValues("gossip.enabled=false")
+        .run(
+            context -> {
+              context.publishEvent(new PriceEvent(this, "shop", "**", "pear"));
+
+              assertThat(items).containsExactly("pear");
+              assertThatThrownBy(() -> context.publishEvent(change("a.b")))
+                  .isInstanceOf(BusEventRefusedException.class);
+            });
   }
 
   @Test
