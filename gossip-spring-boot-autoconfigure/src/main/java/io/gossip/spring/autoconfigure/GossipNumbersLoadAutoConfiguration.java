@@ -19,7 +19,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Lets {@code least-busy} use a number of the cluster as the load of each instance. */
 @AutoConfiguration(after = GossipLoadBalancerAutoConfiguration.class)
-@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE) // or it would pull the load balancer's forward
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE) // so that the load balancer stays last
 @ConditionalOnClass(GossipNode.class)
 @ConditionalOnBean(LeastBusy.class)
 @Conditional(GossipNumbersLoadAutoConfiguration.OnLoadNumber.class)

@@ -64,9 +64,8 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
   public Mono<Response<ServiceInstance>> choose(Request request) {
     List<Identity> failed = Retries.formerInstances(request, identity);
     ServiceInstance previous = Retries.previousInstance(request);
-    // With avoid-previous-instance=false, Spring Cloud leaves that instance in the list. Otherwise
-    // it
-    // removes one copy, and a weighted list has several.
+    // With avoid-previous-instance=false, Spring Cloud leaves that instance in the list.
+    // Otherwise it removes one copy, and a weighted list has several.
     boolean mayRepeat =
         previous != null && !(list.obtain() instanceof RetryAwareServiceInstanceListSupplier);
     return list.obtain()
