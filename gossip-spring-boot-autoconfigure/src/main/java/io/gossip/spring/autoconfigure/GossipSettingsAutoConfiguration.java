@@ -47,6 +47,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -118,7 +119,9 @@ public final class GossipSettingsAutoConfiguration {
   @Bean
   @ConditionalOnBean(value = SettingsService.class, search = SearchStrategy.CURRENT)
   @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  @Lazy
   ClusterSettings gossipClusterSettings(SettingsService service) {
+    service.firstUse().note();
     return service.settings();
   }
 

@@ -12,16 +12,17 @@ public final class SettingsMeters implements MeterBinder {
 
   private final SettingsService service;
 
-  /** Creates the binder. It registers nothing without keys and without a file. */
+  /** Creates the binder. It registers nothing until settings are used. */
   public SettingsMeters(SettingsService service) {
     this.service = service;
   }
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    if (!service.isUsed()) {
-      return;
-    }
+    service.firstUse().then(() -> register(registry));
+  }
+
+  private void register(MeterRegistry registry) {
     keys(registry, "held", () -> service.table.values().size());
     keys(registry, "accepted", () -> service.binding.source.values().size());
     keys(registry, "refused", () -> service.binding.accepted.refusals().size());

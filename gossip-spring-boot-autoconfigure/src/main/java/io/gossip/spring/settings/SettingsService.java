@@ -10,6 +10,7 @@ import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Timeouts;
+import io.gossip.spring.beans.FirstUse;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.service.TableHolders;
@@ -56,6 +57,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   private final Background changes = new Background("gossip-settings");
   private final Background refresh = new Background("gossip-settings-refresh");
   private final Background records = new Background("gossip-settings-last-good");
+  private final FirstUse firstUse = new FirstUse();
   private final AtomicBoolean isScopeStale = new AtomicBoolean();
   private final @Nullable Subscription subscription;
   private volatile boolean running;
@@ -92,6 +94,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
             : new FileKeeper(new FileSync(start.file, table, writer::write, writer::fill));
     this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
     if (subscription != null) {
+      firstUse.note();
       table.answerWith(write -> LocalUse.answer(this, write));
       binding.onUnplannedChange =
           () -> {
@@ -99,6 +102,13 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
             changes.once(this::apply, Duration.ZERO);
           };
     }
+  }
+
+  /**
+   * Returns the first use: the start if there are keys or a file, or else a request for the bean.
+   */
+  public FirstUse firstUse() {
+    return firstUse;
   }
 
   /** Returns what applications use. */
@@ -130,7 +140,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
 
   @Override
   public void start() {
-    if (isUsed() && !running) {
+    if (subscription != null && !running) {
       StartWait.await(table, properties.startupTimeout(), this::hasOthers);
       refusalWatch.thread.start();
       if (keeper != null) {
@@ -184,10 +194,6 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
       binding.contexts.forEach(context -> context.refreshScope(false));
       apply(); // a bean may have refused a value
     }
-  }
-
-  boolean isUsed() {
-    return subscription != null;
   }
 
   private CompletionStage<ClusterSettings.Receipt> write(Map<String, @Nullable String> values) {
