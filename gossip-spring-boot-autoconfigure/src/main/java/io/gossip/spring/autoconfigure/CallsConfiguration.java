@@ -13,12 +13,15 @@ import io.gossip.spring.loadbalancer.InstanceChoices;
 import io.gossip.spring.portcheck.DoubtedInstances;
 import io.gossip.spring.portcheck.LostCalls;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.io.support.SpringFactoriesLoader;
+import org.springframework.core.io.support.SpringFactoriesLoader.ArgumentResolver;
 
 /** Learns from the load balancer's calls which instances work. */
 @Configuration(proxyBeanMethods = false)
@@ -56,9 +59,15 @@ class CallsConfiguration {
   }
 
   @Bean
-  LeastBusy gossipLeastBusy(ObjectProvider<AnnouncedLoad> load) {
+  LeastBusy gossipLeastBusy(GossipNode node, GossipProperties properties) {
+    List<AnnouncedLoad> loads =
+        SpringFactoriesLoader.forDefaultResourceLocation(AnnouncedLoad.class.getClassLoader())
+            .load(
+                AnnouncedLoad.class,
+                ArgumentResolver.of(GossipNode.class, node)
+                    .and(GossipProperties.class, properties));
     return new LeastBusy(
-        load.getIfAvailable(() -> instance -> Double.NaN),
+        loads.isEmpty() ? instance -> Double.NaN : loads.get(0),
         bound -> ThreadLocalRandom.current().nextInt(bound));
   }
 

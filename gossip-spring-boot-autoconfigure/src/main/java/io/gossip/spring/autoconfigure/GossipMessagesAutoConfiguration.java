@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -22,6 +23,7 @@ import org.springframework.context.annotation.Lazy;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
+@Import(GossipMessagesReportConfiguration.class)
 public final class GossipMessagesAutoConfiguration {
 
   @Bean

@@ -1,58 +1,15 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.actuate.GossipMeterBinder;
-import io.gossip.spring.beans.FirstUse;
-import io.gossip.spring.beans.SendsMessages;
-import io.gossip.spring.message.MessageDelivery;
-import io.gossip.spring.message.MessageMeters;
-import io.gossip.spring.message.MessageReport;
-import io.micrometer.core.instrument.binder.MeterBinder;
-import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /**
- * Meters and health details of messages. Caches and the bus have them even if the delivery to
- * listeners is excluded.
+ * Keeps the meters and health details of messages for caches and the bus, if the application
+ * excludes {@link GossipMessagesAutoConfiguration}.
  */
-@AutoConfiguration(after = GossipMetricsAutoConfiguration.class)
-@ConditionalOnBean(GossipNode.class)
-public final class GossipMessagesReportAutoConfiguration {
-
-  @Bean
-  @ConditionalOnMissingBean
-  MessageReport gossipMessageReport(GossipNode node, ObjectProvider<MessageDelivery> delivery) {
-    return new MessageReport(node.messages(), delivery.getIfAvailable());
-  }
-
-  /** For applications with the meters of the starter. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(MeterBinder.class)
-  @ConditionalOnBean(GossipMeterBinder.class)
-  static class MetersConfiguration {
-
-    @Bean
-    MeterBinder gossipMessageMeters(
-        MessageReport report,
-        ObjectProvider<MessageDelivery> delivery,
-        ApplicationContext context) {
-      MessageMeters meters = new MessageMeters(report::counts);
-      if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
-                  context, SendsMessages.class, false, false)
-              .length
-          > 0) {
-        return meters;
-      }
-      MessageDelivery messages = delivery.getIfAvailable();
-      FirstUse use = messages == null ? new FirstUse() : messages.firstUse();
-      return registry -> use.then(() -> meters.bindTo(registry));
-    }
-  }
-}
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass(GossipNode.class)
+@Import(GossipMessagesReportConfiguration.class)
+public final class GossipMessagesReportAutoConfiguration {}

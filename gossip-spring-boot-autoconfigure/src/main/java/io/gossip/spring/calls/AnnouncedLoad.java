@@ -2,7 +2,10 @@ package io.gossip.spring.calls;
 
 import io.gossip.membership.Identity;
 
-/** What instances say about their own load. */
+/**
+ * What instances say about their own load. An add-on names its implementation in {@code
+ * spring.factories}, whose constructor may take the node and the properties.
+ */
 @FunctionalInterface
 public interface AnnouncedLoad {
 

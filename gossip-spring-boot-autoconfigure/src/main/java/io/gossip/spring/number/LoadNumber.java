@@ -4,20 +4,22 @@ import io.gossip.GossipNode;
 import io.gossip.addon.numbers.protocol.NumberNames;
 import io.gossip.membership.Identity;
 import io.gossip.number.MemberNumber;
+import io.gossip.spring.GossipProperties;
 import io.gossip.spring.calls.AnnouncedLoad;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import java.util.Objects;
 
 /** Gives the load balancer the number in which instances announce their load. */
 public final class LoadNumber implements AnnouncedLoad {
 
-  /** The property that names the number. */
-  public static final String PROPERTY = "gossip.loadbalancer.load-number";
+  private static final String PROPERTY = "gossip.loadbalancer.load-number";
 
   private final GossipNode node;
   private final String name;
 
-  /** Takes the name of the number, or an empty text for none. */
-  public LoadNumber(GossipNode node, String name) {
+  /** Reads the number that the properties name, if any. */
+  public LoadNumber(GossipNode node, GossipProperties properties) {
+    String name = Objects.requireNonNullElse(properties.loadbalancer().loadNumber(), "");
     if (!name.isEmpty() && !NumberNames.isValid(name)) {
       throw new InvalidGossipPropertyException(
           PROPERTY,

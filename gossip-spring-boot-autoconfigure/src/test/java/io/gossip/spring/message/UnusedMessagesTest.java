@@ -4,13 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
+import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
+import io.gossip.spring.autoconfigure.GossipMessagesAutoConfiguration;
+import io.gossip.spring.autoconfigure.GossipMetricsAutoConfiguration;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -70,6 +77,27 @@ class UnusedMessagesTest {
     stock.getBean(ClusterMessages.class).publish(new Greeting("two"));
     await().atMost(Cluster.PATIENCE).until(() -> received.contains(new Greeting("two")));
     assertThat(counters(shop)).hasSize(7);
+  }
+
+  @Test
+  void metersAlsoComeIfTheAutoConfigurationsAreImportedByName() {
+    new ApplicationContextRunner()
+        .withConfiguration(
+            AutoConfigurations.of(
+                GossipAutoConfiguration.class,
+                GossipMessagesAutoConfiguration.class,
+                GossipMetricsAutoConfiguration.class))
+        .withBean(SimpleMeterRegistry.class)
+        .withPropertyValues("gossip.bind.host=127.0.0.1", "gossip.bind.port=0")
+        .run(
+            shop -> {
+              shop.getBeanProvider(MeterBinder.class)
+                  .forEach(binder -> binder.bindTo(shop.getBean(MeterRegistry.class)));
+
+              shop.getBean(ClusterMessages.class);
+
+              assertThat(counters(shop)).hasSize(7);
+            });
   }
 
   private static Collection<FunctionCounter> counters(ApplicationContext application) {

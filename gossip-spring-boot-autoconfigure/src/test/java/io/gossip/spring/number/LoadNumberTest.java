@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipLoadBalancerAutoConfiguration;
-import io.gossip.spring.autoconfigure.GossipNumbersLoadAutoConfiguration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -26,9 +25,7 @@ class LoadNumberTest {
             })
         .withConfiguration(
             AutoConfigurations.of(
-                GossipAutoConfiguration.class,
-                GossipLoadBalancerAutoConfiguration.class,
-                GossipNumbersLoadAutoConfiguration.class))
+                GossipAutoConfiguration.class, GossipLoadBalancerAutoConfiguration.class))
         .withPropertyValues(
             "gossip.bind.host=127.0.0.1",
             "gossip.bind.port=0",
