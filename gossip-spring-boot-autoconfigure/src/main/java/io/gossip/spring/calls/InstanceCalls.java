@@ -414,7 +414,7 @@ final class InstanceCalls {
       return;
     }
     Failures kind = isOfRejections ? rejections : failures;
-    if (end.hasAnswer() && quarantine.takeBack(kind.answersForFailure())) {
+    if (end.hasAnswer() && quarantine.offsetError(kind.answersForFailure())) {
       return;
     }
     quarantine.failed();

@@ -173,7 +173,7 @@ final class Quarantine {
   }
 
   /** Sets an error off against this many answers, and returns whether the trials had so many. */
-  boolean takeBack(int count) {
+  boolean offsetError(int count) {
     boolean hasEnough = answers > 0 && answers >= count;
     answers -= hasEnough ? count : 0;
     return hasEnough;

@@ -6,7 +6,7 @@ public enum Standing {
   CLOSED,
   /** It is much worse than its peers, and gets no call now. */
   QUARANTINED,
-  /** Its quarantine is over, and one call may try it. */
+  /** It has waited long enough, and one call may try it. */
   ON_TRIAL,
   /** It fails, but is called because it is not known to be worse than most peers. */
   FAILING,
