@@ -142,6 +142,7 @@ public final class GossipAutoConfiguration {
       ObjectProvider<GossipNodeCustomizer> customizers) {
     Environment environment = context.getEnvironment();
     AheadOfTime.warnIfSwitchedOffTooLate(environment);
+    PlainImports.warn(context);
     SslBundles available = bundles.getIfAvailable();
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
