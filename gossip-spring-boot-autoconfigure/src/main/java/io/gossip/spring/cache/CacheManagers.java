@@ -99,7 +99,7 @@ public final class CacheManagers extends ProxyingPostProcessor {
 
     private Cache wrap(String name, Cache cache) {
       Cache target = CacheTypes.undecorated(cache);
-      if (target instanceof SharedCache) {
+      if (target instanceof ListedCache) {
         return cache; // it comes from another manager
       }
       LocalCache local = current.get(name);
@@ -110,7 +110,8 @@ public final class CacheManagers extends ProxyingPostProcessor {
         }
         current.put(name, local);
       }
-      return CacheTypes.replaceInside(cache, new SharedCache(local, caches));
+      return CacheTypes.replaceInside(
+          cache, local.withClassOfTarget.apply(new SharedCache(local, caches)));
     }
   }
 }

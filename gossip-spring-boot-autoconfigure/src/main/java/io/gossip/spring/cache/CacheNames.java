@@ -74,7 +74,7 @@ final class CacheNames {
                 ? resolver.getCacheManager().getCache(name)
                 : null;
         if (cache != null
-            && !(CacheTypes.undecorated(cache) instanceof SharedCache)
+            && !(CacheTypes.undecorated(cache) instanceof ListedCache)
             && CacheTypes.entries(cache) != null) {
           throw new InvalidGossipPropertyException(
               SharedCaches.PROPERTY,
@@ -101,7 +101,7 @@ final class CacheNames {
               + known
               + " (correct the name, or add it to spring.cache.cache-names)");
     }
-    if (found.stream().noneMatch(SharedCache.class::isInstance)) {
+    if (found.stream().noneMatch(ListedCache.class::isInstance)) {
       Cache cache = found.get(0);
       throw new InvalidGossipPropertyException(
           SharedCaches.PROPERTY,

@@ -3,8 +3,10 @@ package io.gossip.spring.cache;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
+import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.cache.support.NoOpCache;
@@ -44,6 +46,20 @@ final class CacheTypes {
   /** Returns whether the cache has a loader of its own, so that it never misses. */
   static boolean loadsItself(Cache cache) {
     return HAS_CAFFEINE && cache.getNativeCache() instanceof LoadingCache;
+  }
+
+  /**
+   * Returns what gives a shared cache the class of its target, if that is one of Spring's. A
+   * general proxy would not do, because the getters of these classes are final.
+   */
+  static Function<SharedCache, ListedCache> withClassOf(Cache target) {
+    return switch (target.getClass().getName()) {
+      case "org.springframework.cache.caffeine.CaffeineCache" ->
+          SharedCaffeineCache.like((CaffeineCache) target);
+      case "org.springframework.cache.concurrent.ConcurrentMapCache" ->
+          shared -> new SharedMapCache((ConcurrentMapCache) target, shared);
+      default -> shared -> shared;
+    };
   }
 
   static boolean refusesNull(Cache cache) {

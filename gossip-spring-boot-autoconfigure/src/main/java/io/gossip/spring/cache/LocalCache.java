@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
@@ -36,6 +37,7 @@ final class LocalCache {
   final String name;
   final Cache target;
   final boolean loadsItself;
+  final Function<SharedCache, ListedCache> withClassOfTarget;
   final SingleLoads loads;
   private final Map<?, ?> entries;
   private final CacheCounts counts;
@@ -51,6 +53,7 @@ final class LocalCache {
     this.entries = entries;
     this.counts = counts;
     this.loadsItself = CacheTypes.loadsItself(target);
+    this.withClassOfTarget = CacheTypes.withClassOf(target);
     this.loads = new SingleLoads(this);
   }
 

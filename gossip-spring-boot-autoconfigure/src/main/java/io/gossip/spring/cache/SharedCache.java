@@ -10,7 +10,7 @@ import org.springframework.cache.Cache;
  * A listed cache as the application gets it: evictions are told to all members, values never.
  * Thread-safe.
  */
-final class SharedCache implements Cache {
+final class SharedCache implements ListedCache {
 
   /*
    * A put does not say which miss it answers. But Spring asks the manager for the cache at each call
@@ -30,7 +30,8 @@ final class SharedCache implements Cache {
     this.caches = caches;
   }
 
-  Cache target() {
+  @Override
+  public Cache target() {
     return local.target;
   }
 

@@ -22,7 +22,7 @@ public final class TargetCacheMeters implements CacheMeterBinderProvider<Cache> 
   @Override
   @SuppressWarnings("unchecked") // LambdaSafe calls only the providers for this type of cache
   public @Nullable MeterBinder getMeterBinder(Cache cache, Iterable<Tag> tags) {
-    if (!(cache instanceof SharedCache shared)) {
+    if (!(cache instanceof ListedCache shared)) {
       return null;
     }
     Cache target = shared.target();
