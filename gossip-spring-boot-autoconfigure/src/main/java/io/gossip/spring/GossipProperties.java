@@ -225,7 +225,7 @@ public record GossipProperties(
    *     wait, or with fail-fast waits for the time of one attempt. 1s without a web server unless
    *     set, because runners may call services.
    * @param minMembers Number of members, this one included, for which the start of the application
-   *     waits.
+   *     waits. Above 1, it waits for up to 10s, unless startup-timeout or fail-fast is set.
    */
   public record Join(
       @Nullable Duration timeout,

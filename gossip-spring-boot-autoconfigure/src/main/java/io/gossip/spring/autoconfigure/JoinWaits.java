@@ -20,12 +20,17 @@ final class JoinWaits {
    */
   private static final Duration WITHOUT_WEB_SERVER = Duration.ofSeconds(1);
 
+  /** Time for {@code min-members}. The others need up to 7 s to find a restarted seed. */
+  private static final Duration FOR_OTHER_MEMBERS = Duration.ofSeconds(10);
+
   private JoinWaits() {}
 
   static JoinWait of(GossipProperties.Join join, SwimConfig swim, ApplicationContext context) {
     Duration timeout = join.startupTimeout();
     if (timeout.isZero() && join.failFast()) {
       timeout = swim.joinTimeout();
+    } else if (!isSet(context) && join.minMembers() > 1) {
+      timeout = FOR_OTHER_MEMBERS;
     } else if (!isSet(context) && !hasWebServer(context)) {
       timeout = WITHOUT_WEB_SERVER;
     }
