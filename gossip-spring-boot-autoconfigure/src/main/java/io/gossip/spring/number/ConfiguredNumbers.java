@@ -33,7 +33,9 @@ public final class ConfiguredNumbers {
     if (!ClassUtils.isPresent(
         "io.micrometer.core.instrument.MeterRegistry", context.getClassLoader())) {
       throw new InvalidGossipPropertyException(
-          property, meter, "must not be set without Micrometer (add spring-boot-starter-actuator)");
+          property,
+          meter,
+          "must not be set without Micrometer (add spring-boot-starter-micrometer-metrics)");
     }
     try {
       numbers.set(name, MeterReader.of(property, meter, context));
