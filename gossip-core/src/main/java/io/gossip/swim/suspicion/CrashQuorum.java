@@ -12,7 +12,8 @@ import java.util.List;
 /**
  * Decides when a crash is proven, and which members look for evidence of it themselves. A refused
  * connection shows that the process is gone; a missing answer does not. Two members must have been
- * refused, because a firewall between one pair of members may refuse as well.
+ * refused, because a firewall between one pair of members may refuse as well. One is enough in a
+ * cluster of up to three.
  */
 public final class CrashQuorum {
 
