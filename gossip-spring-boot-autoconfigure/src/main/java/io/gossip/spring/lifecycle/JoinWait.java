@@ -6,6 +6,7 @@ import io.gossip.Subscription;
 import io.gossip.crypto.Keyring;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.OneLine;
 import io.gossip.netty.Refusals;
 import io.gossip.spring.diagnostics.DuplicateNodeIdException;
 import io.gossip.spring.diagnostics.SeedsUnreachableException;
@@ -17,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,7 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
    */
   private static final int CHECK_MILLIS = 100;
 
+  private static final int MAX_REASONS = 5;
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
   /**
@@ -92,11 +95,12 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
     }
     if (!failFast) {
       log.warn(
-          "Found {} members in {} ms instead of {}; the application starts without the others. To"
+          "Found {} members in {} ms instead of {}; the application starts without the others.{} To"
               + " wait longer, raise gossip.join.startup-timeout",
           members,
           millis(),
-          wanted);
+          wanted,
+          reasons(node));
       return;
     }
     NodeReport report = report(node);
@@ -105,6 +109,27 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
     }
     throw new SeedsUnreachableException(
         report.swim().seeds(), timeout, members, wanted, refusals(node));
+  }
+
+  /**
+   * Returns why the seeds have failed, as sentences that each follow a space. The node logs this
+   * only after some seconds, when a job may have ended.
+   */
+  static String reasons(GossipNode node) {
+    List<String> reasons = new ArrayList<>(refusals(node));
+    try {
+      for (SwimReport.SeedReport seed : report(node).swim().seeds()) {
+        if (seed.problem() != null) {
+          reasons.add("Seed " + seed.seed() + ": " + seed.problem());
+        }
+      }
+    } catch (IllegalStateException e) { // a warning must not fail the start
+      log.debug("The problems of the seeds are not known", e);
+    }
+    return reasons.stream()
+        .limit(MAX_REASONS)
+        .map(each -> " " + OneLine.of(each) + ".")
+        .collect(Collectors.joining());
   }
 
   /** Returns the problems with keys and certificates, at the seeds or on this node. */
