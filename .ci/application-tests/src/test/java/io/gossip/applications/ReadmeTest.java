@@ -103,6 +103,28 @@ class ReadmeTest {
     }
   }
 
+  @Test
+  void ownListOfThePageCallServicesFindsTheInstances() throws IOException {
+    String imports =
+        """
+    import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
+    import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+    import org.springframework.context.ConfigurableApplicationContext;
+    import org.springframework.context.annotation.Configuration;
+    """;
+    String source =
+        GETTING_STARTED.firstExample("java").replaceFirst("import ", imports + "import ")
+            + ManualPage.read("docs/CALL-SERVICES.md")
+                .from("## Your own beans")
+                .firstExample("java");
+    try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
+        ApplicationProcess shop =
+            Application.compileText("shop.Application", source, ClassPath.of(POM))
+                .start("shop", stock.asSeed())) {
+      shop.awaitThat(() -> assertThat(shop.get("/order")).contains("42 in stock"));
+    }
+  }
+
   private static List<String> cookiesOf(ApplicationProcess process, String path) {
     return process
         .send(HttpRequest.newBuilder(URI.create(process.url(path))))
