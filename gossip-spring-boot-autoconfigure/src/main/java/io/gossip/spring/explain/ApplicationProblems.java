@@ -2,6 +2,8 @@ package io.gossip.spring.explain;
 
 import io.gossip.GossipNode;
 import io.gossip.NodeReport;
+import io.gossip.membership.MemberStatus;
+import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import io.gossip.netty.ProblemLog;
 import io.gossip.spring.batch.BackgroundLifecycle;
@@ -36,7 +38,7 @@ public final class ApplicationProblems extends BackgroundLifecycle {
   private final Supplier<@Nullable NodeReport> reports;
   private final @Nullable GossipEventPublisher publisher;
   private final ProblemLog problemLog = new ProblemLog();
-  private final NotCalledLog notCalledLog = new NotCalledLog();
+  private final NotCalledLog notCalledLog = new NotCalledLog(this::isSuspected);
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private volatile List<Problem> own = List.of();
   private @Nullable Long startingSince;
@@ -140,6 +142,14 @@ public final class ApplicationProblems extends BackgroundLifecycle {
       reasons.findHeardMembers(report.swim());
       notCalledLog.update(reasons.all(report.swim()), reasons.unanswered(), reasons::exists);
     }
+  }
+
+  private boolean isSuspected(String member) {
+    return NodeId.isValid(member)
+        && node.members()
+            .find(new NodeId(member))
+            .filter(found -> found.status() == MemberStatus.SUSPECT)
+            .isPresent();
   }
 
   @Override

@@ -41,7 +41,12 @@ final class NotCalledLog {
   }
 
   private final Map<String, Entry> entries = new LinkedHashMap<>();
+  private final Predicate<String> isSuspected;
   private int lines;
+
+  NotCalledLog(Predicate<String> isSuspected) {
+    this.isSuspected = isSuspected;
+  }
 
   /**
    * Logs what has changed since the last update.
@@ -60,7 +65,9 @@ final class NotCalledLog {
       if (entry.updatesWithout >= UPDATES_UNTIL_OVER && !awaitsTrial) {
         entries.remove(entry.instance.member());
         if (isThere.test(entry.instance.member())) {
-          write(entry.endLevel, entry.instance, "is called again");
+          String doubt =
+              isSuspected.test(entry.instance.member()) ? ", although it is suspected" : "";
+          write(entry.endLevel, entry.instance, "is called again" + doubt);
         }
       }
     }

@@ -81,7 +81,12 @@ final class MeterReader implements DoubleSupplier {
 
   @Override
   public double getAsDouble() {
-    String problem = "there is no meter %s: check its name and tags in gossip.numbers";
+    String problem =
+        "there is no meter %s: check its name and tags in gossip.numbers"
+            + (name.endsWith(".active")
+                ? ", and from Spring Boot 4.2 on set"
+                    + " management.metrics.observations.include-active-long-task-timer=true"
+                : "");
     for (MeterRegistry registry : registries.get().stream().flatMap(MeterReader::parts).toList()) {
       Collection<Meter> series = registry.find(name).tags(tags).meters();
       if (series.isEmpty()) {

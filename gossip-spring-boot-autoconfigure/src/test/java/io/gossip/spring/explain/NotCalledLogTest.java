@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 class NotCalledLogTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger(NotCalledLog.class);
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-  private final NotCalledLog log = new NotCalledLog();
+  private final NotCalledLog log = new NotCalledLog("frozen"::equals);
   private boolean exists = true;
   private Set<String> unanswered = Set.of("a");
 
@@ -46,6 +46,16 @@ class NotCalledLogTest {
     assertThat(texts())
         .containsExactly(
             "a (books) is not called because call 0 failed", "a (books) is called again");
+  }
+
+  @Test
+  void suspectThatIsCalledForWantOfOthersDoesNotSeemToHaveRecovered() {
+    pass(1, instance("frozen", Avoidance.SUSPECTED, "it is suspected"));
+    pass(5);
+
+    assertThat(texts())
+        .last()
+        .isEqualTo("frozen (books) is called again, although it is suspected");
   }
 
   @Test

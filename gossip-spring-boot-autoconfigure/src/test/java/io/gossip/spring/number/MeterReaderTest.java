@@ -46,6 +46,12 @@ class MeterReaderTest {
   }
 
   @Test
+  void aMissingMeterOfActiveRequestsNamesTheSwitchOfSpringBoot() {
+    assertThatThrownBy(reader("http.server.requests.active")::getAsDouble)
+        .hasMessageContaining("include-active-long-task-timer=true");
+  }
+
+  @Test
   void aCounterGivesItsRateWhileSeriesComeAndGo() {
     MeterReader reader = reader("orders");
     Counter apples = registry.counter("orders", "item", "apple");
