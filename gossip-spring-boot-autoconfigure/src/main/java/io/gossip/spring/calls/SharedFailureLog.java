@@ -21,7 +21,8 @@ final class SharedFailureLog {
           .addKeyValue("gossip.service", service)
           .log(
               "Calls to {} fail at most of its instances, so none of them is avoided: {}. Look"
-                  + " for a cause that they share, such as a database, or in this application. If"
+                  + " for a cause that they share, such as their host, the network or a database,"
+                  + " or in this application. If"
                   + " each has a fault of its own, set gossip.status.health-group in that service,"
                   + " so that unhealthy instances get no calls",
               OneLine.of(service),

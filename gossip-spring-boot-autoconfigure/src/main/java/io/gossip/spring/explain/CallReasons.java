@@ -174,7 +174,7 @@ public final class CallReasons {
     if (instance == null || reason == null) {
       return null;
     }
-    if (reason == Avoidance.QUARANTINED && instance.isSuspect()) {
+    if (reason == Avoidance.QUARANTINED && instance.isSuspect() && !choice.includesSuspects()) {
       reason = Avoidance.SUSPECTED; // which is why the call failed
     }
     ServiceRecord service = instance.service();

@@ -107,6 +107,7 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
   private String adviceForHost() {
     return hasHadInstances
         ? ""
-        : " (if that is a machine and no service, call it with a client without @LoadBalanced)";
+        : " (if that is a machine and no service, call it with a client without @LoadBalanced;"
+            + " otherwise check that it runs, and that this node has joined the cluster)";
   }
 }

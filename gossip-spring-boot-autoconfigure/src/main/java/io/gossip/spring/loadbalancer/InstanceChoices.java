@@ -89,6 +89,11 @@ public final class InstanceChoices implements CallerChoice {
   }
 
   @Override
+  public boolean includesSuspects() {
+    return !avoidSuspects;
+  }
+
+  @Override
   public boolean hasUnlistedMembers() {
     return instances.hasUnlistedMembers();
   }

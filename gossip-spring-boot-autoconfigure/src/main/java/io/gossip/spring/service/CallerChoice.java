@@ -19,6 +19,11 @@ public interface CallerChoice {
   /** Returns why the instance of a member is not called; {@code null} if it is. */
   @Nullable Avoidance whyAvoided(GossipInstance instance);
 
+  /** Returns whether suspected instances are called like any other. */
+  default boolean includesSuspects() {
+    return false;
+  }
+
   /** Returns the instances of other registries that are not called. */
   default List<OtherInstance> avoidedOthers() {
     return List.of();

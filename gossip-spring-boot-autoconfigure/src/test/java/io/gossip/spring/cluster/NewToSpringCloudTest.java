@@ -172,7 +172,8 @@ class NewToSpringCloudTest {
     assertThatThrownBy(() -> rest.delete("http://localhost/")).isInstanceOf(RuntimeException.class);
     assertThatThrownBy(() -> rest.delete("http://stock/")).isInstanceOf(RuntimeException.class);
     assertThat(output)
-        .contains("localhost (if that is a machine", "stock (if that is", "without @LoadBalanced");
+        .contains("localhost (if that is a machine", "stock (if that is", "without @LoadBalanced")
+        .contains("this node has joined the cluster");
   }
 
   @ParameterizedTest

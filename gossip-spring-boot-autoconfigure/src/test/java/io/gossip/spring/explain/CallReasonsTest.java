@@ -13,6 +13,8 @@ import io.gossip.spring.calls.Callee;
 import io.gossip.spring.calls.Rules;
 import io.gossip.spring.calls.ServiceCalls;
 import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.CallerChoice;
+import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport;
@@ -48,6 +50,34 @@ class CallReasonsTest {
 
   @Test
   void suspicionNamesItsEvidenceOrTheZoneThatIsCutOff() {
+    MemberReport report = suspect();
+    assertThat(reasons(Avoidance.QUARANTINED).because(report, List.of("e")))
+        .isEqualTo("it is suspected: no answer on UDP or TCP, as found by c");
+    assertThat(reasons(Avoidance.SUSPECTED).because(report, List.of("eu")))
+        .isEqualTo("its zone eu/b is cut off");
+  }
+
+  @Test
+  void suspicionIsNoReasonIfSuspectsAreIncluded() {
+    CallerChoice choice =
+        new CallerChoice() {
+          @Override
+          public Avoidance whyAvoided(GossipInstance instance) {
+            return Avoidance.QUARANTINED;
+          }
+
+          @Override
+          public boolean includesSuspects() {
+            return true;
+          }
+        };
+    CallReasons reasons =
+        new CallReasons(new GossipServices(() -> view, true), choice, null, table);
+
+    assertThat(reasons.because(suspect(), List.of())).isEqualTo("a call to it failed");
+  }
+
+  private static MemberReport suspect() {
     Member suspect =
         new Member(
             A.id(),
@@ -59,13 +89,8 @@ class CallReasonsTest {
             A.protocol(),
             A.stateVersion(),
             A.state());
-    MemberReport report =
-        new MemberReport(
-            suspect, Duration.ZERO, null, null, List.of(new Accusation("c", Evidence.SILENT)), 0);
-    assertThat(reasons(Avoidance.QUARANTINED).because(report, List.of("e")))
-        .isEqualTo("it is suspected: no answer on UDP or TCP, as found by c");
-    assertThat(reasons(Avoidance.SUSPECTED).because(report, List.of("eu")))
-        .isEqualTo("its zone eu/b is cut off");
+    return new MemberReport(
+        suspect, Duration.ZERO, null, null, List.of(new Accusation("c", Evidence.SILENT)), 0);
   }
 
   private CallReasons reasons(Avoidance reason) {
