@@ -73,7 +73,7 @@ class ReadmeTest {
     ManualPage page = ManualPage.read("docs/CALL-SERVICES.md");
     String source =
         Files.readString(Build.MODULE.resolve("src/test/resources/call-services-application.txt"))
-            .formatted(String.join("\n", page.examples("java").subList(0, 6))); // clients, cookie
+            .formatted(String.join("\n", page.examples("java").subList(0, 7))); // clients, cookie
     Pom pom =
         Pom.of(
             Pom.STARTER,
@@ -85,7 +85,7 @@ class ReadmeTest {
         Application.compileText(
             "calls.Edge",
             Files.readString(Build.MODULE.resolve("src/test/resources/call-services-gateway.txt"))
-                .formatted(page.examples("java").get(6)),
+                .formatted(page.examples("java").get(7)),
             Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")).classPath());
     Files.writeString(gateway.classes().resolve("application.yml"), page.firstExample("yaml"));
     try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
@@ -94,6 +94,8 @@ class ReadmeTest {
                 .start("shop", stock.asSeed());
         ApplicationProcess edge = gateway.start("edge", stock.asSeed())) {
       shop.awaitThat(() -> assertThat(shop.get("/all")).isEqualTo("42 42 42 42 42"));
+      assertThat(shop.get("/plain?url=" + stock.url("/apples"))).isEqualTo("42");
+      assertThat(shop.get("/builder-is-shared")).isEqualTo("false");
 
       edge.awaitThat(() -> assertThat(edge.get("/apples")).isEqualTo("42"));
       assertThat(cookiesOf(shop, "/all"))
