@@ -20,7 +20,7 @@ final class JoinWaits {
    */
   private static final Duration WITHOUT_WEB_SERVER = Duration.ofSeconds(1);
 
-  /** Time for {@code min-members}. The others need up to 7 s to find a restarted seed. */
+  /** Time for {@code min-members}. The others usually find a restarted seed within it. */
   private static final Duration FOR_OTHER_MEMBERS = Duration.ofSeconds(10);
 
   private JoinWaits() {}
