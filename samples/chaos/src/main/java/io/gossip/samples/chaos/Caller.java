@@ -23,6 +23,7 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
 import org.springframework.web.client.RestClient;
 
 /**
@@ -59,6 +60,7 @@ public class Caller {
   /** Creates clients with time-outs and all other settings of Spring Boot's properties. */
   @Bean
   @LoadBalanced
+  @Scope("prototype")
   RestClient.Builder restClientBuilder(RestClientBuilderConfigurer boot) {
     return boot.configure(RestClient.builder());
   }

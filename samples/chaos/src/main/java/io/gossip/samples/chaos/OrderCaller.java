@@ -17,6 +17,7 @@ import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfig
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
 import org.springframework.web.client.RestClient;
 
 /**
@@ -73,6 +74,7 @@ public class OrderCaller {
 
   @Bean
   @LoadBalanced
+  @Scope("prototype")
   RestClient.Builder restClientBuilder(RestClientBuilderConfigurer boot) {
     return boot.configure(RestClient.builder());
   }

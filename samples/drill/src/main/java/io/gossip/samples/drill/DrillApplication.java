@@ -5,6 +5,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.web.client.RestClient;
 
@@ -22,6 +23,7 @@ public class DrillApplication {
 
   @Bean
   @LoadBalanced
+  @Scope("prototype")
   RestClient.Builder restClientBuilder(RestClientBuilderConfigurer boot) {
     return boot.configure(RestClient.builder());
   }

@@ -9,6 +9,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
+import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.Environment;
 import org.springframework.web.client.RestClient;
 
@@ -38,6 +39,7 @@ public class Reader {
 
   @Bean
   @LoadBalanced
+  @Scope("prototype")
   RestClient.Builder byName(RestClientBuilderConfigurer boot) {
     return boot.configure(RestClient.builder());
   }

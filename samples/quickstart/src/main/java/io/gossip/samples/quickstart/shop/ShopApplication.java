@@ -10,6 +10,7 @@ import org.springframework.boot.webclient.WebClientCustomizer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Scope;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
@@ -31,6 +32,7 @@ public class ShopApplication {
    */
   @Bean
   @LoadBalanced
+  @Scope("prototype")
   RestClient.Builder restClientBuilder(RestClientBuilderConfigurer boot) {
     return boot.configure(RestClient.builder()); // with Boot's time-outs, converters, metrics
   }
@@ -38,6 +40,7 @@ public class ShopApplication {
   /** Creates reactive clients that do the same. */
   @Bean
   @LoadBalanced
+  @Scope("prototype")
   WebClient.Builder webClientBuilder(ObjectProvider<WebClientCustomizer> boot) {
     WebClient.Builder builder = WebClient.builder();
     boot.orderedStream().forEach(customizer -> customizer.customize(builder));
