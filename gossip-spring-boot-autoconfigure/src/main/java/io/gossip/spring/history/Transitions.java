@@ -62,7 +62,7 @@ public final class Transitions {
       case ZONE_REACHABLE ->
           "answers again; " + ((ZoneReachable) event).members().size() + " members are back";
       case ISOLATED -> "it hears no other member, or only few";
-      case CONNECTED -> "it hears most of the others; " + view.members().size() + " members";
+      case CONNECTED -> "it hears most of the others" + size(view);
       case CONFLICT ->
           "another running process has the same id, at "
               + AddressText.of(((Conflict) event).other());
@@ -79,7 +79,7 @@ public final class Transitions {
         dropped == 0
             ? "this node has started again"
             : dropped + " events came too fast and were dropped";
-    String reason = why + "; " + view.members().size() + " members";
+    String reason = why + size(view);
     return of(TransitionType.RESYNC, view.self(), reason);
   }
 
@@ -106,5 +106,10 @@ public final class Transitions {
 
   private static List<String> names(List<Accusation> accusations) {
     return accusations.stream().limit(Transition.MAX_BY).map(Accusation::accuser).toList();
+  }
+
+  private static String size(Membership view) {
+    int members = view.members().size();
+    return "; " + members + (members == 1 ? " member" : " members");
   }
 }

@@ -80,7 +80,7 @@ final class MemberLines {
 
   private static String sentence(Transition transition, MembershipEvent event, int members) {
     String id = transition.member();
-    String now = "; " + members + " members";
+    String now = size(members);
     return switch (transition.type()) {
       case JOINED -> id + joined(event) + " from " + AddressText.of(event.member().address()) + now;
       case RESTARTED ->
@@ -140,7 +140,7 @@ final class MemberLines {
     log.atInfo()
         .addKeyValue(EVENT, "SUMMARY")
         .addKeyValue(MEMBERS, members)
-        .log("Besides, " + rest + "; " + members + " members");
+        .log("Besides, " + rest + size(members));
   }
 
   /** Writes that events were dropped before they reached this log. */
@@ -150,6 +150,10 @@ final class MemberLines {
         .addKeyValue(EVENT, TransitionType.RESYNC.name())
         .addKeyValue("gossip.dropped", dropped)
         .addKeyValue(MEMBERS, members)
-        .log(dropped + " changes were too fast to log; " + members + " members");
+        .log(dropped + " changes were too fast to log" + size(members));
+  }
+
+  private static String size(int members) {
+    return "; " + members + (members == 1 ? " member" : " members");
   }
 }

@@ -155,7 +155,7 @@ class EventHistoryTest {
               assertThat(each.transition().type()).isEqualTo(TransitionType.RESYNC);
               assertThat(each.transition().member()).isEqualTo("self");
               assertThat(each.transition().reason())
-                  .isEqualTo("7 events came too fast and were dropped; 1 members");
+                  .isEqualTo("7 events came too fast and were dropped; 1 member");
             });
   }
 
@@ -170,7 +170,7 @@ class EventHistoryTest {
     await().until(() -> !all().isEmpty());
     assertThat(all())
         .extracting(each -> each.transition().type(), each -> each.transition().reason())
-        .containsExactly(tuple(TransitionType.RESYNC, "this node has started again; 1 members"));
+        .containsExactly(tuple(TransitionType.RESYNC, "this node has started again; 1 member"));
     node.close();
   }
 

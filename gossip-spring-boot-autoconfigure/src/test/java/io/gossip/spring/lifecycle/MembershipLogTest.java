@@ -54,7 +54,7 @@ class MembershipLogTest {
     log.onEvent(new MembershipEvent.Joined(member(1)), VIEW);
     log.onEvent(new MembershipEvent.Left(member(1).with(MemberStatus.LEFT)), VIEW);
     assertThat(lines())
-        .containsExactly("m-1 joined from 127.0.0.1:7946; 1 members", "m-1 left; 1 members");
+        .containsExactly("m-1 joined from 127.0.0.1:7946; 1 member", "m-1 left; 1 member");
   }
 
   @Test
@@ -64,7 +64,7 @@ class MembershipLogTest {
     assertThat(lines())
         .hasSize(MembershipLog.LINES_PER_SECOND + 1)
         .last()
-        .isEqualTo("Besides, 1990 members of zone b failed; 1 members");
+        .isEqualTo("Besides, 1990 members of zone b failed; 1 member");
   }
 
   @Test
@@ -88,7 +88,7 @@ class MembershipLogTest {
   void lostEventsHaveALineAndANodeThatStartsAgainHasNone() {
     log.onResync(VIEW, 0);
     log.onResync(VIEW, 7);
-    assertThat(lines()).containsExactly("7 changes were too fast to log; 1 members");
+    assertThat(lines()).containsExactly("7 changes were too fast to log; 1 member");
   }
 
   @Test
@@ -96,7 +96,7 @@ class MembershipLogTest {
     MembershipLog hasty = new MembershipLog(now::get, Duration.ofMillis(10));
     fail(hasty, MembershipLog.LINES_PER_SECOND + 1);
     await().until(() -> lines().size() > MembershipLog.LINES_PER_SECOND);
-    assertThat(lines()).last().isEqualTo("Besides, 1 member of zone b failed; 1 members");
+    assertThat(lines()).last().isEqualTo("Besides, 1 member of zone b failed; 1 member");
     fail(hasty, 1);
     assertThat(lines()).last().asString().startsWith("m-0 failed");
     hasty.destroy();

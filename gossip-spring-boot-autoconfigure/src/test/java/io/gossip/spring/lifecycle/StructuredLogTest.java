@@ -75,7 +75,7 @@ class StructuredLogTest {
     assertThat(gossip.at("/members").asInt()).isEqualTo(1);
     assertThat(line.at("/message").asString())
         .startsWith("stock-1 failed: connection refused")
-        .endsWith("; 1 members");
+        .endsWith("; 1 member");
     assertThat(line.at("/service/name").asString()).isEqualTo("shop");
   }
 
