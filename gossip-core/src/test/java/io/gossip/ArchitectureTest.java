@@ -29,7 +29,7 @@ class ArchitectureTest {
     "io.gossip.wire..",
     "io.gossip.swim..",
     "io.gossip.crypto..",
-    "io.gossip.addon.*.protocol",
+    "io.gossip.addon.*.protocol..",
     "io.gossip.addon.shared"
   };
 
@@ -109,7 +109,7 @@ class ArchitectureTest {
           .that()
           .implement(Extension.class)
           .should()
-          .resideOutsideOfPackage("io.gossip.addon.*.protocol");
+          .resideOutsideOfPackage("io.gossip.addon.*.protocol..");
 
   @ArchTest
   static final ArchRule cryptoImportsNoOtherPackage =
@@ -191,7 +191,7 @@ class ArchitectureTest {
   static final ArchRule protocolsOfAddOnsKnowNeitherTheShellNorTheWholeEngine =
       noClasses()
           .that()
-          .resideInAnyPackage("io.gossip.addon.*.protocol", "io.gossip.addon.shared")
+          .resideInAnyPackage("io.gossip.addon.*.protocol..", "io.gossip.addon.shared")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

@@ -1,7 +1,7 @@
 package io.gossip.sim;
 
-import io.gossip.addon.messages.protocol.MessageOutput;
-import io.gossip.addon.messages.protocol.Messaging;
+import io.gossip.addon.messages.protocol.journal.MessageOutput;
+import io.gossip.addon.messages.protocol.journal.Messaging;
 import io.gossip.addon.numbers.protocol.NumberOutput;
 import io.gossip.addon.numbers.protocol.NumberRounds;
 import io.gossip.addon.table.protocol.TableOutput;

@@ -1,8 +1,8 @@
 package io.gossip.sim;
 
-import io.gossip.addon.messages.protocol.MessageOutput;
-import io.gossip.addon.messages.protocol.MessageQuota;
-import io.gossip.addon.messages.protocol.Messaging;
+import io.gossip.addon.messages.protocol.journal.MessageOutput;
+import io.gossip.addon.messages.protocol.journal.MessageQuota;
+import io.gossip.addon.messages.protocol.journal.Messaging;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;

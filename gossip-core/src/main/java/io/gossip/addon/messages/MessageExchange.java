@@ -1,8 +1,8 @@
 package io.gossip.addon.messages;
 
-import io.gossip.addon.messages.protocol.MessageOutput;
-import io.gossip.addon.messages.protocol.MessageQuota;
-import io.gossip.addon.messages.protocol.Messaging;
+import io.gossip.addon.messages.protocol.journal.MessageOutput;
+import io.gossip.addon.messages.protocol.journal.MessageQuota;
+import io.gossip.addon.messages.protocol.journal.Messaging;
 import io.gossip.internal.delivery.CallQueue;
 import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.internal.run.AddOn;

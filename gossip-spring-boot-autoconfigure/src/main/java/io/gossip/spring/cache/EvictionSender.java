@@ -1,7 +1,7 @@
 package io.gossip.spring.cache;
 
 import io.gossip.Messages;
-import io.gossip.addon.messages.protocol.MessageQuota;
+import io.gossip.addon.messages.protocol.journal.MessageQuota;
 import io.gossip.message.MessageRefusedException;
 import io.gossip.message.Publication;
 import io.gossip.swim.TokenBucket;

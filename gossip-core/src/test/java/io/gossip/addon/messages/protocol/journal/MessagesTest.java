@@ -1,4 +1,4 @@
-package io.gossip.addon.messages.protocol;
+package io.gossip.addon.messages.protocol.journal;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;

@@ -1,4 +1,4 @@
-package io.gossip.addon.messages.protocol;
+package io.gossip.addon.messages.protocol.journal;
 
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.members.EngineContext;

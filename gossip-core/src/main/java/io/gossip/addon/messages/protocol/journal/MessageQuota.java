@@ -1,4 +1,4 @@
-package io.gossip.addon.messages.protocol;
+package io.gossip.addon.messages.protocol.journal;
 
 import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.SwimConfig;
