@@ -7,6 +7,7 @@
     </encoder>
   </appender>
   <logger name="io.gossip.spring.isolation" level="INFO"/>
+  <logger name="io.gossip.spring.cache" level="INFO"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

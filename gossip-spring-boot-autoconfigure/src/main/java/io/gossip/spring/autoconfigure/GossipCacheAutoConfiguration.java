@@ -6,6 +6,7 @@ import io.gossip.spring.cache.CacheHints;
 import io.gossip.spring.cache.CacheLifecycle;
 import io.gossip.spring.cache.CacheManagers;
 import io.gossip.spring.cache.CacheMeters;
+import io.gossip.spring.cache.HibernateCacheWarning;
 import io.gossip.spring.cache.TargetCacheMeters;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -39,7 +40,11 @@ public final class GossipCacheAutoConfiguration {
       CacheManagers managers,
       GossipNode node,
       ListableBeanFactory beans,
-      GossipCacheProperties properties) {
+      GossipCacheProperties properties,
+      Environment environment) {
+    if (!properties.names().isEmpty()) {
+      HibernateCacheWarning.check(environment);
+    }
     return new CacheLifecycle(managers.caches(), node, beans, properties.clearOnFailure());
   }
 

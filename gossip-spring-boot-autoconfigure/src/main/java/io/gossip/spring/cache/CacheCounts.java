@@ -9,11 +9,11 @@ final class CacheCounts {
 
   /** Why a cache is cleared although the application has not asked for it. */
   enum Clear {
-    /** A key cannot be written as text, or its text cannot be read here. */
+    /** A key cannot be recognized in another process. */
     KEY,
     /** There were too many evictions to tell each. */
     OVERLOAD,
-    /** No other member has confirmed an eviction. */
+    /** Never counted: members notice by themselves what they lack. Its meter is part of the API. */
     UNCONFIRMED,
     /** This member may have missed messages. */
     MISSED,

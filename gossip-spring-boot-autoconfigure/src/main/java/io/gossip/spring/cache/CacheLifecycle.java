@@ -19,7 +19,7 @@ import org.springframework.context.SmartLifecycle;
 public final class CacheLifecycle
     implements SendsMessages, SmartInitializingSingleton, SmartLifecycle, DisposableBean {
 
-  /** Twice the time that one of 64 members waits for its share of the cluster's rate. */
+  /** How long a shutdown waits if the buffer for messages is full. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final SharedCaches caches;
@@ -60,7 +60,7 @@ public final class CacheLifecycle
   public void start() {
     CacheNames.checkManagerOfAnnotations(caches.names(), beans);
     // No eviction has reached the values that were stored until now.
-    caches.names().forEach(name -> caches.apply(Eviction.clear(name)));
+    caches.inUse().forEach(name -> caches.apply(Eviction.clear(name)));
     caches.sender().start(node.messages());
     running = true;
   }

@@ -2,9 +2,8 @@ package io.gossip.spring.cache;
 
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.beans.ProxyingPostProcessor;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -78,23 +77,34 @@ public final class CacheManagers extends ProxyingPostProcessor {
   /** Wraps the listed caches of one manager. */
   private final class Wrapping implements MethodInterceptor {
 
-    private final Map<String, LocalCache> current = new ConcurrentHashMap<>();
-
     @Override
     public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-      Object result = call.proceed();
       String method = call.getMethod().getName();
+      List<Cache> reset =
+          method.equals("resetCaches") && call.getThis() instanceof CacheManager manager
+              ? listedOf(manager)
+              : List.of();
+      Object result = call.proceed();
       if (result instanceof Cache cache
           && method.equals("getCache")
           && call.getArguments().length == 1
           && call.getArguments()[0] instanceof String name
-          && caches.names().contains(name)) {
+          && caches.isListed(name)) {
         return wrap(name, cache);
       }
-      if (method.equals("resetCaches")) {
-        current.values().forEach(local -> new SharedCache(local, caches).clear());
-      }
+      reset.forEach(Cache::clear);
       return result;
+    }
+
+    private List<Cache> listedOf(CacheManager manager) {
+      List<Cache> listed = new ArrayList<>();
+      for (String name : caches.inUse()) {
+        Cache cache = manager.getCacheNames().contains(name) ? manager.getCache(name) : null;
+        if (cache != null && CacheTypes.storeOf(cache) != null) {
+          listed.add(wrap(name, CacheTypes.undecorated(cache)));
+        }
+      }
+      return listed;
     }
 
     private Cache wrap(String name, Cache cache) {
@@ -102,16 +112,11 @@ public final class CacheManagers extends ProxyingPostProcessor {
       if (target instanceof ListedCache) {
         return cache; // it comes from another manager
       }
-      LocalCache local = current.get(name);
-      if (local == null || !local.target.equals(target)) {
-        local = caches.add(name, target);
-        if (local == null) {
-          return cache;
-        }
-        current.put(name, local);
+      LocalCache local = caches.add(name, target);
+      if (local == null) {
+        return cache;
       }
-      return CacheTypes.replaceInside(
-          cache, local.withClassOfTarget.apply(new SharedCache(local, caches)));
+      return CacheCallers.isResolver() ? local.forOneCall(cache) : local.forApplication(cache);
     }
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -17,6 +18,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.PatternMatchUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** The check of {@code gossip.cache.names} against the caches of the application. */
@@ -46,12 +48,12 @@ final class CacheNames {
     }
     Set<String> known = new TreeSet<>();
     managers.forEach(manager -> known.addAll(manager.getCacheNames()));
-    names.forEach(name -> checkLocal(name, managers, known));
+    exact(names).forEach(name -> checkLocal(name, managers, known));
     if (!known.containsAll(names)) {
       known.addAll(inAnnotations(beans));
     }
     for (String name : names) {
-      if (!known.contains(name)) {
+      if (known.stream().noneMatch(each -> PatternMatchUtils.simpleMatch(name, each))) {
         log.warn(
             "{} has '{}', but annotations and cache managers name only {}: correct the name. If"
                 + " only your code uses this cache, declare it, as with spring.cache.cache-names",
@@ -67,15 +69,15 @@ final class CacheNames {
    * them do.
    */
   static void checkManagerOfAnnotations(Set<String> names, ListableBeanFactory beans) {
-    for (String name : names) {
+    for (String name : exact(names)) {
       for (CacheAspectSupport aspect : beans.getBeansOfType(CacheAspectSupport.class).values()) {
         Cache cache =
             aspect.getCacheResolver() instanceof SimpleCacheResolver resolver
-                ? resolver.getCacheManager().getCache(name)
+                ? cacheAtStart(resolver.getCacheManager(), name)
                 : null;
         if (cache != null
             && !(CacheTypes.undecorated(cache) instanceof ListedCache)
-            && CacheTypes.entries(cache) != null) {
+            && CacheTypes.storeOf(cache) != null) {
           throw new InvalidGossipPropertyException(
               SharedCaches.PROPERTY,
               name,
@@ -86,13 +88,35 @@ final class CacheNames {
     }
   }
 
+  private static List<String> exact(Set<String> names) {
+    return names.stream().filter(name -> !SharedCaches.isPattern(name)).toList();
+  }
+
+  private static @Nullable Cache cacheAtStart(CacheManager manager, String name) {
+    try {
+      return manager.getCache(name);
+    } catch (RuntimeException e) { // it may need the tenant of a request
+      log.debug("Cache '{}' cannot be checked at the start", name, e);
+      return null;
+    }
+  }
+
   private static void checkLocal(String name, List<CacheManager> managers, Set<String> known) {
     List<Cache> found =
         managers.stream()
-            .map(manager -> manager.getCache(name))
+            .map(manager -> cacheAtStart(manager, name))
             .filter(Objects::nonNull)
             .map(CacheTypes::undecorated)
             .toList();
+    if (found.isEmpty()
+        && managers.stream()
+            .anyMatch(
+                manager ->
+                    !ClassUtils.getUserClass(manager)
+                        .getName()
+                        .startsWith("org.springframework."))) {
+      return; // it may have the cache for a tenant
+    }
     if (found.isEmpty()) {
       throw new InvalidGossipPropertyException(
           SharedCaches.PROPERTY,
@@ -106,10 +130,11 @@ final class CacheNames {
       throw new InvalidGossipPropertyException(
           SharedCaches.PROPERTY,
           name,
-          CacheTypes.entries(cache) == null
-              ? "must name local caches (Caffeine or ConcurrentMapCache), not a "
+          CacheTypes.storeOf(cache) == null
+              ? "must name local caches (Caffeine, ConcurrentMapCache, or a local JCache), not a "
                   + cache.getClass().getName()
-                  + " (remove the name: a cache on a server needs no messages)"
+                  + " (if it has a local level, return that from getNativeCache(); a cache that is"
+                  + " only on a server needs no messages, so remove its name)"
               : "must name caches whose manager can get a proxy (this one was created too early:"
                   + " inject it into post-processors with @Lazy)");
     }

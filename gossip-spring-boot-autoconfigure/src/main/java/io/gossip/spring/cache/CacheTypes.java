@@ -1,6 +1,7 @@
 package io.gossip.spring.cache;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -29,18 +30,45 @@ final class CacheTypes {
       ClassUtils.isPresent(
           "com.github.benmanes.caffeine.cache.Cache", CacheTypes.class.getClassLoader());
 
+  private static final boolean HAS_JCACHE =
+      ClassUtils.isPresent("javax.cache.Cache", CacheTypes.class.getClassLoader());
+
   private CacheTypes() {}
 
-  /** Returns the entries of a cache in this process, or {@code null} for any other cache. */
-  static @Nullable Map<?, ?> entries(Cache cache) {
+  /**
+   * Returns the entries that a cache has in this process, or {@code null} if it is not known to
+   * have any.
+   */
+  static @Nullable LocalStore storeOf(Cache cache) {
     Object store = cache.getNativeCache();
-    if (HAS_CAFFEINE && store instanceof com.github.benmanes.caffeine.cache.Cache<?, ?> caffeine) {
-      return caffeine.asMap();
+    if (store instanceof Cache level && !level.equals(cache)) {
+      return storeOf(level);
     }
-    if (cache instanceof ConcurrentMapCache || store instanceof ConcurrentHashMap) {
-      return (Map<?, ?>) store;
+    // The maps of Hazelcast and Redisson are on servers.
+    return store instanceof Map
+            && !(cache instanceof ConcurrentMapCache || store instanceof ConcurrentHashMap)
+        ? null
+        : storeIn(store);
+  }
+
+  /** Returns the entries in a native cache. */
+  static @Nullable LocalStore storeIn(Object store) {
+    if (store instanceof Map<?, ?> map) {
+      return new LocalStore.OfMap(map, map);
     }
-    return cache instanceof NoOpCache ? Map.of() : null;
+    if (store instanceof NoOpCache) {
+      return new LocalStore.OfMap(store, new HashMap<>());
+    }
+    LocalStore caffeine = HAS_CAFFEINE ? CaffeineStore.of(store) : null;
+    return caffeine == null && HAS_JCACHE ? JCacheStore.of(store) : caffeine;
+  }
+
+  /**
+   * Returns whether the cache is of one of Spring's classes, which have one level and store keys as
+   * they are.
+   */
+  static boolean isOfSpring(Cache cache) {
+    return cache.getClass().getName().startsWith("org.springframework.cache.");
   }
 
   /** Returns whether the cache has a loader of its own, so that it never misses. */

@@ -1,6 +1,5 @@
 package io.gossip.spring.cache;
 
-import io.gossip.Messages;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -9,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,17 +16,19 @@ import org.jspecify.annotations.Nullable;
  * them, which keeps every Java string as it is.
  *
  * @param cache name of the cache
- * @param keys the {@linkplain KeyText texts} of the keys; none stands for the whole cache
+ * @param keys the {@linkplain KeyText texts} or {@linkplain KeyHash hashes} of the keys; none
+ *     stands for the whole cache
  */
 record Eviction(String cache, List<String> keys) {
 
   static final String MESSAGE = "gossip.cache";
-  static final int MAX_PAYLOAD_BYTES = Messages.MAX_BYTES - MESSAGE.length();
 
-  /** The room for the keys of one cache. Their number fits into a byte, as each takes three. */
-  static final int MAX_KEYS_BYTES = 512;
+  /** The number of keys travels as one byte. */
+  private static final int MOST_KEYS = 255;
 
-  /** The longest name in characters with which a full eviction always fits into a message. */
+  /** An eviction or a message that has reached this size gets no more. */
+  static final int FULL_BYTES = 32 * 1024;
+
   static final int MAX_NAME_LENGTH = 128;
 
   static Eviction clear(String cache) {
@@ -44,20 +44,25 @@ record Eviction(String cache, List<String> keys) {
     return Math.max(1, keys.size());
   }
 
-  boolean fits() {
-    return keysBytes() <= MAX_KEYS_BYTES;
-  }
-
   int bytes() {
     return textBytes(cache) + 1 + keysBytes();
   }
 
-  /** Returns an eviction that does what this and the other do. It may not fit. */
-  Eviction and(Eviction other) {
-    return isClear() || other.isClear()
-        ? clear(cache)
-        : new Eviction(
-            cache, Stream.concat(keys.stream(), other.keys.stream()).distinct().toList());
+  /** Returns evictions that do the same, and can each be written. */
+  List<Eviction> split() {
+    List<Eviction> parts = new ArrayList<>();
+    int start = 0;
+    int bytes = 0;
+    for (int i = 0; i < keys.size(); i++) {
+      if (i - start == MOST_KEYS || bytes >= FULL_BYTES) {
+        parts.add(new Eviction(cache, keys.subList(start, i)));
+        start = i;
+        bytes = 0;
+      }
+      bytes += textBytes(keys.get(i));
+    }
+    parts.add(new Eviction(cache, keys.subList(start, keys.size())));
+    return parts;
   }
 
   static byte[] write(List<Eviction> evictions) {

@@ -1,15 +1,18 @@
 package io.gossip.spring.cache;
 
 import io.gossip.Messages;
-import io.gossip.addon.messages.protocol.journal.MessageQuota;
+import io.gossip.membership.OneLine;
 import io.gossip.message.MessageRefusedException;
 import io.gossip.message.Publication;
 import io.gossip.swim.TokenBucket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -22,24 +25,25 @@ import org.slf4j.LoggerFactory;
  */
 final class EvictionSender {
 
-  /** The messages that are published at once. The cluster's rate is for the application as well. */
-  static final int BURST = 20;
+  /** The most keys of a cache that wait for the node or for a commit. */
+  static final int MOST_KEYS = 100_000;
 
-  private static final int PER_SECOND = 5;
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Logger log = LoggerFactory.getLogger(EvictionSender.class);
 
   private final CacheCounts counts;
   private final LongSupplier clock;
   private final long createdAt;
   private final BiConsumer<Runnable, Duration> timer;
-  private final TokenBucket budget = new TokenBucket(BURST, PER_SECOND);
+
   private final TokenBucket warnings = new TokenBucket(1, 1.0 / 600);
-  private final Map<String, Eviction> waiting = new LinkedHashMap<>();
+
+  /** The keys by cache. No keys stand for the whole cache. */
+  private final Map<String, Set<String>> waiting = new LinkedHashMap<>();
+
   private @Nullable Messages messages;
   private boolean stopped;
   private boolean paused;
-  private long addedInPause;
 
   EvictionSender(CacheCounts counts, LongSupplier clock, BiConsumer<Runnable, Duration> timer) {
     this.counts = counts;
@@ -64,12 +68,12 @@ final class EvictionSender {
           caches(evictions));
     }
     evictions.forEach(this::add);
-    addedInPause++;
+
     publishUnlessPaused();
   }
 
   /**
-   * Publishes what waits, and nothing after that. Waits at most this long for the cluster's rate.
+   * Publishes what waits, and nothing after that. Waits at most this long for room in the buffer.
    */
   synchronized void stop(Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();
@@ -88,113 +92,84 @@ final class EvictionSender {
       log.warn(
           "The last evictions from {} could not be published before the shutdown. Other members may"
               + " keep stale values: clear these caches on one of them",
-          caches(waiting.values()));
+          waiting.keySet());
     }
     messages = null;
     stopped = true;
   }
 
-  private void add(Eviction eviction) {
-    Eviction all = waiting.merge(eviction.cache(), eviction, Eviction::and);
-    if (!all.fits()) {
-      replaceByClear(all);
-    }
+  /** Counts and logs that the keys of a cache become one clear. */
+  void overloaded(String cache) {
+    counts.count(CacheCounts.Clear.OVERLOAD);
+    log.warn(
+        "Other members clear the whole cache '{}', because more than {} evictions have waited for a commit or for the cluster",
+        OneLine.of(cache),
+        MOST_KEYS);
   }
 
-  private void replaceByClear(Eviction eviction) {
-    if (!eviction.isClear()) {
-      counts.count(CacheCounts.Clear.OVERLOAD);
-      waiting.put(eviction.cache(), Eviction.clear(eviction.cache()));
+  private void add(Eviction eviction) {
+    Set<String> keys = waiting.get(eviction.cache());
+    if (keys == null || eviction.isClear()) {
+      waiting.put(eviction.cache(), new LinkedHashSet<>(eviction.keys()));
+    } else if (!keys.isEmpty() && keys.addAll(eviction.keys()) && keys.size() > MOST_KEYS) {
+      overloaded(eviction.cache());
+      keys.clear();
     }
   }
 
   private void publishUnlessPaused() {
-    if (messages == null || paused || waiting.isEmpty()) {
-      return;
-    }
-    if (!budget.take(now(), 1) || publishAll() != null) {
-      pause();
-    }
-  }
-
-  private void pause() {
-    if (!paused && messages != null) {
+    if (!paused && publishAll() != null) {
       timer.accept(this::endPause, PAUSE); // first: on a full heap it throws, and nothing pauses
       paused = true;
-      addedInPause = 0;
     }
   }
 
   private synchronized void endPause() {
     paused = false;
-    if (publishAll() != null || addedInPause > PER_SECOND) {
-      pause();
-    }
+    publishUnlessPaused();
   }
 
   /** Returns the refusal if something still waits because of one. */
   private @Nullable MessageRefusedException publishAll() {
-    List<Eviction> rest = List.copyOf(waiting.values());
-    while (messages != null && !rest.isEmpty()) {
-      List<Eviction> batch = firstMessage(rest);
-      byte[] payload = Eviction.write(batch);
+    if (messages == null) {
+      return null;
+    }
+    List<Eviction> all = new ArrayList<>();
+    waiting.forEach((cache, keys) -> all.addAll(new Eviction(cache, List.copyOf(keys)).split()));
+    for (int start = 0, end = 0; start < all.size(); start = end) {
+      for (int bytes = 0; end < all.size() && bytes < Eviction.FULL_BYTES; end++) {
+        bytes += all.get(end).bytes();
+      }
+      List<Eviction> batch = all.subList(start, end);
       try {
-        published(batch, messages.publish(Eviction.MESSAGE, payload));
+        published(batch, messages.publish(Eviction.MESSAGE, Eviction.write(batch)));
       } catch (MessageRefusedException e) {
-        if (e.reason() == MessageRefusedException.Reason.TOO_MANY
-            && Eviction.MESSAGE.length() + payload.length > MessageQuota.LEAST_BYTES) {
-          batch.forEach(this::replaceByClear); // a small message is accepted sooner
-        }
         return e;
       }
-      rest = rest.subList(batch.size(), rest.size());
     }
     return null;
   }
 
-  private static List<Eviction> firstMessage(List<Eviction> evictions) {
-    int bytes = 0;
-    for (int index = 0; index < evictions.size(); index++) {
-      bytes += evictions.get(index).bytes();
-      if (bytes > Eviction.MAX_PAYLOAD_BYTES) {
-        return evictions.subList(0, index);
-      }
-    }
-    return evictions;
-  }
-
   private void published(List<Eviction> batch, Publication publication) {
-    List<String> caches = caches(batch);
-    caches.forEach(waiting::remove);
-    batch.forEach(eviction -> counts.sent.add(eviction.count()));
+    for (Eviction eviction : batch) {
+      counts.sent.add(eviction.count());
+      waiting.computeIfPresent(
+          eviction.cache(),
+          (cache, keys) -> {
+            eviction.keys().forEach(keys::remove);
+            return keys.isEmpty() ? null : keys;
+          });
+    }
     if (publication.tooOld() > 0 && warnings.take(now(), 1)) {
       log.warn(
-          "Evictions from {} do not reach {} of the members, because their version of gossip has no"
-              + " messages. If they have these caches, they keep stale values: upgrade them",
-          caches,
+          "Evictions from {} do not reach {} of the members, because their version of gossip is too old. Those with messages clear their caches instead, and those without keep stale values: upgrade them",
+          caches(batch),
           publication.tooOld());
     }
-    publication
-        .held()
-        .whenComplete(
-            (held, failure) -> {
-              if (failure != null) {
-                unconfirmed(caches);
-              }
-            });
-  }
-
-  /** The message has expired, and members that never knew this one cannot notice the gap. */
-  private synchronized void unconfirmed(List<String> caches) {
-    for (String cache : caches) {
-      counts.count(CacheCounts.Clear.UNCONFIRMED);
-      add(Eviction.clear(cache));
-    }
-    pause();
   }
 
   private static List<String> caches(Collection<Eviction> evictions) {
-    return evictions.stream().map(Eviction::cache).toList();
+    return evictions.stream().map(Eviction::cache).distinct().toList();
   }
 
   private long now() {

@@ -5,19 +5,16 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The keys of one cache as text. The first letter is the type, because {@code 7}, {@code 7L} and
- * {@code "7"} are three keys. Thread-safe.
- *
- * <p>No class is loaded for a text: an enum is read only if a key of this cache has had its type.
+ * Simple keys as text; all others travel as a {@link KeyHash}. The first letter is the type,
+ * because {@code 7}, {@code 7L} and {@code "7"} are three keys.
  */
 final class KeyText {
 
@@ -41,10 +38,28 @@ final class KeyText {
           new Type('z', Boolean.class, Boolean::valueOf),
           new Type('c', Character.class, text -> text.charAt(0)));
 
-  private final Map<String, Class<?>> enums = new ConcurrentHashMap<>();
+  /** The most characters of a string, and the most parts of a key. Any text then fits a message. */
+  private static final int MOST_LENGTH = 512;
 
-  /** Returns the text of a key, or {@code null} if its type has none. */
-  static @Nullable String write(Object key) {
+  private static final int MOST_PARTS = 16;
+
+  private KeyText() {}
+
+  static boolean hasText(Object key) {
+    @Nullable Object[] parts = parts(key);
+    if (parts == null) {
+      return typeOf(key) != null;
+    }
+    for (Object part : parts) {
+      if (part != null && typeOf(part) == null) {
+        return false;
+      }
+    }
+    return parts.length <= MOST_PARTS;
+  }
+
+  /** Returns the text of a key that has one. */
+  static String write(Object key) {
     @Nullable Object[] parts = parts(key);
     if (parts == null) {
       return writePart(key);
@@ -52,29 +67,13 @@ final class KeyText {
     StringBuilder all = new StringBuilder("k");
     for (Object part : parts) {
       String text = part == null ? "" : writePart(part);
-      if (text == null) {
-        return null;
-      }
       all.append(text.length()).append(':').append(text);
     }
     return all.toString();
   }
 
-  /** Remembers the enum types in a key. */
-  void learn(@Nullable Object key) {
-    if (key instanceof Enum<?> constant) {
-      enums.putIfAbsent(constant.getDeclaringClass().getName(), constant.getDeclaringClass());
-    }
-    @Nullable Object[] parts = parts(key);
-    if (parts != null) {
-      for (Object part : parts) {
-        learn(part);
-      }
-    }
-  }
-
   /** Returns the key for a text, or {@code null} if the text cannot be read. */
-  @Nullable Object read(String text) {
+  static @Nullable Object read(String text) {
     try {
       return text.startsWith("k") ? readSimpleKey(text) : readPart(text);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -82,19 +81,22 @@ final class KeyText {
     }
   }
 
-  private static @Nullable String writePart(Object part) {
-    if (part instanceof Enum<?> constant) {
-      return "e" + constant.getDeclaringClass().getName() + "/" + constant.name();
-    }
+  private static String writePart(Object part) {
+    return Objects.requireNonNull(typeOf(part)).letter + part.toString();
+  }
+
+  private static @Nullable Type typeOf(Object part) {
+    boolean canBeLong =
+        part instanceof String || part instanceof BigInteger || part instanceof BigDecimal;
     for (Type type : TYPES) {
       if (type.type == part.getClass()) {
-        return type.letter + part.toString();
+        return canBeLong && part.toString().length() > MOST_LENGTH ? null : type;
       }
     }
     return null;
   }
 
-  private SimpleKey readSimpleKey(String text) {
+  private static SimpleKey readSimpleKey(String text) {
     List<@Nullable Object> parts = new ArrayList<>();
     int index = 1;
     while (index < text.length()) {
@@ -106,26 +108,17 @@ final class KeyText {
     return new SimpleKey(parts.toArray());
   }
 
-  private Object readPart(String text) {
+  private static Object readPart(String text) {
     for (Type type : TYPES) {
       if (type.letter == text.charAt(0)) {
         return type.reader.apply(text.substring(1));
       }
     }
-    int slash = text.indexOf('/');
-    Class<?> type = text.startsWith("e") ? enums.get(text.substring(1, slash)) : null;
-    if (type != null) {
-      String name = text.substring(slash + 1);
-      for (Object constant : type.getEnumConstants()) {
-        if (((Enum<?>) constant).name().equals(name)) {
-          return constant;
-        }
-      }
-    }
     throw new IllegalArgumentException("unknown type of key");
   }
 
-  private static @Nullable Object @Nullable [] parts(@Nullable Object key) {
+  /** Returns the parts of a {@link SimpleKey}; {@code null} for any other key. */
+  static @Nullable Object @Nullable [] parts(@Nullable Object key) {
     return PARTS != null && key != null && key.getClass() == SimpleKey.class
         ? (Object[]) ReflectionUtils.getField(PARTS, key)
         : null;

@@ -1,11 +1,9 @@
 package io.gossip.spring.cache;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
@@ -15,131 +13,134 @@ import org.springframework.cache.Cache;
  */
 final class LocalCache {
 
-  /*
-   * Evictions are numbered. A load notes the number at which it begins, and is late if its key has a
-   * higher one when it ends. Keys share 1,024 slots for their numbers, so memory is fixed, and now
-   * and then a good value is dropped. An eviction first writes its number and then removes; a fill
-   * first stores and then reads the number again. So one of the two always removes a late value.
-   */
-  private static final int SLOT_BITS = 10;
-
-  /** The most misses that are remembered. A load that fails never ends its miss. */
-  static final int MAX_MISSES = 4_096;
-
-  /** A key that a thread has not found. */
-  record Miss(Object key, long thread) {
-    @SuppressWarnings("deprecation") // its replacement needs Java 19
-    static Miss ofThisThread(Object key) {
-      return new Miss(key, Thread.currentThread().getId());
-    }
-  }
-
   final String name;
   final Cache target;
+  final CacheState state;
   final boolean loadsItself;
-  final Function<SharedCache, ListedCache> withClassOfTarget;
   final SingleLoads loads;
-  private final Map<?, ?> entries;
-  private final CacheCounts counts;
-  private final KeyText keys = new KeyText();
-  private final AtomicLong evictions = new AtomicLong();
-  private final AtomicLong clearedAt = new AtomicLong();
-  private final AtomicLongArray evictedAt = new AtomicLongArray(1 << SLOT_BITS);
-  private final Map<Miss, Long> misses = new LinkedHashMap<>();
 
-  LocalCache(String name, Cache target, Map<?, ?> entries, CacheCounts counts) {
-    this.name = name;
+  private final LocalStore store;
+  private final SharedCaches caches;
+  private final boolean mayHaveSecondLevel;
+  private final Function<SharedCache, ListedCache> withClassOfTarget;
+  private final ListedCache forApplication;
+  private final Map<Class<?>, Cache> decorated = new ConcurrentHashMap<>();
+
+  LocalCache(Cache target, LocalStore store, CacheState state, SharedCaches caches) {
+    this.name = state.name;
     this.target = target;
-    this.entries = entries;
-    this.counts = counts;
+    this.store = store;
+    this.state = state;
+    this.caches = caches;
     this.loadsItself = CacheTypes.loadsItself(target);
+    this.mayHaveSecondLevel = !CacheTypes.isOfSpring(target);
     this.withClassOfTarget = CacheTypes.withClassOf(target);
     this.loads = new SingleLoads(this);
+    this.forApplication = withClassOfTarget.apply(new SharedCache(this, caches, false));
   }
 
-  /** Returns the number at which a load of this key begins. */
-  long begin(Object key) {
-    keys.learn(key);
-    return evictions.get();
+  /** Returns what the application gets in place of a manager's cache: the same object each time. */
+  Cache forApplication(Cache ofManager) {
+    return decorated.computeIfAbsent(
+        ofManager.getClass(), type -> CacheTypes.replaceInside(ofManager, forApplication));
+  }
+
+  /** Returns what one annotation gets for one call of its method. */
+  Cache forOneCall(Cache ofManager) {
+    return CacheTypes.replaceInside(
+        ofManager, withClassOfTarget.apply(new SharedCache(this, caches, true)));
   }
 
   boolean isLate(Object key, long begun) {
-    return clearedAt.get() > begun || evictedAt.get(slot(key)) > begun;
+    return state.isLate(state.hash(key), begun);
   }
 
   /** Returns whether the key has a value, without counting a hit or a miss. */
   boolean contains(Object key) {
-    return entries.containsKey(key);
+    return state.contains(store, key);
+  }
+
+  /** Asks the cache. It may store a value while it answers, from a loader or a second level. */
+  <T> @Nullable T lookUp(Object key, Supplier<@Nullable T> query) {
+    long begun = state.now();
+    long hash = state.hash(key);
+    boolean isIndexed = state.isIndexed(key, hash);
+    if (!isIndexed && state.mayHaveBeenEvicted(hash) && contains(key)) {
+      state.remove(store, key); // it was put into the native cache, where no eviction has found it
+    }
+    boolean mayStore = loadsItself || mayHaveSecondLevel || store instanceof JCacheStore;
+    T found = query.get();
+    if (found != null && (mayStore || !isIndexed) && isLateWhenStored(key, hash, begun)) {
+      state.remove(store, key);
+    }
+    return found;
   }
 
   /**
    * Stores a value unless it is late. Then the key has no value, as it is unknown which is newer.
    */
   void fill(Object key, @Nullable Object value, long begun) {
-    if (!isLate(key, begun)) {
+    if (isLate(key, begun)) {
+      caches.counts().lateFills.increment();
+      state.remove(store, key);
+    } else {
       target.put(key, value);
+      removeIfLate(key, begun);
     }
-    removeIfLate(key, begun);
+  }
+
+  /** Stores the result of a change. It does not stay if another change has come in between. */
+  void replace(Object key, @Nullable Object value, long begun) {
+    long own = state.markReplaced(state.hash(key), begun);
+    target.put(key, value);
+    removeIfLate(key, own);
   }
 
   void removeIfLate(Object key, long begun) {
-    if (isLate(key, begun)) {
-      counts.lateFills.increment();
-      target.evict(key);
+    if (isLateWhenStored(key, state.hash(key), begun)) {
+      drop(key);
     }
   }
 
-  /** Makes the loads of a key late that are under way; {@code null} stands for all keys. */
-  void markEvicted(@Nullable Object key) {
-    long number = evictions.incrementAndGet();
-    if (key == null) {
-      clearedAt.accumulateAndGet(number, Math::max);
-    } else {
-      evictedAt.accumulateAndGet(slot(key), number, Math::max);
-    }
+  /** Makes the loads of a key late that are under way. */
+  void markEvicted(Object key) {
+    state.markEvicted(state.hash(key));
   }
 
-  void evict(Object key) {
+  /**
+   * Evicts again at the end of a transaction, unless the key has the value that it has committed.
+   */
+  void evictAgain(Object key, @Nullable Object committed) {
     markEvicted(key);
-    target.evict(key);
-  }
-
-  void clear() {
-    markEvicted(null);
-    target.clear();
-  }
-
-  void apply(Eviction eviction) {
-    if (eviction.isClear()) {
-      clear();
-    }
-    for (String text : eviction.keys()) {
-      Object key = keys.read(text);
-      if (key == null) {
-        counts.count(CacheCounts.Clear.KEY);
-        clear();
-        return;
-      }
-      evict(key);
+    if (committed == null || !committed.equals(store.peek(key))) {
+      drop(key);
     }
   }
 
-  synchronized void remember(Miss miss, long begun) {
-    misses.remove(miss);
-    misses.put(miss, begun);
-    if (misses.size() > MAX_MISSES) {
-      Iterator<Miss> oldest = misses.keySet().iterator();
-      oldest.next();
-      oldest.remove();
+  void clearAgain() {
+    state.markCleared();
+    if (mayHaveSecondLevel) {
+      target.clear();
+    } else {
+      store.clear();
     }
   }
 
-  /** Ends a miss and returns when it began; {@code null} if there was none. */
-  synchronized @Nullable Long forget(Miss miss) {
-    return misses.remove(miss);
+  private boolean isLateWhenStored(Object key, long hash, long begun) {
+    state.stored(store, key, hash);
+    boolean isLate = state.isLate(hash, begun);
+    if (isLate) {
+      caches.counts().lateFills.increment();
+    }
+    return isLate;
   }
 
-  private static int slot(Object key) {
-    return (key.hashCode() * 0x9e3779b9) >>> (Integer.SIZE - SLOT_BITS);
+  /** Removes a value that this process may have stored in all levels. */
+  private void drop(Object key) {
+    if (mayHaveSecondLevel) {
+      target.evict(key);
+    } else {
+      store.remove(key);
+    }
   }
 }

@@ -1,7 +1,9 @@
 package io.gossip.spring.cache;
 
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -12,20 +14,24 @@ import org.springframework.cache.Cache;
  */
 final class SharedCache implements ListedCache {
 
-  /*
-   * A put does not say which miss it answers. But Spring asks the manager for the cache at each call
-   * of a cached method, and gets a new object of this class. So the first miss of an object belongs
-   * to its put, after retrieve on any thread. For code that keeps the object, or asks for another
-   * one in between, a put belongs to the last miss of its thread.
+  /* A put does not say which miss it answers, or whether it is a change. But Spring asks the manager
+   * for the cache at each call of a cached method, once for each annotation, and gets a new object
+   * of this class. So the first miss of such an object belongs to its put, after retrieve on any
+   * thread, and a put without a look-up is that of a @CachePut. For all other code, a put belongs to
+   * the last miss of its thread.
    */
   private final LocalCache local;
   private final SharedCaches caches;
-  private boolean hasMissed;
-  private LocalCache.@Nullable Miss firstMiss;
+  private final boolean isForOneCall;
+  private final long createdAt;
+  private boolean isUsed;
+  private Misses.@Nullable Miss firstMiss;
   private long firstMissBegun;
   private boolean firstMissIsAsync;
 
-  SharedCache(LocalCache local, SharedCaches caches) {
+  SharedCache(LocalCache local, SharedCaches caches, boolean isForOneCall) {
+    this.isForOneCall = isForOneCall;
+    this.createdAt = local.state.now();
     this.local = local;
     this.caches = caches;
   }
@@ -59,13 +65,13 @@ final class SharedCache implements ListedCache {
   @SuppressWarnings("unchecked") // as in every cache: the caller knows what it stores
   public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
     return local.loadsItself
-        ? loadInTarget(key, () -> local.target.get(key, valueLoader))
+        ? local.lookUp(key, () -> local.target.get(key, valueLoader))
         : (T) local.loads.get(key, valueLoader);
   }
 
   @Override
   public @Nullable CompletableFuture<?> retrieve(Object key) {
-    CompletableFuture<?> found = local.target.retrieve(key);
+    CompletableFuture<?> found = local.lookUp(key, () -> local.target.retrieve(key));
     if (found == null) {
       beginMiss(key, true);
     }
@@ -80,12 +86,22 @@ final class SharedCache implements ListedCache {
 
   @Override
   public void put(Object key, @Nullable Object value) {
-    local.fill(key, value, endMiss(key));
+    boolean isFirstUse = takeFirstUse();
+    Long missedAt = endMiss(key);
+    if (isFirstUse || (missedAt == null && CacheCallers.isAnnotation())) {
+      try {
+        local.replace(key, value, isFirstUse ? createdAt : local.state.now());
+      } finally {
+        caches.changed(local, key, value);
+      }
+    } else {
+      local.fill(key, value, missedAt == null ? local.state.now() : missedAt);
+    }
   }
 
   @Override
   public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-    long begun = endMiss(key);
+    long begun = Objects.requireNonNullElse(endMiss(key), local.state.now());
     ValueWrapper existing =
         local.isLate(key, begun) ? local.target.get(key) : local.target.putIfAbsent(key, value);
     if (existing == null) {
@@ -96,32 +112,32 @@ final class SharedCache implements ListedCache {
 
   @Override
   public void evict(Object key) {
-    endMiss(key); // a put that follows is a new value
-    local.evict(key);
-    caches.evicted(local, key);
+    remove(
+        key,
+        () -> {
+          local.target.evict(key);
+          return true;
+        });
   }
 
   @Override
   public boolean evictIfPresent(Object key) {
-    endMiss(key);
-    local.markEvicted(key);
-    boolean wasPresent = local.target.evictIfPresent(key);
-    caches.evicted(local, key); // other members may have it in any case
-    return wasPresent;
+    return remove(key, () -> local.target.evictIfPresent(key));
   }
 
   @Override
   public void clear() {
-    local.clear();
-    caches.evicted(local, null);
+    remove(
+        null,
+        () -> {
+          local.target.clear();
+          return true;
+        });
   }
 
   @Override
   public boolean invalidate() {
-    local.markEvicted(null);
-    boolean hadEntries = local.target.invalidate();
-    caches.evicted(local, null);
-    return hadEntries;
+    return remove(null, local.target::invalidate);
   }
 
   @Override
@@ -139,27 +155,40 @@ final class SharedCache implements ListedCache {
     return "cache '" + local.name + "' of gossip.cache.names";
   }
 
+  /** Removes a key, or all for {@code null}. The others are told even if a second level fails. */
+  private boolean remove(@Nullable Object key, BooleanSupplier removal) {
+    if (key == null) {
+      local.state.markCleared();
+    } else {
+      endMiss(key); // a put that follows is a new value
+      local.markEvicted(key);
+    }
+    try {
+      return removal.getAsBoolean();
+    } finally {
+      caches.changed(local, key, null);
+    }
+  }
+
+  private synchronized boolean takeFirstUse() {
+    boolean isFirst = isForOneCall && !isUsed;
+    isUsed = true;
+    return isFirst;
+  }
+
   private <T> @Nullable T lookUp(Object key, Supplier<@Nullable T> query) {
-    T found = local.loadsItself ? loadInTarget(key, query) : query.get();
+    T found = local.lookUp(key, query);
     if (found == null) {
       beginMiss(key, false);
     }
     return found;
   }
 
-  private <T> @Nullable T loadInTarget(Object key, Supplier<@Nullable T> query) {
-    long begun = local.begin(key);
-    T found = query.get();
-    local.removeIfLate(key, begun);
-    return found;
-  }
-
   private synchronized void beginMiss(Object key, boolean async) {
-    LocalCache.Miss miss = LocalCache.Miss.ofThisThread(key);
-    long begun = local.begin(key);
-    local.remember(miss, begun);
-    if (!hasMissed) {
-      hasMissed = true;
+    Misses.Miss miss = Misses.Miss.ofThisThread(key);
+    long begun = local.state.now();
+    local.state.misses.remember(miss, begun);
+    if (takeFirstUse()) {
       firstMiss = miss;
       firstMissBegun = begun;
       firstMissIsAsync = async;
@@ -168,17 +197,16 @@ final class SharedCache implements ListedCache {
     }
   }
 
-  /** Returns when the loading of a value began; now, if no miss came before. */
-  private synchronized long endMiss(Object key) {
-    LocalCache.Miss own = LocalCache.Miss.ofThisThread(key);
+  /** Returns when the loading of a value began; {@code null} if no miss came before. */
+  private synchronized @Nullable Long endMiss(Object key) {
+    Misses.Miss own = Misses.Miss.ofThisThread(key);
     if (firstMiss != null
         && firstMiss.key().equals(key)
         && (firstMissIsAsync || firstMiss.equals(own))) {
-      local.forget(firstMiss);
+      local.state.misses.forget(firstMiss);
       firstMiss = null;
       return firstMissBegun;
     }
-    Long begun = local.forget(own);
-    return begun == null ? local.begin(key) : begun;
+    return local.state.misses.forget(own);
   }
 }

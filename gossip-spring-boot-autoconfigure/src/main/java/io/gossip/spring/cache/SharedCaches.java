@@ -1,14 +1,13 @@
 package io.gossip.spring.cache;
 
+import io.gossip.membership.OneLine;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -16,27 +15,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
+import org.springframework.util.PatternMatchUtils;
 
 /** The caches that {@code gossip.cache.names} lists, of all cache managers. Thread-safe. */
 public final class SharedCaches {
 
   static final String PROPERTY = "gossip.cache.names";
 
+  private static final int MOST_WARNINGS = 100;
   private static final Logger log = LoggerFactory.getLogger(SharedCaches.class);
 
+  final LongSupplier clock;
+  final BiConsumer<Runnable, Duration> timer;
+
   private final Set<String> names;
+  private final String[] patterns;
   private final CacheCounts counts = new CacheCounts();
   private final EvictionSender sender;
+  private final CacheStates states = new CacheStates();
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
-
-  /**
-   * Set while this thread applies an eviction. A decorator may hide a cache that is wrapped
-   * already, and two members must not tell each other the same eviction for ever.
-   */
-  private static final ThreadLocal<Boolean> applying = new ThreadLocal<>();
-
-  /** Weak, because a manager may replace a cache while the application still uses the old one. */
-  private final Set<LocalCache> caches = Collections.newSetFromMap(new WeakHashMap<>());
 
   SharedCaches(List<String> names, LongSupplier clock, BiConsumer<Runnable, Duration> timer) {
     for (String name : names) {
@@ -48,11 +45,28 @@ public final class SharedCaches {
       }
     }
     this.names = new LinkedHashSet<>(names);
+    this.patterns = names.stream().filter(SharedCaches::isPattern).toArray(String[]::new);
+    this.clock = clock;
+    this.timer = timer;
     this.sender = new EvictionSender(counts, clock, timer);
   }
 
+  static boolean isPattern(String name) {
+    return name.contains("*");
+  }
+
+  /** Returns the names and patterns of the property. */
   Set<String> names() {
     return names;
+  }
+
+  boolean isListed(String name) {
+    return names.contains(name) || PatternMatchUtils.simpleMatch(patterns, name);
+  }
+
+  /** Returns the names of the listed caches that exist. */
+  Set<String> inUse() {
+    return states.names();
   }
 
   CacheCounts counts() {
@@ -64,78 +78,90 @@ public final class SharedCaches {
   }
 
   /** Applies the evictions of other members to a cache; returns {@code null} if it is not local. */
-  synchronized @Nullable LocalCache add(String name, Cache target) {
-    for (LocalCache known : caches) {
-      if (known.name.equals(name) && known.target.equals(target)) {
-        return known;
-      }
-    }
-    Map<?, ?> entries = CacheTypes.entries(target);
-    if (entries == null) {
+  @Nullable LocalCache add(String name, Cache target) {
+    LocalStore store = CacheTypes.storeOf(target);
+    if (store == null) {
       return null;
     }
-    LocalCache cache = new LocalCache(name, target, entries, counts);
-    caches.add(cache);
+    CacheState state = states.of(name, store, CacheTypes.isOfSpring(target));
+    LocalCache known = state.wrapper.get();
+    return known != null && known.target.equals(target) ? known : wrap(target, store, state);
+  }
+
+  private synchronized LocalCache wrap(Cache target, LocalStore store, CacheState state) {
+    LocalCache cache = state.wrapper.get();
+    if (cache == null || !cache.target.equals(target)) {
+      cache = new LocalCache(target, store, state, this);
+      state.wrapper = new WeakReference<>(cache);
+    }
     return cache;
   }
 
-  /** Tells of an eviction, now or after the commit; {@code null} stands for all keys. */
-  void evicted(LocalCache cache, @Nullable Object key) {
-    if (applying.get() != null) {
-      return;
+  /**
+   * Tells of a change, now or at the end of the transaction.
+   *
+   * @param key {@code null} for all keys
+   * @param value the new value, if this process has stored one
+   */
+  void changed(LocalCache cache, @Nullable Object key, @Nullable Object value) {
+    if (!CacheTypes.HAS_TRANSACTIONS || !TransactionEvictions.defer(this, cache, key, value)) {
+      sender.send(List.of(eviction(cache.name, key == null ? Set.of() : Set.of(key))));
     }
-    if (!CacheTypes.HAS_TRANSACTIONS || !TransactionEvictions.defer(this, cache, key)) {
-      tell(Map.of(cache, key == null ? Set.of() : Set.of(key)));
-    }
-  }
-
-  /** Tells of evicted keys; no keys stand for the whole cache. */
-  void tell(Map<LocalCache, Set<Object>> evicted) {
-    sender.send(
-        evicted.entrySet().stream()
-            .map(entry -> eviction(entry.getKey().name, entry.getValue()))
-            .toList());
   }
 
   /** Evicts in this process only. */
   void apply(Eviction eviction) {
-    for (LocalCache cache : named(eviction.cache())) {
-      applying.set(true);
+    for (CacheState state : states.named(eviction.cache())) {
       try {
-        cache.apply(eviction);
+        LocalStore store = state.store();
+        if (store != null && (eviction.isClear() || !evictEach(state, store, eviction.keys()))) {
+          state.clear(store);
+        }
       } catch (Throwable e) { // the other caches must still evict
-        log.warn("Cache '{}' has failed to evict, and may keep stale values", cache.name, e);
-      } finally {
-        applying.remove();
+        log.warn("Cache '{}' has failed to evict, and may keep stale values", state.name, e);
       }
     }
   }
 
-  private synchronized List<LocalCache> named(String name) {
-    return caches.stream().filter(cache -> cache.name.equals(name)).toList();
+  private boolean evictEach(CacheState state, LocalStore store, List<String> keys) {
+    for (String key : keys) {
+      String obstacle = state.evict(store, key);
+      if (obstacle != null) {
+        countClear(
+            "Evictions of other members clear the whole cache '" + state.name + "'", obstacle);
+        return false;
+      }
+    }
+    return true;
   }
 
-  private Eviction eviction(String name, Set<Object> keys) {
+  /** Returns the eviction of these keys; no keys stand for the whole cache. */
+  Eviction eviction(String name, Set<Object> keys) {
     List<String> texts = new ArrayList<>();
     for (Object key : keys) {
-      String text = KeyText.write(key);
-      if (text == null || !new Eviction(name, List.of(text)).fits()) {
-        counts.count(CacheCounts.Clear.KEY);
-        if (warned.add(name)) {
-          log.warn(
-              "Other members clear the whole cache '{}', because a key of type {} {}. Use short"
-                  + " keys of strings, numbers, UUIDs or enums, such as key = \"#item.id\". This is"
-                  + " logged once",
-              name,
-              key.getClass().getName(),
-              text == null
-                  ? "cannot be sent"
-                  : "does not fit into " + Eviction.MAX_KEYS_BYTES + " bytes");
-        }
+      if (KeyText.hasText(key)) {
+        texts.add(KeyText.write(key));
+        continue;
+      }
+      KeyHash hash = KeyHash.of(key);
+      if (hash.unknown() != null) {
+        countClear(
+            "Other members clear the whole cache '" + name + "'",
+            "it is not known what makes two keys of type "
+                + hash.unknown().getName()
+                + " equal. Use a record, a class whose equals only compares fields, or a part such as"
+                + " key = \"#item.id\"");
         return Eviction.clear(name);
       }
-      texts.add(text);
+      texts.add(hash.text());
     }
     return new Eviction(name, texts);
+  }
+
+  private void countClear(String what, String why) {
+    counts.count(CacheCounts.Clear.KEY);
+    if (warned.size() < MOST_WARNINGS && warned.add(what)) {
+      log.warn("{}, because {}. This is logged once", OneLine.of(what), why);
+    }
   }
 }

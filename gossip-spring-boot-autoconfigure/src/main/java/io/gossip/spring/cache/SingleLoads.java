@@ -3,7 +3,6 @@ package io.gossip.spring.cache;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
@@ -17,18 +16,19 @@ import org.springframework.cache.Cache;
  */
 final class SingleLoads {
 
-  private record Load(long begun, Thread thread, CompletableFuture<@Nullable Object> value) {}
+  record Load(long begun, Thread thread, CompletableFuture<@Nullable Object> value) {}
 
   private final LocalCache cache;
-  private final Map<Object, Load> running = new ConcurrentHashMap<>();
+  private final Map<Object, Load> running;
 
   SingleLoads(LocalCache cache) {
     this.cache = cache;
+    this.running = cache.state.loads;
   }
 
   @Nullable Object get(Object key, Callable<?> loader) {
     while (true) {
-      Cache.ValueWrapper hit = cache.target.get(key);
+      Cache.ValueWrapper hit = cache.lookUp(key, () -> cache.target.get(key));
       if (hit != null) {
         return hit.get();
       }
@@ -79,7 +79,7 @@ final class SingleLoads {
   }
 
   private Load newLoad(Object key) {
-    return new Load(cache.begin(key), Thread.currentThread(), new CompletableFuture<>());
+    return new Load(cache.state.now(), Thread.currentThread(), new CompletableFuture<>());
   }
 
   /** Returns the load to wait for, or {@code null} if the caller has to run its own. */
@@ -114,7 +114,7 @@ final class SingleLoads {
   }
 
   private @Nullable CompletableFuture<?> stored(Object key) {
-    CompletableFuture<?> hit = cache.target.retrieve(key);
+    CompletableFuture<?> hit = cache.lookUp(key, () -> cache.target.retrieve(key));
     return hit == null
         ? null
         : hit.<@Nullable Object>thenApply(

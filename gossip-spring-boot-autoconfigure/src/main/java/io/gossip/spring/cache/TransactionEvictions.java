@@ -1,28 +1,36 @@
 package io.gossip.spring.cache;
 
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The evictions of one transaction. Other members are told after the commit, because they would
- * load the old row again before it. For the same reason the keys are evicted here a second time;
- * also after a rollback, as the transaction may have cached what it had written.
+ * load the old row again before it. For the same reason the keys are evicted here a second time.
+ * Both also happen after a rollback: data may have changed outside the transaction, and it may have
+ * cached what it had written.
  */
 final class TransactionEvictions implements TransactionSynchronization {
 
   /** The most keys of a cache that are remembered. More become a clear. */
-  static final int MAX_KEYS = 10_000;
+  static final int MAX_KEYS = EvictionSender.MOST_KEYS;
+
+  private static final Logger log = LoggerFactory.getLogger(TransactionEvictions.class);
 
   private final SharedCaches caches;
 
-  /** No keys stand for the whole cache. */
-  private final Map<LocalCache, Set<Object>> evicted = new LinkedHashMap<>();
+  /**
+   * The keys of a cache, with the values that {@code @CachePut} has given them. No keys stand for
+   * the whole cache.
+   */
+  private record Changes(LocalCache cache, Map<Object, @Nullable Object> keys) {}
+
+  private final Map<CacheState, Changes> evicted = new LinkedHashMap<>();
 
   private TransactionEvictions(SharedCaches caches) {
     this.caches = caches;
@@ -33,7 +41,8 @@ final class TransactionEvictions implements TransactionSynchronization {
    *
    * @param key {@code null} for the whole cache
    */
-  static boolean defer(SharedCaches caches, LocalCache cache, @Nullable Object key) {
+  static boolean defer(
+      SharedCaches caches, LocalCache cache, @Nullable Object key, @Nullable Object value) {
     if (!TransactionSynchronizationManager.isSynchronizationActive()
         || !TransactionSynchronizationManager.isActualTransactionActive()) {
       return false;
@@ -45,19 +54,22 @@ final class TransactionEvictions implements TransactionSynchronization {
       TransactionSynchronizationManager.bindResource(caches, current);
       TransactionSynchronizationManager.registerSynchronization(current);
     }
-    current.add(cache, key);
+    current.add(cache, key, value);
     return true;
   }
 
-  private void add(LocalCache cache, @Nullable Object key) {
-    Set<Object> keys = evicted.get(cache);
+  private void add(LocalCache cache, @Nullable Object key, @Nullable Object value) {
+    boolean isFirst = !evicted.containsKey(cache.state);
+    Map<Object, @Nullable Object> keys =
+        evicted.computeIfAbsent(cache.state, state -> new Changes(cache, new LinkedHashMap<>()))
+            .keys;
     if (key == null) {
-      evicted.put(cache, Set.of());
-    } else if (keys == null) {
-      evicted.put(cache, new LinkedHashSet<>(List.of(key)));
-    } else if (!keys.isEmpty() && keys.add(key) && keys.size() > MAX_KEYS) {
-      caches.counts().count(CacheCounts.Clear.OVERLOAD);
-      evicted.put(cache, Set.of());
+      keys.clear();
+    } else if (keys.size() == MAX_KEYS) {
+      caches.sender().overloaded(cache.name);
+      keys.clear();
+    } else if (isFirst || !keys.isEmpty()) {
+      keys.put(key, value);
     }
   }
 
@@ -93,21 +105,35 @@ final class TransactionEvictions implements TransactionSynchronization {
   @Override
   public void afterCompletion(int status) {
     unbind();
-    finish(status != STATUS_ROLLED_BACK);
+    finish(status == STATUS_COMMITTED);
   }
 
-  private void finish(boolean tell) {
-    evicted.forEach(
-        (cache, keys) -> {
-          if (keys.isEmpty()) {
-            cache.clear();
-          }
-          keys.forEach(cache::evict);
-        });
-    if (tell && !evicted.isEmpty()) {
-      caches.tell(evicted);
-    }
+  private void finish(boolean isCommitted) {
+    List<Changes> all = List.copyOf(evicted.values());
     evicted.clear();
+    for (Changes each : all) {
+      try {
+        if (each.keys.isEmpty()) {
+          each.cache.clearAgain();
+        }
+        each.keys.forEach((key, value) -> each.cache.evictAgain(key, isCommitted ? value : null));
+      } catch (
+          RuntimeException e) { // of a second level; the application has not asked for this call
+        log.warn(
+            "Cache '{}' has failed to evict after a transaction, and may keep stale values",
+            each.cache.name,
+            e);
+        caches.apply(caches.eviction(each.cache.name, each.keys.keySet()));
+      }
+    }
+    if (!all.isEmpty()) {
+      caches
+          .sender()
+          .send(
+              all.stream()
+                  .map(each -> caches.eviction(each.cache.name, each.keys.keySet()))
+                  .toList());
+    }
   }
 
   private void unbind() {

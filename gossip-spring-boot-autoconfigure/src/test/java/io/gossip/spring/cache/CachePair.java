@@ -14,13 +14,17 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.CacheInterceptor;
 
 /** The caches of two members, in virtual time. What the first one publishes arrives at once. */
 final class CachePair implements Messages {
@@ -30,7 +34,7 @@ final class CachePair implements Messages {
   final SharedCaches there;
   final EvictionReceiver receiver;
   final Queue<MessageRefusedException.Reason> refusals = new ArrayDeque<>();
-  CompletableFuture<Void> held = new CompletableFuture<>();
+
   int tooOld;
   private final List<Runnable> timers = new ArrayList<>();
   private long now;
@@ -60,8 +64,24 @@ final class CachePair implements Messages {
     return cache(proxy(caches, new ConcurrentMapCacheManager()), name);
   }
 
+  /** Returns a proxy that applies the cache annotations of a bean. */
+  static Object cached(CacheManager manager, Object bean) {
+    CacheInterceptor interceptor = new CacheInterceptor();
+    interceptor.setCacheOperationSource(new AnnotationCacheOperationSource());
+    interceptor.setCacheManager(manager);
+    interceptor.afterSingletonsInstantiated();
+    ProxyFactory factory = new ProxyFactory(bean);
+    factory.addAdvice(interceptor);
+    return factory.getProxy();
+  }
+
   static Set<Object> keys(Cache cache) {
-    return Set.copyOf(Objects.requireNonNull(CacheTypes.entries(cache)).keySet());
+    Object store = cache.getNativeCache();
+    Map<?, ?> entries =
+        store instanceof com.github.benmanes.caffeine.cache.Cache<?, ?> caffeine
+            ? caffeine.asMap()
+            : (Map<?, ?>) store;
+    return Set.copyOf(entries.keySet());
   }
 
   static List<Eviction> prices(String... keys) {
@@ -87,7 +107,7 @@ final class CachePair implements Messages {
     }
     published.add(Objects.requireNonNull(Eviction.read(payload)));
     deliver(false, name, payload);
-    return new Publication(1, tooOld, held);
+    return new Publication(1, tooOld, new CompletableFuture<>());
   }
 
   @Override

@@ -152,6 +152,7 @@ class CachingApplicationsTest {
         .properties(
             "spring.application.name=shop",
             "spring.main.banner-mode=off",
+            "spring.cache.type=caffeine",
             "spring.cache.caffeine.spec=recordStats",
             "gossip.profile=local",
             "gossip.bind.host=127.0.0.1",

@@ -5,16 +5,23 @@ import static io.gossip.spring.cache.CachePair.keys;
 import static io.gossip.spring.cache.CachePair.prices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.Member;
+import io.gossip.membership.MemberStatus;
+import io.gossip.membership.Membership;
+import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.NodeId;
 import io.gossip.message.MessageRefusedException;
 import io.gossip.message.MissedMessages;
 import io.gossip.spring.Cluster;
+import io.gossip.wire.Protocol;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -75,7 +82,7 @@ class EvictionsTest {
   @Test
   void otherKeysClearTheOthersAndAreLoggedOnce(CapturedOutput output) {
     here.put("apple", 1);
-    for (Object key : List.of(List.of(1), new SimpleKey(1, List.of()), "€".repeat(200))) {
+    for (Object key : List.of(new StringBuilder(), new SimpleKey(1, new StringBuilder()))) {
       there.put("apple", 1);
       here.evict(key);
       assertThat(keys(there)).isEmpty();
@@ -87,7 +94,7 @@ class EvictionsTest {
   @Test
   void unreadableKeysAndMessagesClear() {
     for (String key :
-        List.of("", "?", "ix", "c", "k9:s", "k-3:", "kx", "e", "ecom.example.Size/A")) {
+        List.of("", "?", "ix", "c", "k9:s", "k-3:", "kx", "#", "#zz", "e", "ecom.example.Size/A")) {
       there.put("apple", 1);
       pair.deliver(false, Eviction.MESSAGE, Eviction.write(prices(key)));
       assertThat(keys(there)).as(key).isEmpty();
@@ -132,55 +139,70 @@ class EvictionsTest {
   }
 
   @Test
-  void aFloodBecomesOneClearEachSecondUntilItEnds() {
-    useUpBurst();
-    for (int second = 0; second < 3; second++) {
-      IntStream.range(0, 1_000).forEach(here::evict);
-      pair.passSecond();
-    }
-    pair.passSecond();
-    here.evict("a");
-    assertThat(pair.published).containsExactly(prices(), prices(), prices(), prices("sa"));
+  void floodEvictsJustItsKeysAtOnce() {
+    IntStream.rangeClosed(0, 10_000).forEach(key -> there.put(key, 1));
+    IntStream.range(0, 10_000).forEach(here::evict);
+    assertThat(keys(there)).containsExactly(10_000);
   }
 
   @Test
-  void aFewKeysAfterABurstShareOneMessage() {
-    useUpBurst();
+  void refusedEvictionsAreToldLaterInOneMessage() {
+    pair.refusals.add(MessageRefusedException.Reason.TOO_MANY);
     List.of("a", "b", "a").forEach(here::evict);
     pair.passSecond();
     assertThat(pair.published).containsExactly(prices("sa", "sb"));
   }
 
   @Test
-  void aRefusedEvictionIsToldLaterAndALargeOneAsAClear() {
-    for (String key : List.of("a", "b".repeat(200))) {
-      pair.refusals.add(MessageRefusedException.Reason.TOO_MANY);
-      here.evict(key);
-      pair.passSecond();
-    }
-    assertThat(pair.published).containsExactly(prices("sa"), prices());
-  }
-
-  @Test
-  void anEvictionThatNobodyConfirmsIsRepeatedAsAClear() {
-    here.evict("a");
-    pair.held.completeExceptionally(new IllegalStateException("expired"));
-    pair.held = new CompletableFuture<>();
-    pair.passSecond();
-    assertThat(pair.published).containsExactly(prices("sa"), prices());
-  }
-
-  @Test
   void evictionsBeforeTheStartAreToldThenInMessagesThatFit() {
-    CachePair early = new CachePair("a", "b", "€".repeat(Eviction.MAX_NAME_LENGTH));
-    early.here.names().forEach(name -> cache(early.here, name).evict("x".repeat(490)));
+    CachePair early = new CachePair("a");
+    Cache sending = cache(early.here, "a");
+    Cache receiving = cache(early.there, "a");
+    receiving.put("stays", 1);
+    for (int i = 0; i < 2_000; i++) {
+      String key = i + "€".repeat(i < 1_000 ? 0 : 500);
+      receiving.put(key, 1);
+      sending.evict(key);
+    }
     early.here.sender().start(early);
-    assertThat(early.published).extracting(List::size).containsExactly(2, 1);
+    assertThat(keys(receiving)).containsExactly("stays");
+  }
+
+  @Test
+  void memberThatReturnsAsTheSameProcessCausesNoSecondClear(CapturedOutput output) {
+    Member other = member("other");
+    Membership view = new Membership(1, 0, other, List.of(other), List.of());
+    there.put("before", 1);
+    pair.receiver.onEvent(new MembershipEvent.Failed(other, List.of(), Duration.ZERO), view);
+    there.put("after", 1);
+
+    pair.receiver.onEvent(new MembershipEvent.Joined(other, other), view);
+    pair.receiver.onEvent(new MembershipEvent.Connected(other), view);
+
+    assertThat(keys(there)).containsExactly("after");
+    assertThat(output)
+        .contains(
+            "other has failed, and its last evictions may be lost. Cleared the caches [prices]");
+  }
+
+  @Test
+  void memberThatIsStillMissingAtTheEndOfACutClearsAgain() {
+    Member back = member("back");
+    Membership view = new Membership(1, 0, back, List.of(back), List.of());
+    for (Member each : List.of(back, member("killed"))) {
+      pair.receiver.onEvent(new MembershipEvent.Failed(each, List.of(), Duration.ZERO), view);
+    }
+    there.put("stored during the cut", 1);
+
+    pair.receiver.onEvent(new MembershipEvent.Joined(back, back), view);
+    pair.passSecond();
+
+    assertThat(keys(there)).isEmpty();
   }
 
   @Test
   void aShutdownWaitsUntilTheLastEvictionsAreAccepted() {
-    useUpBurst();
+    pair.refusals.add(MessageRefusedException.Reason.TOO_MANY);
     here.evict("a");
     pair.refusals.add(MessageRefusedException.Reason.TOO_MANY);
     pair.here.sender().stop(Cluster.PATIENCE);
@@ -189,7 +211,7 @@ class EvictionsTest {
 
   @Test
   void whatAShutdownCannotTellIsLoggedAndToldAtTheNextStart(CapturedOutput output) {
-    useUpBurst();
+    pair.refusals.add(MessageRefusedException.Reason.TOO_MANY);
     here.evict("a");
     pair.refusals.add(MessageRefusedException.Reason.TOO_MANY);
     pair.here.sender().stop(Duration.ZERO);
@@ -203,13 +225,20 @@ class EvictionsTest {
   @Test
   void membersThatAreTooOldCauseOneWarning(CapturedOutput output) {
     pair.tooOld = 2;
-    useUpBurst();
+    IntStream.range(0, 20).forEach(here::evict);
     assertThat(output.getAll()).containsOnlyOnce("do not reach 2 of the members");
   }
 
-  private void useUpBurst() {
-    IntStream.range(0, EvictionSender.BURST).forEach(here::evict);
-    assertThat(pair.published).hasSize(EvictionSender.BURST);
-    pair.published.clear();
+  private static Member member(String id) {
+    return new Member(
+        new NodeId(id),
+        1,
+        0,
+        MemberStatus.ALIVE,
+        new InetSocketAddress(7946),
+        "",
+        Protocol.RANGE,
+        1,
+        Map.of(EvictionReceiver.STATE_KEY, "*"));
   }
 }

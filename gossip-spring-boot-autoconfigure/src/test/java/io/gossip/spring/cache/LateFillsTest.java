@@ -20,14 +20,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
-import org.springframework.cache.interceptor.CacheInterceptor;
 import reactor.core.publisher.Mono;
 
 class LateFillsTest {
@@ -189,12 +186,6 @@ class LateFillsTest {
   }
 
   private Prices cached(CacheManager manager) {
-    CacheInterceptor interceptor = new CacheInterceptor();
-    interceptor.setCacheOperationSource(new AnnotationCacheOperationSource());
-    interceptor.setCacheManager(proxy(pair.here, manager));
-    interceptor.afterSingletonsInstantiated();
-    ProxyFactory factory = new ProxyFactory(new Prices());
-    factory.addAdvice(interceptor);
-    return (Prices) factory.getProxy();
+    return (Prices) CachePair.cached(proxy(pair.here, manager), new Prices());
   }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -47,7 +49,7 @@ class TransactionEvictionsTest {
   }
 
   @Test
-  void aRollbackTellsNothingButAnInnerTransactionThatCommitsDoes() {
+  void aRollbackTellsTooAndAnInnerTransactionTellsAtItsOwnEnd() {
     transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     transaction.executeWithoutResult(
         outer -> {
@@ -58,7 +60,7 @@ class TransactionEvictionsTest {
           outer.setRollbackOnly();
         });
     assertThat(keys(cache)).isEmpty();
-    assertThat(pair.published).containsExactly(prices("sb"));
+    assertThat(pair.published).containsExactly(prices("sb"), prices());
   }
 
   @Test
@@ -77,6 +79,29 @@ class TransactionEvictionsTest {
       assertThat(keys(aware)).isEmpty();
     }
     assertThat(pair.published).containsExactly(prices("sa"), prices("sa"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void cachePutIsToldAfterTheCommitAndItsValueStaysHere(boolean isAware) {
+    CacheManager plain = new CaffeineCacheManager();
+    CachePutTest.Prices prices =
+        CachePutTest.prices(
+            proxy(pair.here, isAware ? new TransactionAwareCacheManagerProxy(plain) : plain));
+    transaction.executeWithoutResult(
+        status -> {
+          prices.change("a", () -> "new");
+          assertThat(pair.published).isEmpty();
+        });
+    assertThat(pair.published).containsExactly(prices("sa"));
+    assertThat(prices.read("a", "not loaded")).isEqualTo("new");
+
+    transaction.executeWithoutResult(
+        status -> {
+          prices.change("a", () -> "never committed");
+          status.setRollbackOnly();
+        });
+    assertThat(prices.read("a", "new")).isEqualTo("new");
   }
 
   @Test
