@@ -543,6 +543,15 @@ groups:
           description: >-
             Its log says why. Data that it keeps up to date by messages is stale, unless it loads the data again on a MessagesMissedEvent.
           runbook_url: docs/observability/ALERTS.md#gossipmessagesmissed
+      - alert: GossipMessagesRefused
+        expr: max by (gossip_cluster, application, instance) (gossip_problems{kind="messages-refused"}) == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} of {{ $labels.application }} could not publish a message'
+          description: >-
+            No listener has got it. The log (MESSAGES_REFUSED) names the message and the limit that it has met.
+          runbook_url: docs/observability/ALERTS.md#gossipmessagesrefused
       - alert: GossipEngineFault
         expr: increase(gossip_engine_faults_total[15m]) > 0
         labels:

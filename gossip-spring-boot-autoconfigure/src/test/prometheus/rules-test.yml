@@ -361,11 +361,13 @@ tests:
       - {series: 'gossip_cluster_messages_total{instance="b", event="unreadable"}', values: '0 0 1x5'}
       - {series: 'gossip_cluster_messages_total{instance="c", event="unknown"}', values: '0+900x7'}
       - {series: 'gossip_cluster_messages_total{instance="d", event="listener-failed"}', values: '0 0 1x5'}
+      - {series: 'gossip_problems{instance="e", kind="messages-refused", member="e"}', values: '0 0 1x5'}
     promql_expr_test:
       - expr: *firing
         eval_time: 5m
         exp_samples:
           - {labels: '{alertname="GossipMessagesMissed"}', value: 2}
+          - {labels: '{alertname="GossipMessagesRefused"}', value: 1}
           - {labels: '{alertname="GossipListenersFail"}', value: 1}
 
   - name: a summary names the members concerned, once

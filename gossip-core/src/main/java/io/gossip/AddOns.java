@@ -29,10 +29,14 @@ final class AddOns {
   AddOns(
       GossipNodeBuilder builder,
       RunSettings run,
+      OwnState state,
       EventDispatcher dispatcher,
       Protection protection,
       ShellStats stats) {
-    messages = add(new MessageExchange(dispatcher, protection, builder.eventQueueCapacity, stats));
+    messages =
+        add(
+            new MessageExchange(
+                dispatcher, protection, builder.messageBufferBytes, stats, state::change));
     TableCopies tables = add(new TableCopies());
     settings =
         add(

@@ -3,6 +3,7 @@ package io.gossip;
 import io.gossip.crypto.Keyring;
 import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.internal.delivery.Mailbox;
+import io.gossip.internal.run.AddOn;
 import io.gossip.internal.run.BroadcastProgress;
 import io.gossip.internal.run.NodeParts;
 import io.gossip.internal.run.RunSettings;
@@ -85,7 +86,7 @@ public final class GossipNode implements AutoCloseable {
             builder.eventQueueCapacity,
             shellStats,
             BuilderValues.unstarted(settings));
-    this.addOns = new AddOns(builder, settings, dispatcher, protection, shellStats);
+    this.addOns = new AddOns(builder, settings, state, dispatcher, protection, shellStats);
     this.parts = new NodeParts(dispatcher, protection, shellStats, addOns.all);
   }
 
@@ -122,6 +123,7 @@ public final class GossipNode implements AutoCloseable {
     if (joined.isDone()) {
       joined = new CompletableFuture<>();
     }
+    addOns.all.forEach(AddOn::prepare);
     dispatcher.open();
     try {
       Map<String, String> initial = state.current();

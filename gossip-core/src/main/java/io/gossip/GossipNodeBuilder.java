@@ -43,6 +43,7 @@ public final class GossipNodeBuilder {
   @Nullable String cluster;
   SwimConfig swim = SwimConfig.lan();
   int eventQueueCapacity = 10_000;
+  long messageBufferBytes = 32 << 20;
   List<String> allowedNetworks = List.of();
   @Nullable Encryption encryption;
   @Nullable Tls tls;
@@ -178,6 +179,19 @@ public final class GossipNodeBuilder {
           "eventQueueCapacity must be positive, but was " + capacity);
     }
     this.eventQueueCapacity = capacity;
+    return this;
+  }
+
+  /**
+   * Sets the most memory for messages: those that wait for other members or for listeners, and
+   * those kept for repairs. Default: 32 MiB.
+   */
+  public GossipNodeBuilder messageBufferBytes(long bytes) {
+    if (bytes < 2 << 20) {
+      throw new IllegalArgumentException(
+          "messageBufferBytes must be at least 2 MiB, but was " + bytes);
+    }
+    this.messageBufferBytes = bytes;
     return this;
   }
 

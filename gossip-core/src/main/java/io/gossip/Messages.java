@@ -6,8 +6,8 @@ import io.gossip.message.Publication;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The messages of a node. A published message arrives once at each running member, this one
- * included, in the order of its publisher. A member that has missed messages is told so.
+ * The messages of a node. A published message arrives once at each running member that listens,
+ * this one included, in the order of its publisher. A member that has missed messages is told so.
  * Thread-safe.
  *
  * <pre>{@code
@@ -18,14 +18,14 @@ import java.nio.charset.StandardCharsets;
 public interface Messages {
 
   /** The most bytes of a message: its name in UTF-8 and its payload together. */
-  int MAX_BYTES = 1_024;
+  int MAX_BYTES = 256 * 1_024;
 
   /**
    * Publishes a message. Never waits for the network.
    *
    * @param name the kind of message: 1 to 128 bytes without control characters
-   * @throws io.gossip.message.MessageRefusedException if the message is too large, the cluster
-   *     publishes too much, or the node takes no part in it
+   * @throws io.gossip.message.MessageRefusedException if the message is too large, too many are not
+   *     yet held, or the node takes no part in the cluster
    * @throws IllegalArgumentException if the name is not valid
    */
   Publication publish(String name, byte[] payload);

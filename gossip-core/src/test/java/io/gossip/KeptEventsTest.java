@@ -18,7 +18,8 @@ class KeptEventsTest {
   private static final int CAPACITY = 8;
 
   private final LoopbackNodes nodes = new LoopbackNodes();
-  private final GossipNode node = nodes.start("a", builder -> builder.eventQueueCapacity(CAPACITY));
+  private final GossipNode node =
+      nodes.start("a", builder -> builder.eventQueueCapacity(CAPACITY).messageBufferBytes(2 << 20));
   private final List<String> heard = new CopyOnWriteArrayList<>();
 
   @AfterEach
@@ -51,7 +52,11 @@ class KeptEventsTest {
   void laterListenerIsToldOfMessagesForWhichThereWasNoRoom() {
     try (Subscription kept = node.keepEvents()) {
       for (int i = 0; i <= CAPACITY + 1; i++) {
-        node.messages().publish("number", String.valueOf(i));
+        node.messages()
+            .publish(String.valueOf(i), new byte[200_000])
+            .held()
+            .toCompletableFuture()
+            .join();
       }
       await().until(() -> node.messages().stats().delivered() == CAPACITY + 2);
       node.messages()
@@ -59,7 +64,7 @@ class KeptEventsTest {
               new MessageListener() {
                 @Override
                 public void onMessage(ReceivedMessage message) {
-                  heard.add(message.text());
+                  heard.add(message.name());
                 }
 
                 @Override
@@ -68,7 +73,9 @@ class KeptEventsTest {
                 }
               });
     }
-    await().untilAsserted(() -> assertThat(heard).containsExactly("SLOW_LISTENER", "9"));
+    await()
+        .untilAsserted(
+            () -> assertThat(heard).containsExactly("SLOW_LISTENER", "6", "7", "8", "9"));
   }
 
   private void join(String id, int members) {

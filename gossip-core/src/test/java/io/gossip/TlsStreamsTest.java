@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlsStreamsTest {
 
   private static final X509Bundle CA = authority("ca");
-  private static final SSLContext MEMBER = context(issue(CA, "one.shop.internal"), CA);
+  static final SSLContext MEMBER = context(issue(CA, "one.shop.internal"), CA);
   private static final Encryption SEALED =
       Encryption.with(Keyring.of(Key.random(new SecureRandom())));
 

@@ -52,6 +52,7 @@ public final class Seeds {
   public static Map<String, List<byte[]>> all() {
     Map<String, List<byte[]>> seeds = new LinkedHashMap<>();
     seeds.put("PacketFuzz", packets());
+    seeds.put("MessageStreamFuzz", MessageStreamFuzz.seeds());
     seeds.put("CipherFuzz", ciphers());
     seeds.put("ConfigurationFuzz", settings());
     seeds.put("EngineFuzz", engineInputs());

@@ -57,7 +57,9 @@ public record Problem(Kind kind, NodeId member, String description, String remed
     /** Calls of the application do not reach another member. */
     CALLS_FAIL,
     /** Another member fails and returns again and again. */
-    FLAPPING
+    FLAPPING,
+    /** This node has refused to publish a message in the last five minutes. */
+    MESSAGES_REFUSED
   }
 
   /** Returns description and remedy. */

@@ -15,4 +15,13 @@ public interface MessageListener {
    * publisher. The node also logs and counts it.
    */
   default void onMissed(MissedMessages missed) {}
+
+  /**
+   * Returns whether other members should send their messages. A node without such a listener gets
+   * no stream and needs no thread. It asks every second, on its I/O thread, so this method must not
+   * block. When the answer becomes {@code true}, the messages since the last {@code false} arrive.
+   */
+  default boolean isListening() {
+    return true;
+  }
 }

@@ -9,9 +9,9 @@ public final class MessageRefusedException extends RuntimeException {
 
   /** Why a message was refused. */
   public enum Reason {
-    /** Name and payload have more than 1,024 bytes. */
+    /** Name and payload have more than 256 KiB. */
     TOO_LARGE,
-    /** The members together publish more than the cluster carries. */
+    /** The buffer is full of messages that too few members hold yet. */
     TOO_MANY,
     /** The node is not started, is leaving, or is silent because another process has its id. */
     NOT_RUNNING

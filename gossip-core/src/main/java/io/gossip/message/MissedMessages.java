@@ -15,13 +15,16 @@ public record MissedMessages(Reason reason, @Nullable NodeId publisher, long cou
 
   /** Why messages were missed. Later versions may have more reasons. */
   public enum Reason {
-    /** They did not arrive within the 60 seconds for which members keep them. */
+    /**
+     * They did not arrive while members kept them: for 60 seconds, or until their buffers were
+     * full.
+     */
     EXPIRED,
     /** Their publisher is gone or unknown, and no member has supplied them. */
     PUBLISHER_GONE,
     /** This node was paused, stopped or out of contact, and cannot tell what was published. */
     AWAY,
-    /** The queue of this listener was full. */
+    /** This listener was a whole buffer behind. */
     SLOW_LISTENER,
     /** Their publisher is revoked. */
     REVOKED
@@ -33,7 +36,7 @@ public record MissedMessages(Reason reason, @Nullable NodeId publisher, long cou
         (count == 0 ? "Messages" : count == 1 ? "1 message" : "Up to " + count + " messages")
             + (publisher == null ? "" : " of " + publisher);
     return switch (reason) {
-      case EXPIRED -> what + " did not arrive within 60 s";
+      case EXPIRED -> what + " did not arrive within 60 s, or before newer ones filled the buffer";
       case PUBLISHER_GONE -> what + " did not arrive, and the publisher is gone or unknown";
       case AWAY ->
           "Messages may have been missed while this node was paused, stopped or out of contact";

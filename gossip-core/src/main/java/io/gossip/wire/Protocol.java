@@ -17,8 +17,11 @@ public final class Protocol {
   /** The version that has added questions about entries, and tables over streams. */
   private static final int WITH_TABLE_QUESTIONS = 3;
 
+  /** The version that has moved messages from journals to streams. */
+  private static final int WITH_MESSAGE_STREAMS = 4;
+
   /** The versions that can be read. */
-  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_TABLE_QUESTIONS);
+  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_MESSAGE_STREAMS);
 
   /** The versions of a member without broadcasts and journals. */
   public static final ProtocolRange FIRST = new ProtocolRange(VERSION, VERSION);
@@ -33,6 +36,11 @@ public final class Protocol {
   /** Returns whether a member answers questions about entries, and sends tables over streams. */
   public static boolean hasTableQuestions(ProtocolRange versions) {
     return versions.max() >= WITH_TABLE_QUESTIONS;
+  }
+
+  /** Returns whether a member sends and receives messages over streams. */
+  public static boolean hasMessageStreams(ProtocolRange versions) {
+    return versions.max() >= WITH_MESSAGE_STREAMS;
   }
 
   /** Returns the same object for the usual ranges, which all records share. */

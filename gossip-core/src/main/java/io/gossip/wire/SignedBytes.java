@@ -90,6 +90,21 @@ public final class SignedBytes {
         });
   }
 
+  /**
+   * Returns the statement of a member that its messages up to this number end with a batch of this
+   * hash.
+   */
+  public static byte[] batch(long cluster, long publisher, long last, Payload hash) {
+    return bytes(
+        "gossip-batch-v1",
+        cluster,
+        sink -> {
+          sink.int64(publisher);
+          sink.int64(last);
+          sink.bytes(hash.bytes());
+        });
+  }
+
   /** Returns the statement of an authority that it has written this entry. */
   public static byte[] tableEntry(long cluster, TableEntry entry) {
     return bytes(

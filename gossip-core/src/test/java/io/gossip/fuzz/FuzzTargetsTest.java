@@ -25,7 +25,14 @@ class FuzzTargetsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"PacketFuzz", "CipherFuzz", "ConfigurationFuzz", "EngineFuzz", "StreamFuzz"})
+      strings = {
+        "PacketFuzz",
+        "CipherFuzz",
+        "ConfigurationFuzz",
+        "EngineFuzz",
+        "StreamFuzz",
+        "MessageStreamFuzz"
+      })
   void targetDoesNotFailOnSeedsOrDamagedSeeds(String target) {
     for (byte[] seed : seeds(target)) {
       assertHarmless(target, seed);
@@ -65,6 +72,7 @@ class FuzzTargetsTest {
       case "ConfigurationFuzz" -> ConfigurationFuzz.fuzzerTestOneInput(input);
       case "EngineFuzz" -> EngineFuzz.fuzzerTestOneInput(input);
       case "StreamFuzz" -> StreamFuzz.fuzzerTestOneInput(input);
+      case "MessageStreamFuzz" -> MessageStreamFuzz.fuzzerTestOneInput(input);
       default -> throw new IllegalArgumentException(target);
     }
   }

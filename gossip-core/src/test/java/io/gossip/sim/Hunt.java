@@ -16,6 +16,7 @@ final class Hunt {
     int seeds = Integer.parseInt(args[0]);
     for (long seed = 1; seed <= seeds; seed++) {
       try {
+        StreamSwarm.play(seed);
         Swarm.play(Schedule.draw(seed));
         if (seed > seeds - LateSeed.SEEDS) {
           LateSeed.play(seed);

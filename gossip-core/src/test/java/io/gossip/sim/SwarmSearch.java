@@ -29,7 +29,12 @@ final class SwarmSearch {
    */
   public static void main(String[] args) {
     SwarmSearch search =
-        new SwarmSearch(seed -> Swarm.play(Schedule.draw(seed)), System.out::println);
+        new SwarmSearch(
+            seed -> {
+              Swarm.play(Schedule.draw(seed));
+              StreamSwarm.play(seed);
+            },
+            System.out::println);
     List<Long> failed =
         search.play(
             Long.parseLong(args[0]),
@@ -39,6 +44,8 @@ final class SwarmSearch {
       System.out.println("Replay and shrink one with");
       System.out.println(
           "mvn -pl gossip-core test -Dtest='SwarmTest#rulesHold*' -Dsim.seed=" + failed.get(0));
+      System.out.println(
+          "or, for rules M7 to M10, with -Dtest=MessageStreamsTest -Dsim.seeds=1 -Dsim.start=…");
       System.exit(1);
     }
   }

@@ -61,7 +61,7 @@ class ArchitectureTest {
 
   /** Limits and formats, of which a copy could drift apart from what the node accepts. */
   private static final String SHARED_WITH_THE_CORE =
-      "JournalEntry|Limits|MessageQuota|MessageType|NumberNames|PacketWriter|Protocol|Sha256|Table|TableEntry|TableName|Utf8";
+      "JournalEntry|Limits|MessageType|NumberNames|PacketWriter|Protocol|Sha256|Table|TableEntry|TableName|Utf8";
 
   @ArchTest
   static final ArchRule ofTheInsideOfTheCoreOnlyLimitsAndFormatsAreUsed =

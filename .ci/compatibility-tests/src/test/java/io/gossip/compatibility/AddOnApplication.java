@@ -1,11 +1,14 @@
 package io.gossip.compatibility;
 
 import io.gossip.spring.message.ClusterMessage;
+import io.gossip.spring.message.MessagesMissedEvent;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
@@ -25,6 +28,12 @@ class AddOnApplication {
 
   @ClusterMessage("greeting")
   record Greeting(String text) {}
+
+  @ClusterMessage("row")
+  record Row(String text) {}
+
+  static final AtomicInteger rows = new AtomicInteger();
+  static final AtomicBoolean missed = new AtomicBoolean();
 
   /** Writes the key with which all applications that are started with this folder sign. */
   static void writeAuthority(Path folder) throws Exception {
@@ -73,5 +82,15 @@ class AddOnApplication {
   @EventListener
   void greeted(Greeting greeting) {
     System.out.println("greeted " + greeting.text());
+  }
+
+  @EventListener
+  void imported(Row row) {
+    rows.incrementAndGet();
+  }
+
+  @EventListener
+  void missed(MessagesMissedEvent event) {
+    missed.set(true);
   }
 }

@@ -58,6 +58,19 @@ final class AddOnProgram {
           application
               .getBean(ClusterMessages.class)
               .publish(new AddOnApplication.Greeting(words[1]));
+      case "import" -> {
+        int tooOld = 0;
+        for (int i = 0; i < Integer.parseInt(words[1]); i++) {
+          tooOld =
+              Math.max(
+                  tooOld,
+                  application
+                      .getBean(ClusterMessages.class)
+                      .publish(new AddOnApplication.Row("x".repeat(Integer.parseInt(words[2]))))
+                      .tooOld());
+        }
+        System.out.println("imported, too old " + tooOld);
+      }
       case "set" -> settings.set(words[1], words[2]);
       case "remove" -> settings.remove(words[1]);
       case "outcome" -> System.out.println("too old " + settings.outcome(words[1]).tooOld());
@@ -70,6 +83,7 @@ final class AddOnProgram {
       case "report" -> {
         System.out.println(
             "members " + application.getBean(GossipNode.class).members().members().size());
+        System.out.println("rows " + AddOnApplication.rows + " missed " + AddOnApplication.missed);
         System.out.println("settings " + settings.values());
         System.out.println("sum " + numbers.of("queue").sum());
         System.out.println(

@@ -53,6 +53,26 @@ class MixedAddOnsTest {
     running.forEach(each -> each.awaitReport("sum", "7.0"));
   }
 
+  @Test
+  void whatIsTooLargeOrTooMuchForTheReleaseIsReportedAndReachesThisVersionOnce() {
+    NodeProcess released = start("a", Version.C31D57B, "");
+    NodeProcess publisher = start("b", Version.PRESENT, released.address());
+    NodeProcess present = start("c", Version.PRESENT, released.address());
+    running.forEach(each -> each.awaitReport("members", "3"));
+
+    for (String command : List.of("import 1 5000", "import 5000 10")) {
+      released.tell("fill");
+      released.awaitReport("cached", "[apple, pear, plum]");
+      publisher.tell(command);
+      released.awaitReport("cached", "[]");
+    }
+
+    publisher.awaitLine("imported, too old 1");
+    publisher.tell("greet afterwards");
+    released.awaitLine("greeted afterwards");
+    present.awaitReport("rows", "5001 missed false");
+  }
+
   @ParameterizedTest
   @CsvSource({"C31D57B, PRESENT", "PRESENT, C31D57B"})
   void newMemberGetsTheSettingsAndRevocationsThatTheOtherVersionHolds(

@@ -99,6 +99,8 @@ class MixedClusterTest {
     NodeProcess c = start("c", Version.PRESENT, Protection.KEYS);
     awaitAllSeeAll();
 
+    c.tell("listen");
+    c.awaitLine("listening");
     b.tell("share");
 
     Awaitility.await()

@@ -55,6 +55,7 @@ final class NodeProgram {
           System.out.println("refused " + refused(node));
           print(node.report().toCompletableFuture().get().swim());
         }
+        case "listen" -> PresentFeatures.listen(node);
         case "share" -> PresentFeatures.share(node);
         case "shared" -> PresentFeatures.print(node);
         case "close" -> node.close();
@@ -108,6 +109,11 @@ final class NodeProgram {
 
   /** What the first release does not have, so it must never load this class. */
   private static final class PresentFeatures {
+    static void listen(GossipNode node) {
+      node.messages().subscribe(message -> {});
+      System.out.println("listening");
+    }
+
     static void share(GossipNode node) {
       node.messages().publish("hello", "");
       node.settings().set("limit", "5");

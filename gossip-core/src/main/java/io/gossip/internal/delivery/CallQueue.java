@@ -17,9 +17,20 @@ import org.slf4j.LoggerFactory;
 public final class CallQueue {
   private static final Logger log = LoggerFactory.getLogger(CallQueue.class);
 
+  /**
+   * Further calls, which are made only when their turn has come. It is asked under the lock of the
+   * queue.
+   */
+  public interface Backlog {
+    int size();
+
+    @Nullable Runnable poll();
+  }
+
   final ListenerWatch watch;
   private final ListenerCalls calls;
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private @Nullable Backlog backlog;
   private boolean draining;
 
   CallQueue(Class<?> listener, ShellStats stats) {
@@ -37,7 +48,11 @@ public final class CallQueue {
   }
 
   public synchronized int waiting() {
-    return waiting.size();
+    return waiting.size() + (backlog == null ? 0 : backlog.size());
+  }
+
+  public synchronized void readFrom(Backlog further) {
+    backlog = further;
   }
 
   /** Returns the calls that wait. */
@@ -71,7 +86,7 @@ public final class CallQueue {
    * Starts the calls, unless they are in progress. Without a thread for them, they go on waiting.
    */
   synchronized void deliverOn(Executor executor) {
-    if (!draining && !waiting.isEmpty()) {
+    if (!draining && waiting() > 0) {
       try {
         executor.execute(this::drain);
         draining = true;
@@ -88,7 +103,8 @@ public final class CallQueue {
   }
 
   private synchronized @Nullable Runnable next() {
-    Runnable call = waiting.poll();
+    draining = false; // stays so if there is no memory for the call
+    Runnable call = waiting.isEmpty() && backlog != null ? backlog.poll() : waiting.poll();
     draining = call != null;
     return call;
   }

@@ -35,7 +35,7 @@ public final class EngineFaults {
     }
   }
 
-  private void report(Throwable fault) {
+  private synchronized void report(Throwable fault) {
     stats.add(ShellStats.Counter.ENGINE_FAULTS);
     StackTraceElement[] stack = fault.getStackTrace();
     String kind = fault.getClass().getName() + (stack.length == 0 ? "" : " in " + stack[0]);

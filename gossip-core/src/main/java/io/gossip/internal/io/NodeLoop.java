@@ -42,6 +42,7 @@ public final class NodeLoop extends SingleThreadIoEventLoop {
   }
 
   private final EngineFaults faults;
+  private long ioTurns;
 
   /**
    * Creates the loop.
@@ -120,7 +121,13 @@ public final class NodeLoop extends SingleThreadIoEventLoop {
       faults.breakdown.awaitMemory();
       shutdownGracefully(0, 2, TimeUnit.SECONDS);
     }
+    ioTurns++;
     return super.runIo();
+  }
+
+  /** Returns how often the loop has looked at its sockets. */
+  long ioTurns() {
+    return ioTurns;
   }
 
   @Override

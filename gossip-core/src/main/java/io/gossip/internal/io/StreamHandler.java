@@ -6,6 +6,7 @@ import io.gossip.netty.ShellStats;
 import io.gossip.netty.StreamTls;
 import io.gossip.swim.StreamEnd;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -89,6 +90,21 @@ final class StreamHandler extends SimpleChannelInboundHandler<ByteBuf> {
   @Override
   protected void channelRead0(ChannelHandlerContext ctx, ByteBuf frame) {
     if (closing || !ctx.channel().isOpen()) {
+      return;
+    }
+    if (!heard
+        && from != null
+        && frame.readableBytes() >= Short.BYTES
+        && frame.getShort(frame.readerIndex()) == BulkStreams.MAGIC) {
+      closing = true;
+      if (timeout != null) {
+        timeout.cancel(false);
+      }
+      streams.handOver(
+          this,
+          ctx.channel(),
+          from,
+          ByteBuffer.wrap(ByteBufUtil.getBytes(frame.skipBytes(Short.BYTES))));
       return;
     }
     lastFrame = System.nanoTime();

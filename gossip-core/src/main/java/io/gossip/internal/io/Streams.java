@@ -15,12 +15,12 @@ import io.gossip.wire.Limits;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.LengthFieldPrepender;
@@ -30,6 +30,7 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +69,10 @@ public final class Streams {
   /** Accepted streams that have brought no frame and shown no key yet, the oldest first. */
   private final Map<Long, Channel> unproven = new LinkedHashMap<>();
 
+  /** What frees the place of each accepted stream when it closes. */
+  private final Map<Channel, ChannelFutureListener> releases = new HashMap<>();
+
+  private BulkStreams.Taker bulkTaker = greeting -> null;
   private long lastAccepted;
 
   public Streams(
@@ -162,10 +167,12 @@ public final class Streams {
       return;
     }
     stats.add(ShellStats.Counter.STREAMS_ACCEPTED);
-    channel.closeFuture().addListener(closed -> admission.release(from.getAddress()));
+
     StreamHandler handler = new StreamHandler(this, --lastAccepted, from, limits);
     unproven.put(handler.id(), channel);
-    channel.closeFuture().addListener(closed -> unproven.remove(handler.id()));
+    ChannelFutureListener release = closed -> release(channel, handler.id(), from);
+    releases.put(channel, release);
+    channel.closeFuture().addListener(release);
     channel.pipeline().addLast(pipeline(handler, false, encryption(false)));
     loop.register(channel)
         .addListener(
@@ -173,6 +180,43 @@ public final class Streams {
               if (!done.isSuccess()) {
                 log.debug("Cannot accept the stream from {}", AddressText.of(from), done.cause());
                 channel.unsafe().closeForcibly();
+              }
+            });
+  }
+
+  private void release(Channel channel, long id, InetSocketAddress from) {
+    ChannelFutureListener listener = releases.remove(channel);
+    if (listener != null) {
+      channel.closeFuture().removeListener(listener);
+      admission.release(from.getAddress());
+      unproven.remove(id);
+    }
+  }
+
+  /** Sets who gets the streams that begin with a greeting. */
+  public void passBulkStreamsTo(BulkStreams.Taker taker) {
+    bulkTaker = taker;
+  }
+
+  /** Moves an accepted stream to the loop of {@link BulkStreams}, or closes it. */
+  void handOver(
+      StreamHandler stream, Channel channel, InetSocketAddress from, ByteBuffer greeting) {
+    ended(stream, StreamEnd.CLOSED);
+    BulkStreams taker = bulkTaker.take(greeting);
+    if (taker == null) {
+      channel.close();
+      return;
+    }
+    channel.config().setAutoRead(false);
+    channel
+        .deregister()
+        .addListener(
+            done -> {
+              if (channel.isOpen()) {
+                release(channel, stream.id(), from);
+                channel.pipeline().remove(FlowControlHandler.class);
+                channel.pipeline().remove(stream);
+                taker.adopt(channel, from.getAddress(), greeting);
               }
             });
   }
@@ -321,39 +365,50 @@ public final class Streams {
 
   private ChannelHandler pipeline(
       StreamHandler handler, boolean initiator, @Nullable SealedStream encryption) {
-    StreamTls tls = StreamTls.of(protection);
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
-        channel.config().setOption(ChannelOption.TCP_NODELAY, true);
-        channel
-            .config()
-            .setRecvByteBufAllocator(
-                new FixedRecvByteBufAllocator(StreamLimits.BYTES_PER_TURN).maxMessagesPerRead(1));
         channel
             .config()
             .setWriteBufferWaterMark(
                 new WriteBufferWaterMark(
                     StreamLimits.PENDING_BYTES / 2, StreamLimits.PENDING_BYTES));
-        int longest = Limits.FRAME_BYTES + (encryption == null ? 0 : FrameCipher.OVERHEAD);
-        ChannelPipeline pipeline = channel.pipeline();
-        pipeline.addLast(
+        addFraming(channel, encryption != null);
+        addNotices(channel.pipeline(), handler);
+        addProtection(channel, initiator, encryption);
+        // Passes on the frames of one read only as long as the other end reads the answers.
+        channel.pipeline().addLast(new FlowControlHandler(), handler);
+      }
+    };
+  }
+
+  /** Gives frames, keys and TLS to a stream that another loop opens. For any thread. */
+  void prepareOutgoing(Channel channel) {
+    addFraming(channel, protection.seals());
+    addProtection(channel, true, protection.seals() ? encryption(true) : null);
+  }
+
+  private static void addFraming(Channel channel, boolean isSealed) {
+    channel.config().setOption(ChannelOption.TCP_NODELAY, true);
+    channel.config().setRecvByteBufAllocator(new ReadSize());
+    int longest = Limits.FRAME_BYTES + (isSealed ? FrameCipher.OVERHEAD : 0);
+    channel
+        .pipeline()
+        .addLast(
             new LengthFieldPrepender(Integer.BYTES),
             new LengthFieldBasedFrameDecoder(
                 Integer.BYTES + longest, 0, Integer.BYTES, 0, Integer.BYTES));
-        addNotices(pipeline, handler);
-        if (encryption != null) {
-          pipeline.addLast(encryption);
-        }
-        pipeline
-            // Passes on the frames of one read only as long as the other end reads the answers.
-            .addLast(new FlowControlHandler())
-            .addLast(handler);
-        if (tls != null) {
-          tls.addTo(channel, initiator, protection, limits.firstFrame().toMillis());
-        }
-      }
-    };
+  }
+
+  private void addProtection(
+      Channel channel, boolean initiator, @Nullable SealedStream encryption) {
+    if (encryption != null) {
+      channel.pipeline().addLast(encryption);
+    }
+    StreamTls tls = StreamTls.of(protection);
+    if (tls != null) {
+      tls.addTo(channel, initiator, protection, limits.firstFrame().toMillis());
+    }
   }
 
   private void addNotices(ChannelPipeline pipeline, StreamHandler stream) {

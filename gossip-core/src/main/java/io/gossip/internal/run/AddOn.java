@@ -1,13 +1,18 @@
 package io.gossip.internal.run;
 
+import io.gossip.membership.Problem;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.engine.Swim;
+import java.util.List;
 
 /**
  * The side of an add-on that the threads of the application use. It stays the same across stops and
  * starts of the node, while each run has a new engine.
  */
 public interface AddOn {
+
+  /** Is called before a start, while it can still change the state with which the node joins. */
+  default void prepare() {}
 
   /** Adds its protocol to the engine of a new run, which has not yet started. */
   default void extend(Swim engine) {}
@@ -20,6 +25,11 @@ public interface AddOn {
 
   /** Drops what is too old. It is called every second. */
   default void sweep() {}
+
+  /** Returns what operators should know now. */
+  default List<Problem> problems() {
+    return List.of();
+  }
 
   /** Begins or ends to keep events for listeners that subscribe later. */
   default void keep(boolean keeps) {}

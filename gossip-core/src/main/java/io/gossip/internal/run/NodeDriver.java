@@ -6,6 +6,7 @@ import io.gossip.crypto.PacketLimits;
 import io.gossip.internal.address.AddressMonitor;
 import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.internal.io.Acceptor;
+import io.gossip.internal.io.BulkStreams;
 import io.gossip.internal.io.DatagramHandler;
 import io.gossip.internal.io.Datagrams;
 import io.gossip.internal.io.EngineFaults;
@@ -62,6 +63,7 @@ public final class NodeDriver implements NetworkInput {
   private static final Logger log = LoggerFactory.getLogger(NodeDriver.class);
 
   private final NodeId id;
+  private final RunIo io;
   private final EventLoop loop;
   private final Sockets sockets;
   private final AddressMonitor address;
@@ -112,6 +114,7 @@ public final class NodeDriver implements NetworkInput {
     Protection protection = parts.protection();
     ShellStats stats = parts.stats();
     this.id = settings.id();
+    this.io = io;
     this.loop = io.loop();
     this.faults = io.faults();
     this.shortage = new SocketShortage(io.transport());
@@ -145,7 +148,7 @@ public final class NodeDriver implements NetworkInput {
             Sharing.NONE,
             signing == null ? null : new NodeSigner(signing));
     parts.addOns().forEach(addOn -> addOn.extend(swim));
-    this.problems = new ProblemMonitor(swim, dispatcher, cluster, shortage, failure);
+    this.problems = new ProblemMonitor(swim, parts, cluster, shortage, failure);
     this.former = failure == null ? null : new FormerView(dispatcher.view());
     this.lastView = swim.membership();
     this.firstVersion = dispatcher.view().version() + 1;
@@ -176,6 +179,16 @@ public final class NodeDriver implements NetworkInput {
     looks = loop.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     sockets.streams().config().setAutoRead(true);
     sockets.datagrams().config().setAutoRead(true);
+  }
+
+  /** Sets who gets the bulk streams that others open. */
+  public void passBulkStreamsTo(BulkStreams.Taker taker) {
+    streams.passBulkStreamsTo(taker);
+  }
+
+  /** Creates a further loop with streams, which the caller has to end. */
+  public BulkStreams newBulkStreams(String name, int mostFrameBytes, BulkStreams.Input input) {
+    return new BulkStreams("gossip-" + id + "-" + name, io, streams, mostFrameBytes, input);
   }
 
   private DatagramHandler datagramHandler() {

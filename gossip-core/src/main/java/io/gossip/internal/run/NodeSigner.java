@@ -7,13 +7,13 @@ import io.gossip.wire.OwnerKey;
 import io.gossip.wire.Signature;
 
 /** Signs records and checks signatures for the state machine of one node, on its event loop. */
-final class NodeSigner implements Signer {
+public final class NodeSigner implements Signer {
 
   private final OwnerKey key;
   private final Signatory signatory;
   private final boolean required;
 
-  NodeSigner(Signing signing) {
+  public NodeSigner(Signing signing) {
     this.key = new OwnerKey(signing.key().publicKey(), signing.lasting());
     this.signatory = new Signatory(signing.key());
     this.required = signing.verifyIncoming();

@@ -1,6 +1,5 @@
 package io.gossip.internal.run;
 
-import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.internal.io.SocketShortage;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
@@ -20,7 +19,7 @@ final class ProblemMonitor {
       EnumSet.of(Problem.Kind.NOT_JOINED, Problem.Kind.TCP_BLOCKED);
 
   private final Swim swim;
-  private final EventDispatcher dispatcher;
+  private final NodeParts parts;
   private final SocketShortage shortage;
   private final @Nullable Failure failure;
   private final DefaultNameWarning nameWarning;
@@ -29,12 +28,12 @@ final class ProblemMonitor {
 
   ProblemMonitor(
       Swim swim,
-      EventDispatcher dispatcher,
+      NodeParts parts,
       String cluster,
       SocketShortage shortage,
       @Nullable Failure failure) {
     this.swim = swim;
-    this.dispatcher = dispatcher;
+    this.parts = parts;
     this.shortage = shortage;
     this.failure = failure;
     this.nameWarning = new DefaultNameWarning(cluster);
@@ -52,7 +51,8 @@ final class ProblemMonitor {
     if (failed != null) {
       found.add(failed);
     }
-    found.addAll(dispatcher.blockedListeners(System.nanoTime()));
+    parts.addOns().forEach(addOn -> found.addAll(addOn.problems()));
+    found.addAll(parts.dispatcher().blockedListeners(System.nanoTime()));
     found.sort(Comparator.comparing(Problem::kind));
     current = List.copyOf(found);
     log.update(now, id, current);

@@ -6,6 +6,7 @@ import io.gossip.swim.SwimStats;
 import io.gossip.wire.Signature;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -136,6 +137,11 @@ public final class Tombstones {
 
   public boolean isFiltered(long handle) {
     return filtered.contains(handle);
+  }
+
+  /** Returns the handles of the members that the application has refused. */
+  public Set<Long> filtered() {
+    return Collections.unmodifiableSet(filtered);
   }
 
   public int size() {

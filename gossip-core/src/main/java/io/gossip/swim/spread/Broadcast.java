@@ -130,7 +130,7 @@ public final class Broadcast implements PendingPings.Sender {
     List.copyOf(parts.values()).forEach(this::finish);
   }
 
-  boolean isDone() {
+  public boolean isDone() {
     return parts.isEmpty();
   }
 

@@ -5,6 +5,7 @@ import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.bus.GossipBusProperties;
+import io.gossip.spring.message.GossipMessagesProperties;
 import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.Map;
@@ -20,6 +21,7 @@ final class PropertyRecords {
           Map.entry("gossip", GossipProperties.class),
           Map.entry("gossip.bus", GossipBusProperties.class),
           Map.entry("gossip.cache", GossipCacheProperties.class),
+          Map.entry("gossip.messages", GossipMessagesProperties.class),
           Map.entry("gossip.revocation", GossipRevocationProperties.class),
           Map.entry("gossip.settings", GossipSettingsProperties.class),
           Map.entry("gossip.instance", GossipInstanceProperties.class),

@@ -24,7 +24,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalMessages implements Messages {
 
-  static final int MAX_WAITING = 10_000;
+  /** As much as a node takes by default. */
+  static final int MAX_WAITING_BYTES = 32 << 20;
+
+  private static final int MESSAGE_OVERHEAD = 100;
   private static final Logger log = LoggerFactory.getLogger(LocalMessages.class);
   private static final NodeId SELF = new NodeId("local");
 
@@ -33,6 +36,7 @@ public final class LocalMessages implements Messages {
   private long published;
   private long delivered;
   private long refused;
+  private long waitingBytes;
 
   @Override
   public synchronized Publication publish(String name, byte[] payload) {
@@ -49,19 +53,20 @@ public final class LocalMessages implements Messages {
               message.size(),
               MAX_BYTES));
     }
-    if (waiting() >= MAX_WAITING) {
+    if (waitingBytes >= MAX_WAITING_BYTES) {
       refused++;
       throw new MessageRefusedException(
           Reason.TOO_MANY,
           Duration.ofSeconds(1),
           name
               + " cannot be published, because "
-              + MAX_WAITING
+              + waiting()
               + " messages wait for a listener: publish less, or do slow work on another thread");
     }
     thread.start();
     thread.soon(() -> deliver(message));
     published++;
+    waitingBytes += MESSAGE_OVERHEAD + message.size();
     return new Publication(0, 0, CompletableFuture.completedStage(null));
   }
 
@@ -92,6 +97,7 @@ public final class LocalMessages implements Messages {
     }
     synchronized (this) {
       delivered++;
+      waitingBytes -= MESSAGE_OVERHEAD + message.size();
     }
   }
 }

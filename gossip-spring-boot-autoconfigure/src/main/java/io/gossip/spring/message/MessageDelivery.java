@@ -38,8 +38,8 @@ import org.springframework.util.function.SingletonSupplier;
  * context, its ancestors and its descendants.
  *
  * <p>It subscribes before the node starts. While a context starts, the thread of the subscription
- * waits, and the node's bounded queue keeps the messages. Delivery goes on while the application
- * shuts down, because it still answers requests then.
+ * waits, and the node's buffer keeps the messages. Delivery goes on while the application shuts
+ * down, because it still answers requests then.
  */
 public final class MessageDelivery
     implements SmartInitializingSingleton,
@@ -124,6 +124,7 @@ public final class MessageDelivery
     if (event instanceof ContextRefreshedEvent) {
       add(source);
       release(source);
+      lookAtNewListeners();
     } else if (event instanceof ContextClosedEvent && source != context) {
       remove(source);
     }
@@ -163,6 +164,7 @@ public final class MessageDelivery
       MessageListeners found = new MessageListeners(known);
       TypeSearch search = found.types();
       types.add(search);
+      found.look(search);
       if (search.hasListener()) {
         firstUse.note();
       }
@@ -170,6 +172,15 @@ public final class MessageDelivery
         listeners.put(added, found);
       }
     }
+  }
+
+  /** Lets the node stop listening, if the listeners that were added last want no messages. */
+  private void lookAtNewListeners() {
+    List<MessageListeners> all;
+    synchronized (this) {
+      all = starting.isEmpty() ? List.copyOf(listeners.values()) : List.of();
+    }
+    all.stream().filter(MessageListeners::mayListen).forEach(MessageListeners::mayWantMessages);
   }
 
   private synchronized boolean has(ApplicationContext other) {
@@ -196,9 +207,20 @@ public final class MessageDelivery
 
   private final class Subscriber implements MessageListener {
 
+    /** A child context that starts may bring listeners. */
+    @Override
+    public boolean isListening() {
+      synchronized (MessageDelivery.this) {
+        return !observers.isEmpty()
+            || starting.stream().anyMatch(each -> each != context)
+            || listeners.values().stream().anyMatch(MessageListeners::mayListen);
+      }
+    }
+
     @Override
     public void onMessage(ReceivedMessage message) {
       if (message.name().startsWith(MessageTypes.RESERVED)) {
+        lookAtNewListeners();
         return;
       }
       List<MessageListeners> all = awaitListeners();

@@ -32,6 +32,11 @@ final class MessageListeners {
   /** The listeners at the last look that found none for messages. */
   private volatile @Nullable List<ApplicationListener<?>> uninterested;
 
+  private volatile boolean isInterested;
+
+  /** It remembers which listeners want which type, so it is kept until the listeners change. */
+  private @Nullable Multicaster multicaster;
+
   MessageListeners(AbstractApplicationContext context) {
     this.context = context;
     this.beanNames = List.of(context.getBeanNamesForType(ApplicationListener.class, true, false));
@@ -54,54 +59,82 @@ final class MessageListeners {
    * any time.
    */
   boolean mayWantMessages() {
+    return context.isActive()
+        && (isInterested || (!current().equals(uninterested) && look(types())));
+  }
+
+  /**
+   * Returns whether the listeners want messages, or have changed since the last look. It takes no
+   * lock, and creates no bean.
+   */
+  boolean mayListen() {
+    List<ApplicationListener<?>> known = uninterested;
+    return isInterested
+        || (known != null && context.getApplicationListeners().size() > known.size());
+  }
+
+  /** Finds out whether the listeners of this search could want messages. */
+  boolean look(TypeSearch search) {
     List<ApplicationListener<?>> now = current();
-    if (!context.isActive() || now.equals(uninterested)) {
-      return false;
-    }
-    TypeSearch search = types();
     AtomicBoolean isWanted =
         new AtomicBoolean(search.hasListener() || search.hasInterfaceListener());
-    multicast(
-        new PayloadApplicationEvent<>(context, new AnyMessage()),
-        listener -> {
-          isWanted.set(true);
-          return false;
-        },
-        failure -> isWanted.set(true));
+    if (!isWanted.get()) {
+      new Multicaster(now)
+          .call(
+              new PayloadApplicationEvent<>(context, new AnyMessage()),
+              listener -> {
+                isWanted.set(true);
+                return false;
+              },
+              failure -> isWanted.set(true));
+    }
+    isInterested = isWanted.get();
     uninterested = isWanted.get() ? null : now;
     return isWanted.get();
   }
 
   /**
-   * Calls the listeners of this event in their order.
+   * Calls the listeners of this event in their order. For one thread at a time.
    *
    * @param called the listeners that have had the event, because one can be in several contexts
    */
   void call(ApplicationEvent event, Set<Object> called, Consumer<Throwable> onFailure) {
     if (context.isActive()) {
-      multicast(event, called::add, onFailure);
+      List<ApplicationListener<?>> now = current();
+      if (multicaster == null || !multicaster.listeners.equals(now)) {
+        multicaster = new Multicaster(now);
+      }
+      multicaster.call(event, called::add, onFailure);
     }
   }
 
-  private void multicast(
-      ApplicationEvent event, Predicate<Object> isCalled, Consumer<Throwable> onFailure) {
-    var multicaster =
-        new SimpleApplicationEventMulticaster(context.getBeanFactory()) {
-          @Override
-          protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent each) {
-            if (isCalled.test(listener)) {
-              super.invokeListener(listener, each);
-              Thread.interrupted(); // by this listener: it must not reach the next one
-            }
-          }
-        };
-    multicaster.setErrorHandler(onFailure::accept);
-    current().forEach(multicaster::addApplicationListener);
-    beanNames.forEach(multicaster::addApplicationListenerBean);
-    try {
-      multicaster.multicastEvent(event);
-    } catch (RuntimeException e) { // a listener bean could not be created
-      onFailure.accept(e);
+  private final class Multicaster extends SimpleApplicationEventMulticaster {
+    final List<ApplicationListener<?>> listeners;
+    private Predicate<Object> isCalled = listener -> false;
+
+    Multicaster(List<ApplicationListener<?>> listeners) {
+      super(context.getBeanFactory());
+      this.listeners = listeners;
+      listeners.forEach(this::addApplicationListener);
+      beanNames.forEach(this::addApplicationListenerBean);
+    }
+
+    void call(ApplicationEvent event, Predicate<Object> filter, Consumer<Throwable> onFailure) {
+      isCalled = filter;
+      setErrorHandler(onFailure::accept);
+      try {
+        multicastEvent(event);
+      } catch (RuntimeException e) { // a listener bean could not be created
+        onFailure.accept(e);
+      }
+    }
+
+    @Override
+    protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent event) {
+      if (isCalled.test(listener)) {
+        super.invokeListener(listener, event);
+        Thread.interrupted(); // by this listener: it must not reach the next one
+      }
     }
   }
 

@@ -139,7 +139,7 @@ class BusTest {
             "server.http2.enabled",
             "many",
             "shop.long",
-            "x".repeat(1_000))
+            "x".repeat(256 * 1024))
         .forEach(
             (name, value) -> {
               String before = sender.getEnvironment().getProperty(name);

@@ -235,8 +235,9 @@ class MessageDeliveryTest {
 
   @Test
   void sizeAndQueueAreLimitedWithoutANodeAsWell() {
-    assertRefused(new Price("a".repeat(1024), 1), "room for 1,024");
-    IntStream.range(0, LocalMessages.MAX_WAITING).forEach(i -> messages.publish("price", "{}"));
+    assertRefused(new Price("a".repeat(256 * 1024), 1), "room for 262,144");
+    IntStream.range(0, LocalMessages.MAX_WAITING_BYTES >> 17)
+        .forEach(i -> messages.publish("price", new byte[1 << 17]));
     assertRefused(APPLE, "wait for a listener");
     assertThat(counts().refused()).isEqualTo(2);
     delivery.destroy();

@@ -35,7 +35,7 @@ class MessagesBetweenApplicationsTest {
       ClusterMessages messages = pricing.getBean(ClusterMessages.class);
 
       messages.publish(APPLE);
-      assertThatThrownBy(() -> messages.publish(new Price("a".repeat(1024), 1)))
+      assertThatThrownBy(() -> messages.publish(new Price("a".repeat(256 * 1024), 1)))
           .isInstanceOf(MessageRefusedException.class);
       Publication last = messages.publish(PEAR);
 

@@ -3,6 +3,7 @@ package io.gossip.spring.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.addon.messages.protocol.stream.StreamMember;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipMessagesAutoConfiguration;
@@ -66,10 +67,9 @@ class UnusedMessagesTest {
     ConfigurableApplicationContext stock = cluster.plain("stock");
     Cluster.awaitMembers(shop, 2);
     Cluster.awaitMembers(stock, 2);
-    stock.getBean(ClusterMessages.class).publish(new Greeting("one"));
-    await()
-        .atMost(Cluster.PATIENCE)
-        .until(() -> shop.getBean(MessageReport.class).counts().unknown() == 1);
+    assertThat(stock.getBean(ClusterMessages.class).publish(new Greeting("one")).members())
+        .isZero();
+    assertThat(Cluster.node(shop).state()).doesNotContainKey(StreamMember.LISTENS);
     assertThat(counters(shop)).isEmpty();
 
     List<Object> received = new CopyOnWriteArrayList<>();

@@ -79,7 +79,7 @@ final class Journal {
     this.id = id;
     this.owner = owner;
     this.isOwn = isOwn;
-    this.output = output;
+    this.output = output.of(owner == null ? null : owner.member);
   }
 
   long version() {

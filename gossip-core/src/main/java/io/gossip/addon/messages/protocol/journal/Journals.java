@@ -109,13 +109,25 @@ public final class Journals {
 
   /** Adds a message of this node, and delivers it here. */
   Journal.Kept append(long now, String name, Payload payload) {
+    return appendOwn(now, name, payload, false);
+  }
+
+  /** Adds a marker that has expired already, which makes each member report a missed message. */
+  Journal.Kept appendExpired(long now) {
+    return appendOwn(now, Skips.NAME, Payload.EMPTY, true);
+  }
+
+  private Journal.Kept appendOwn(long now, String name, Payload payload, boolean isExpired) {
     Peer self = list.self();
     Journal own =
         byPublisher.computeIfAbsent(
             self.handle, handle -> new Journal(handle, self.member.id(), self, true, output));
+    JournalEntry entry =
+        signed(new JournalEntry(self.handle, own.version() + 1, 0, name, payload, null));
     Journal.Kept kept =
-        new Journal.Kept(
-            signed(new JournalEntry(self.handle, own.version() + 1, 0, name, payload, null)), now);
+        isExpired
+            ? new Journal.Kept(entry.marker(), now - Journal.LIFE_NANOS)
+            : new Journal.Kept(entry, now);
     own.add(now, kept, false);
     changed(now, own);
     return kept;

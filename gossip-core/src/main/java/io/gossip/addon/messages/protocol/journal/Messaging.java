@@ -38,6 +38,7 @@ public final class Messaging implements Extension {
   private final Publisher publisher;
   private final JournalRepair repair;
   private final Gaps gaps;
+  private final Skips skips;
   private final EngineContext context;
 
   /**
@@ -59,6 +60,7 @@ public final class Messaging implements Extension {
     this.publisher = new Publisher(context, output, self, journals, host.channels().broadcasts());
     this.repair = new JournalRepair(context, journals, publisher, new RepairQueue(context, outbox));
     this.gaps = new Gaps(context, journals, repair, selector, outbox);
+    this.skips = new Skips(context, output, journals, publisher, host.channels().broadcasts());
     this.absences = new Absences(context, output, journals, selector, repair);
   }
 
@@ -73,6 +75,11 @@ public final class Messaging implements Extension {
    */
   public void publish(long now, long ticket, String name, byte[] payload) {
     publisher.publish(now, ticket, name, new Payload(payload));
+  }
+
+  /** Tells the members that a message of this node is not in its journal. */
+  public void skip(long now) {
+    skips.add(now);
   }
 
   @Override
@@ -198,6 +205,6 @@ public final class Messaging implements Extension {
 
   @Override
   public boolean delaysLeave(long now) {
-    return publisher.isNeeded();
+    return publisher.isNeeded() || skips.isUntold();
   }
 }

@@ -1,4 +1,4 @@
-/** Published messages: one numbered log for each publisher, which all members keep and repair. */
+/** Messages in datagrams, to and from members whose version has no message streams. No I/O. */
 @NullMarked
 package io.gossip.addon.messages.protocol.journal;
 

@@ -1,0 +1,182 @@
+package io.gossip.addon.messages;
+
+import io.gossip.addon.messages.protocol.stream.Frame;
+import io.gossip.addon.messages.protocol.stream.FrameFormat;
+import io.gossip.addon.messages.protocol.stream.MemberWatch;
+import io.gossip.addon.messages.protocol.stream.MessageStreams;
+import io.gossip.addon.messages.protocol.stream.StreamView;
+import io.gossip.internal.io.BulkStreams;
+import io.gossip.internal.run.NodeDriver;
+import io.gossip.membership.Membership;
+import io.gossip.membership.NodeId;
+import io.gossip.message.MissedMessages;
+import io.gossip.message.Publication;
+import io.gossip.swim.SwimConfig;
+import io.gossip.swim.SwimReport;
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.engine.Swim;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of one run of a node. The loop of the streams starts with the first message that
+ * this node sends or is offered.
+ */
+final class MessageRun implements MemberWatch.Owner {
+
+  private final MessageParts parts;
+  private final LongSupplier subscribedAt;
+  private final long startedAt;
+  private final OwnBatches own;
+  private final JournalBridge journal;
+  private volatile @Nullable NodeDriver node;
+  private volatile @Nullable StreamDriver streams;
+  private volatile boolean hasPublished;
+  private volatile Audience audience = new Audience(-1, 0, 0, 0);
+
+  // For the loop of membership only
+  private String cluster = "";
+  private @Nullable StreamView view;
+
+  MessageRun(MessageParts parts, Swim engine, LongSupplier subscribedAt) {
+    this.parts = parts;
+    this.subscribedAt = subscribedAt;
+    this.startedAt = parts.now();
+    this.own = new OwnBatches(parts);
+    this.journal = new JournalBridge(parts, engine);
+    engine.extend(host -> new MemberWatch(host, this));
+  }
+
+  void begin(NodeDriver driver, SwimConfig config) {
+    node = driver;
+    cluster = config.cluster();
+    journal.begin(config);
+    driver.passBulkStreamsTo(this::take);
+  }
+
+  boolean isSilent() {
+    return node().phase() == SwimReport.Phase.CONFLICT;
+  }
+
+  /** Publishes a valid message for which there is room. For one thread at a time. */
+  Publication publish(String name, byte[] nameBytes, byte[] payload) {
+    long now = parts.now();
+    Audience to = audience();
+    CompletionStage<Void> held = own.add(now, nameBytes, payload);
+    StreamDriver running = streams;
+    if (running != null) {
+      running.streams.proceedSoon();
+    }
+    if (!hasPublished) {
+      hasPublished = true;
+      node().postToExtension(then -> startStreams());
+    }
+    if (to.overJournal() == 0) {
+      journal.leftOut(now);
+      return new Publication(to.overStreams(), to.without(), held);
+    }
+    CompletableFuture<Void> inJournals =
+        journal.publish(node(), name, payload, nameBytes.length + payload.length);
+    return inJournals == null
+        ? new Publication(to.overStreams(), to.without() + to.overJournal(), held)
+        : new Publication(
+            to.overStreams() + to.overJournal(),
+            to.without(),
+            held.runAfterBoth(inJournals, () -> {}));
+  }
+
+  void sweep() {
+    journal.checkArrivals(node());
+    if (hasPublished) {
+      startStreams(); // again, if the process had no file descriptor left
+    }
+  }
+
+  void end() {
+    StreamDriver running = streams;
+    if (running != null) {
+      running.streams.end();
+    }
+    own.end();
+    journal.end();
+  }
+
+  @Override
+  public boolean usesMessages() {
+    return hasPublished || view != null || listens();
+  }
+
+  @Override
+  public void viewChanged(StreamView next) {
+    view = next;
+    StreamDriver running = streams;
+    if (running != null) {
+      running.viewChanged(next);
+    } else if (hasPublished
+        || (listens()
+            && next.others().values().stream().anyMatch(other -> other.undelivered() > 0))) {
+      node().postToExtension(now -> startStreams());
+    }
+  }
+
+  @Override
+  public void departedUnheard(NodeId member) {
+    if (listens()) {
+      parts.listeners().missed(new MissedMessages(MissedMessages.Reason.AWAY, member, 0));
+    }
+  }
+
+  @Override
+  public boolean awaitsListeners() {
+    return !own.isAllHeld() && (audience().overStreams() > 0 || view == null || view.isComplete());
+  }
+
+  private boolean listens() {
+    return subscribedAt.getAsLong() != MessageStreams.NOT_LISTENING;
+  }
+
+  private @Nullable BulkStreams take(ByteBuffer greeting) {
+    if (view == null
+        || !listens()
+        || !(FrameFormat.read(greeting) instanceof Frame.Hello hello)
+        || hello.listener() != view.self().handle()) {
+      node().swimStats().drop(SwimStats.Drop.UNEXPECTED);
+      return null;
+    }
+    startStreams();
+    return Objects.requireNonNull(streams).streams;
+  }
+
+  private void startStreams() {
+    if (streams == null && view != null) {
+      StreamDriver started =
+          new StreamDriver(
+              parts,
+              node(),
+              cluster,
+              own,
+              view,
+              () -> Math.max(startedAt, subscribedAt.getAsLong()));
+      streams = started;
+      started.streams.proceedSoon();
+    }
+  }
+
+  private Audience audience() {
+    Membership present = parts.dispatcher().view();
+    Audience known = audience;
+    if (known.version() != present.version()) {
+      known = Audience.of(present);
+      audience = known;
+    }
+    return known;
+  }
+
+  private NodeDriver node() {
+    return Objects.requireNonNull(node);
+  }
+}

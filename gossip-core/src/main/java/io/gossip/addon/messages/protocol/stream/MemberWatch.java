@@ -1,0 +1,146 @@
+package io.gossip.addon.messages.protocol.stream;
+
+import io.gossip.membership.MemberStatus;
+import io.gossip.membership.NodeId;
+import io.gossip.swim.SwimReport;
+import io.gossip.swim.extension.Extension;
+import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.Peer;
+import io.gossip.wire.Message;
+import io.gossip.wire.Protocol;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The part of message streams that runs in the engine. It passes the members on, and notices those
+ * that may have published where no listener heard them.
+ */
+public final class MemberWatch implements Extension {
+
+  /**
+   * In a larger cluster, changes of the view are gathered, because each takes a walk through all
+   * members.
+   */
+  private static final int MANY_MEMBERS = 256;
+
+  private static final long GATHER_NANOS = 100_000_000L;
+
+  /** After a pause of this length, others may have stopped sending to this node. */
+  private static final long LONG_PAUSE_NANOS = 5_000_000_000L;
+
+  /** The time in which a node that is back learns who has departed meanwhile. */
+  private static final long CATCH_UP_NANOS = 15_000_000_000L;
+
+  /** The side of the application. It must not call the engine. */
+  public interface Owner {
+    /** Returns whether this node listens or has published. */
+    boolean usesMessages();
+
+    void viewChanged(StreamView view);
+
+    /** Handles a member that has ended while this node had no contact with it. */
+    void departedUnheard(NodeId member);
+
+    /** Returns whether a listener still has to confirm messages of this node. */
+    boolean awaitsListeners();
+  }
+
+  private final ExtensionHost host;
+  private final MembershipList list;
+  private final Owner owner;
+  private Map<Long, StreamMember> others = new LinkedHashMap<>();
+  private long version = -1;
+  private int refused;
+  private boolean wasComplete;
+  private boolean isComplete;
+  private long gathersUntil;
+  private long catchesUpUntil;
+
+  public MemberWatch(ExtensionHost host, Owner owner) {
+    this.host = host;
+    this.list = host.context().list();
+    this.owner = owner;
+  }
+
+  @Override
+  public boolean handles(Message message) {
+    return false;
+  }
+
+  @Override
+  public void packet(long now, Peer sender, List<Message> messages) {}
+
+  @Override
+  public void paused(long now, long nanos) {
+    if (nanos >= LONG_PAUSE_NANOS) {
+      catchesUpUntil = now + CATCH_UP_NANOS;
+    }
+  }
+
+  @Override
+  public boolean delaysLeave(long now) {
+    return owner.awaitsListeners();
+  }
+
+  @Override
+  public void settle(long now) {
+    SwimReport.Phase phase = host.self().phase();
+    if (!host.self().isLeaving()) {
+      isComplete = phase == SwimReport.Phase.ALONE || phase == SwimReport.Phase.JOINED;
+    }
+    if (now >= gathersUntil
+        && owner.usesMessages()
+        && (version != list.snapshot().version()
+            || refused != host.tombstones().filtered().size()
+            || wasComplete != isComplete)) {
+      passOn(now);
+    }
+  }
+
+  private void passOn(long now) {
+    version = list.snapshot().version();
+    refused = host.tombstones().filtered().size();
+    wasComplete = isComplete;
+    Map<Long, StreamMember> before = others;
+    others = new LinkedHashMap<>();
+    for (Peer peer : list.kept(0)) {
+      if (peer != list.self()) {
+        others.put(peer.handle, memberOf(peer));
+      }
+    }
+    owner.viewChanged(
+        new StreamView(
+            memberOf(list.self()),
+            others,
+            new LinkedHashSet<>(host.tombstones().filtered()),
+            isComplete));
+    for (StreamMember former : before.values()) {
+      if (hasDepartedUnheard(now, former)) {
+        owner.departedUnheard(former.member().id());
+      }
+    }
+    if (list.size() > MANY_MEMBERS) {
+      gathersUntil = now + GATHER_NANOS;
+      host.context().timers().always(gathersUntil, then -> {}); // each input ends with settle
+    }
+  }
+
+  private boolean hasDepartedUnheard(long now, StreamMember former) {
+    StreamMember present = others.get(former.handle());
+    if (!Protocol.hasMessageStreams(former.member().protocol())
+        || (present != null && present.isActive())) {
+      return false;
+    }
+    boolean hasLeft = present != null && present.member().status() == MemberStatus.LEFT;
+    MemberStatus was = former.member().status();
+    return (was.isActive() && now < catchesUpUntil)
+        || (hasLeft && (was == MemberStatus.SUSPECT || was == MemberStatus.DEAD));
+  }
+
+  private static StreamMember memberOf(Peer peer) {
+    return new StreamMember(peer.handle, peer.member, peer.alive().owner());
+  }
+}
