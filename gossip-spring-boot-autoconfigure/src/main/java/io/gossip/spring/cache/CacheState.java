@@ -22,6 +22,8 @@ final class CacheState {
    * number again. So one of the two always removes a late value.
    */
 
+  static final String OTHER_KEYS = "its native cache has other keys than the application uses";
+
   private static final int SLOT_BITS = 10;
 
   final String name;
@@ -150,7 +152,7 @@ final class CacheState {
    */
   @Nullable String evict(LocalStore store, String text) {
     if (hasStored && !findsKeys()) {
-      return "its native cache has other keys than the application uses";
+      return OTHER_KEYS;
     }
     KeyHash hash = KeyHash.read(text);
     Object key = hash == null ? KeyText.read(text) : null;

@@ -177,11 +177,10 @@ record KeyHash(long value, Set<Shape> shapes, @Nullable Class<?> unknown) {
       } else if (whole instanceof List<?> list) {
         return list;
       } else if (whole instanceof Set<?> set) {
-        return set instanceof SortedSet<?> sorted && sorted.comparator() != null ? null : set;
+        return unordered(set, set instanceof SortedSet<?> sorted && sorted.comparator() != null);
       } else if (whole instanceof Map<?, ?> map) {
-        return map instanceof SortedMap<?, ?> sorted && sorted.comparator() != null
-            ? null
-            : map.entrySet();
+        return unordered(
+            map.entrySet(), map instanceof SortedMap<?, ?> sorted && sorted.comparator() != null);
       } else if (whole instanceof Map.Entry<?, ?> entry) {
         return Arrays.asList(entry.getKey(), entry.getValue());
       }
@@ -194,6 +193,12 @@ record KeyHash(long value, Set<Shape> shapes, @Nullable Class<?> unknown) {
           : structure.fields.stream()
               .<@Nullable Object>map(field -> ReflectionUtils.getField(field, whole))
               .toList();
+    }
+
+    /** With a comparator, a set can equal one that has other elements. */
+    private @Nullable Set<?> unordered(Set<?> parts, boolean hasComparator) {
+      shapes.add(Shape.of(Set.class, hasComparator ? null : List.of()));
+      return hasComparator ? null : parts;
     }
 
     private static long mix(long value) {

@@ -1,6 +1,7 @@
 package io.gossip.spring.cache;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -17,11 +18,12 @@ final class LocalCache {
   final Cache target;
   final CacheState state;
   final boolean loadsItself;
+  final boolean mayHaveSecondLevel;
   final SingleLoads loads;
 
   private final LocalStore store;
   private final SharedCaches caches;
-  private final boolean mayHaveSecondLevel;
+
   private final Function<SharedCache, ListedCache> withClassOfTarget;
   private final ListedCache forApplication;
   private final Map<Class<?>, Cache> decorated = new ConcurrentHashMap<>();
@@ -72,8 +74,22 @@ final class LocalCache {
     T found = query.get();
     if (found != null && (mayStore || !isIndexed) && isLateWhenStored(key, hash, begun)) {
       state.remove(store, key);
+    } else if (mayHaveSecondLevel
+        && isValue(found)
+        && state.mayHaveBeenEvicted(hash)
+        && !contains(key)
+        && !state.isLate(hash, begun)) {
+      caches.clearedForKey(name, CacheState.OTHER_KEYS);
+      state.clear(store);
+      return lookUp(key, query);
     }
     return found;
+  }
+
+  private static boolean isValue(@Nullable Object found) {
+    return found instanceof Cache.ValueWrapper wrapper
+        ? wrapper.get() != null
+        : found != null && !(found instanceof CompletableFuture);
   }
 
   /**

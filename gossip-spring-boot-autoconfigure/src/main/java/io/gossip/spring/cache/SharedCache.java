@@ -72,7 +72,7 @@ final class SharedCache implements ListedCache {
   @Override
   public @Nullable CompletableFuture<?> retrieve(Object key) {
     CompletableFuture<?> found = local.lookUp(key, () -> local.target.retrieve(key));
-    if (found == null) {
+    if (found == null || local.mayHaveSecondLevel) { // that level may report its miss later
       beginMiss(key, true);
     }
     return found;
@@ -95,6 +95,9 @@ final class SharedCache implements ListedCache {
         caches.changed(local, key, value);
       }
     } else {
+      if (missedAt == null && local.contains(key)) {
+        caches.replacedLocally(local.name);
+      }
       local.fill(key, value, missedAt == null ? local.state.now() : missedAt);
     }
   }
@@ -204,7 +207,9 @@ final class SharedCache implements ListedCache {
         && firstMiss.key().equals(key)
         && (firstMissIsAsync || firstMiss.equals(own))) {
       local.state.misses.forget(firstMiss);
-      firstMiss = null;
+      if (!firstMissIsAsync) { // a Mono puts its value at each subscription
+        firstMiss = null;
+      }
       return firstMissBegun;
     }
     return local.state.misses.forget(own);

@@ -127,8 +127,7 @@ public final class SharedCaches {
     for (String key : keys) {
       String obstacle = state.evict(store, key);
       if (obstacle != null) {
-        countClear(
-            "Evictions of other members clear the whole cache '" + state.name + "'", obstacle);
+        clearedForKey(state.name, obstacle);
         return false;
       }
     }
@@ -156,6 +155,19 @@ public final class SharedCaches {
       texts.add(hash.text());
     }
     return new Eviction(name, texts);
+  }
+
+  void clearedForKey(String name, String why) {
+    countClear("Evictions of other members clear the whole cache '" + name + "'", why);
+  }
+
+  /** Warns of a {@code put} of the application that looks like a change. */
+  void replacedLocally(String name) {
+    if (warned.size() < MOST_WARNINGS && warned.add(name)) {
+      log.warn(
+          "A call of put has replaced a value in cache '{}', and other instances keep theirs. If the data has changed, call evict before put, or use @CachePut. This is logged once",
+          OneLine.of(name));
+    }
   }
 
   private void countClear(String what, String why) {

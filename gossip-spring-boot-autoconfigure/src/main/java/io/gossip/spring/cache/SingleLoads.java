@@ -32,7 +32,7 @@ final class SingleLoads {
       if (hit != null) {
         return hit.get();
       }
-      Load own = newLoad(key);
+      Load own = newLoad();
       Load other = register(key, own);
       if (other == null) {
         return load(key, own, loader);
@@ -51,7 +51,7 @@ final class SingleLoads {
     if (hit != null) {
       return hit;
     }
-    Load own = newLoad(key);
+    Load own = newLoad();
     Load other = register(key, own);
     if (other != null) {
       return other.value.copy();
@@ -78,7 +78,7 @@ final class SingleLoads {
     }
   }
 
-  private Load newLoad(Object key) {
+  private Load newLoad() {
     return new Load(cache.state.now(), Thread.currentThread(), new CompletableFuture<>());
   }
 

@@ -92,6 +92,11 @@ final class TransactionEvictions implements TransactionSynchronization {
   }
 
   @Override
+  public void savepointRollback(Object savepoint) {
+    evicted.values().forEach(each -> each.keys.replaceAll((key, value) -> null));
+  }
+
+  @Override
   public void beforeCompletion() {
     unbind(); // with JTA, the rest may come on another thread
   }

@@ -117,7 +117,7 @@ class CacheKindsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"same", "text", "prefixed"})
+  @ValueSource(strings = {"same", "text", "prefixed", "partly prefixed"})
   void evictionsOfOthersTouchOnlyTheLocalLevel(String keys) {
     TwoLevels levels =
         new TwoLevels(
@@ -125,6 +125,7 @@ class CacheKindsTest {
                 switch (keys) {
                   case "same" -> key;
                   case "text" -> key.toString();
+                  case "partly prefixed" -> key.equals(3) ? key : "prices::" + key;
                   default -> "prices::" + key;
                 });
     Cache there = listed(levels);
@@ -137,7 +138,7 @@ class CacheKindsTest {
 
     assertThat(all)
         .map(key -> there.get(key, String.class))
-        .containsExactly("new", "new", keys.equals("prefixed") ? "new" : "old");
+        .containsExactly("new", "new", keys.endsWith("prefixed") ? "new" : "old");
     here.clear();
     assertThat(levels.shared).hasSize(3);
   }

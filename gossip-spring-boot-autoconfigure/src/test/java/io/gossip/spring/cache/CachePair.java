@@ -25,6 +25,8 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
 
 /** The caches of two members, in virtual time. What the first one publishes arrives at once. */
 final class CachePair implements Messages {
@@ -66,9 +68,13 @@ final class CachePair implements Messages {
 
   /** Returns a proxy that applies the cache annotations of a bean. */
   static Object cached(CacheManager manager, Object bean) {
+    return resolved(new SimpleCacheResolver(manager), bean);
+  }
+
+  static Object resolved(CacheResolver resolver, Object bean) {
     CacheInterceptor interceptor = new CacheInterceptor();
     interceptor.setCacheOperationSource(new AnnotationCacheOperationSource());
-    interceptor.setCacheManager(manager);
+    interceptor.setCacheResolver(resolver);
     interceptor.afterSingletonsInstantiated();
     ProxyFactory factory = new ProxyFactory(bean);
     factory.addAdvice(interceptor);

@@ -3,6 +3,7 @@ package io.gossip.spring.cache;
 import static io.gossip.spring.cache.CachePair.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -72,5 +73,16 @@ class CachePutTest {
         });
 
     assertThat(there.read("a", "second")).isEqualTo("second");
+  }
+
+  @Test
+  void resolverThatIsALambdaTellsChangesToo() {
+    CacheManager manager = proxy(pair.here, new CaffeineCacheManager());
+    Prices prices =
+        (Prices)
+            CachePair.resolved(call -> List.of(CachePair.cache(manager, "prices")), new Prices());
+    prices.read("a", "none");
+    prices.change("a", () -> "new");
+    assertThat(pair.published).containsExactly(CachePair.prices("sa"));
   }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -82,7 +83,7 @@ class EvictionsTest {
   @Test
   void otherKeysClearTheOthersAndAreLoggedOnce(CapturedOutput output) {
     here.put("apple", 1);
-    for (Object key : List.of(new StringBuilder(), new SimpleKey(1, new StringBuilder()))) {
+    for (Object key : List.of(new AtomicLong(), new SimpleKey(1, new AtomicLong()))) {
       there.put("apple", 1);
       here.evict(key);
       assertThat(keys(there)).isEmpty();
@@ -129,6 +130,14 @@ class EvictionsTest {
     assertThat(here.invalidate()).isTrue();
     here.clear();
     assertThat(pair.published).containsExactly(prices("sabsent"), prices(), prices());
+  }
+
+  @Test
+  void putThatReplacesAValueWarnsOnce(CapturedOutput output) {
+    here.put("a", 1);
+    assertThat(output).doesNotContain("call evict before put");
+    List.of(2, 3).forEach(value -> here.put("a", value));
+    assertThat(output.getAll()).containsOnlyOnce("call evict before put");
   }
 
   @Test

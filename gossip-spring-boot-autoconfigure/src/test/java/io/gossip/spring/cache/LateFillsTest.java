@@ -127,6 +127,17 @@ class LateFillsTest {
   }
 
   @Test
+  void secondSubscriptionNeitherStoresAnEvictedValueNorTellsOfAChange() {
+    Prices prices = cached(new ConcurrentMapCacheManager());
+    Mono<String> old = prices.mono(completedFuture("old"));
+    old.block();
+    arrive("sa");
+    old.block();
+    assertThat(prices.plain(() -> "new")).isEqualTo("new");
+    assertThat(pair.published).isEmpty();
+  }
+
+  @Test
   void threadsLoadEachKeyOnce() {
     Cache cache = cache(proxy(pair.here, new CaffeineCacheManager()), "prices");
     AtomicInteger loads = new AtomicInteger();

@@ -105,6 +105,18 @@ class TransactionEvictionsTest {
   }
 
   @Test
+  void cachePutThatIsRolledBackToASavepointDoesNotStay() {
+    CachePutTest.Prices prices = CachePutTest.prices(proxy(pair.here, new CaffeineCacheManager()));
+    transaction.executeWithoutResult(
+        status -> {
+          prices.change("a", () -> "never committed");
+          TransactionSynchronizationManager.getSynchronizations()
+              .forEach(each -> each.savepointRollback("savepoint"));
+        });
+    assertThat(prices.read("a", "old")).isEqualTo("old");
+  }
+
+  @Test
   void tooManyKeysBecomeAClear() {
     transaction.executeWithoutResult(
         status -> IntStream.range(0, TransactionEvictions.MAX_KEYS + 2).forEach(cache::evict));
