@@ -253,7 +253,7 @@ class NodeMessagesTest {
   }
 
   @Test
-  void nodeHasNoThreadForMessagesUntilItListensAndNoneAfterItsStop() {
+  void nodeHasNoThreadForMessagesUnlessItListensAndRuns() {
     GossipNode a = nodes.start("a");
     GossipNode late = nodes.start("late");
     AtomicBoolean listens = new AtomicBoolean();
@@ -273,6 +273,14 @@ class NodeMessagesTest {
     listens.set(true);
     a.messages().publish("n", "wanted");
     await().until(() -> recorder.heard.contains("wanted"));
+
+    listens.set(false);
+    await().atMost(Duration.ofSeconds(30)).until(() -> !hasMessageThread(late));
+    listens.set(true);
+    a.messages().publish("n", "again");
+    await()
+        .untilAsserted(
+            () -> assertThat(recorder.heard).endsWith("wanted", "again").doesNotHaveDuplicates());
 
     late.stop();
     await().until(() -> !hasMessageThread(late));

@@ -208,4 +208,25 @@ class MessageStreamsTest {
     assertThat(listener.missed)
         .containsExactly(new MissedMessages(MissedMessages.Reason.PUBLISHER_GONE, null, 1));
   }
+
+  @Test
+  void backlogThatEndsWithItsPublisherIsReported() {
+    StreamProcess publisher = world.start(2);
+    StreamProcess slow = others().get(0);
+    publisher.publish(10);
+    world.run(100);
+    slow.pause(500);
+    for (int i = 0; i < 1_000; i++) {
+      publisher.publish(20_000);
+    }
+    world.run(510);
+
+    publisher.hasCrashed = true;
+    world.updateViews(0);
+    world.run(60_000);
+
+    assertThat(slow.missed)
+        .extracting(MissedMessages::count)
+        .containsExactly(1_001L - slow.received.size());
+  }
 }

@@ -12,8 +12,10 @@ import io.gossip.wire.Protocol;
  * @param overStreams the other active members that listen and have streams
  * @param overJournal those that have only journals, all of which listen
  * @param without the active members whose version has no messages
+ * @param hasDeadWithJournal whether a member with only journals was declared dead, and may return
  */
-record Audience(long version, int overStreams, int overJournal, int without) {
+record Audience(
+    long version, int overStreams, int overJournal, int without, boolean hasDeadWithJournal) {
 
   static Audience of(Membership view) {
     int overStreams = 0;
@@ -24,6 +26,11 @@ record Audience(long version, int overStreams, int overJournal, int without) {
       overJournal += JournalMembers.needsJournal(member) ? 1 : 0;
       without += Protocol.hasBroadcasts(member.protocol()) ? 0 : 1;
     }
-    return new Audience(view.version(), overStreams, overJournal, without);
+    return new Audience(
+        view.version(),
+        overStreams,
+        overJournal,
+        without,
+        view.departed().stream().anyMatch(JournalMembers::needsJournal));
   }
 }

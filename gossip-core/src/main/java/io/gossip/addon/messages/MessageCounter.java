@@ -78,6 +78,21 @@ final class MessageCounter {
     }
   }
 
+  /** Runs a change of this member's state for which no caller could handle an exception. */
+  void warnIfStateIsFull(Runnable change) {
+    try {
+      change.run();
+    } catch (IllegalArgumentException e) {
+      synchronized (this) {
+        if (logLines.take(now(), 10)) {
+          log.warn(
+              "Messages may be lost, because they need a key in the state of this member: {}. Announce less metadata",
+              e.getMessage());
+        }
+      }
+    }
+  }
+
   synchronized List<Problem> problems() {
     return lastRefusal != null && now() - refusedAt < PROBLEM_NANOS
         ? List.of(lastRefusal)

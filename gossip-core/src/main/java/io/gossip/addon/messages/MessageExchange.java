@@ -219,7 +219,7 @@ public final class MessageExchange implements AddOn {
   @Override
   public void sweep() {
     Objects.requireNonNull(run).sweep();
-    askListeners(askedListenersAt);
+    counter.warnIfStateIsFull(() -> askListeners(askedListenersAt));
   }
 
   @Override

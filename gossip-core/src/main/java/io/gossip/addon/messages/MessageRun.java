@@ -21,12 +21,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The messages of one run of a node. The loop of the streams starts with the first message that
  * this node sends or is offered.
  */
 final class MessageRun implements MemberWatch.Owner {
+
+  private static final int UNUSED_SECONDS = 5;
+  private static final Logger log = LoggerFactory.getLogger(MessageExchange.class);
 
   private final MessageParts parts;
   private final LongSupplier subscribedAt;
@@ -36,10 +41,11 @@ final class MessageRun implements MemberWatch.Owner {
   private volatile @Nullable NodeDriver node;
   private volatile @Nullable StreamDriver streams;
   private volatile boolean hasPublished;
-  private volatile Audience audience = new Audience(-1, 0, 0, 0);
+  private volatile Audience audience = new Audience(-1, 0, 0, 0, false);
 
   // For the loop of membership only
   private String cluster = "";
+  private long unusedSeconds;
   private @Nullable StreamView view;
 
   MessageRun(MessageParts parts, Swim engine, LongSupplier subscribedAt) {
@@ -64,6 +70,9 @@ final class MessageRun implements MemberWatch.Owner {
 
   /** Publishes a valid message for which there is room. For one thread at a time. */
   Publication publish(String name, byte[] nameBytes, byte[] payload) {
+    if (!hasPublished) {
+      notePublished();
+    }
     long now = parts.now();
     Audience to = audience();
     CompletionStage<Void> held = own.add(now, nameBytes, payload);
@@ -71,17 +80,14 @@ final class MessageRun implements MemberWatch.Owner {
     if (running != null) {
       running.streams.proceedSoon();
     }
-    if (!hasPublished) {
-      hasPublished = true;
-      node().postToExtension(then -> startStreams());
-    }
-    if (to.overJournal() == 0) {
+
+    if (to.overJournal() == 0 && !to.hasDeadWithJournal()) {
       journal.leftOut(now);
       return new Publication(to.overStreams(), to.without(), held);
     }
     CompletableFuture<Void> inJournals =
         journal.publish(node(), name, payload, nameBytes.length + payload.length);
-    return inJournals == null
+    return inJournals == null || to.overJournal() == 0
         ? new Publication(to.overStreams(), to.without() + to.overJournal(), held)
         : new Publication(
             to.overStreams() + to.overJournal(),
@@ -89,7 +95,23 @@ final class MessageRun implements MemberWatch.Owner {
             held.runAfterBoth(inJournals, () -> {}));
   }
 
+  private synchronized void notePublished() {
+    hasPublished = true;
+    node().postToExtension(now -> startStreams());
+  }
+
+  /** Frees thread, streams and logs of a node that has listened only for a while. */
+  private synchronized void endStreamsIfUnused() {
+    unusedSeconds = hasPublished || listens() ? 0 : unusedSeconds + 1;
+    StreamDriver running = streams;
+    if (unusedSeconds >= UNUSED_SECONDS && running != null) {
+      streams = null;
+      running.streams.end();
+    }
+  }
+
   void sweep() {
+    endStreamsIfUnused();
     journal.checkArrivals(node());
     if (hasPublished) {
       startStreams(); // again, if the process had no file descriptor left
@@ -100,6 +122,10 @@ final class MessageRun implements MemberWatch.Owner {
     StreamDriver running = streams;
     if (running != null) {
       running.streams.end();
+    }
+    if (!own.isAllHeld() && audience().overStreams() > 0) {
+      log.warn(
+          "This node stops before other members have confirmed its last messages or cache evictions, which may be lost. If it has left in good order, check TCP on the gossip port, or raise gossip.shutdown.leave-timeout");
     }
     own.end();
     journal.end();
@@ -113,6 +139,9 @@ final class MessageRun implements MemberWatch.Owner {
   @Override
   public void viewChanged(StreamView next) {
     view = next;
+    if (hasPublished) {
+      node().postToExtension(now -> journal.checkArrivals(node()));
+    }
     StreamDriver running = streams;
     if (running != null) {
       running.viewChanged(next);

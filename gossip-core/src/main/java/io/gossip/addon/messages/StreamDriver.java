@@ -159,6 +159,9 @@ final class StreamDriver implements BulkStreams.Input, StreamOutput {
 
   @Override
   public void undelivered(long last) {
-    parts.announce(StreamMember.UNDELIVERED, last == 0 ? null : Long.toString(last));
+    parts
+        .counter()
+        .warnIfStateIsFull(
+            () -> parts.announce(StreamMember.UNDELIVERED, last == 0 ? null : Long.toString(last)));
   }
 }

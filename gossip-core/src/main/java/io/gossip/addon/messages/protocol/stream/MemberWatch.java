@@ -28,10 +28,10 @@ public final class MemberWatch implements Extension {
 
   private static final long GATHER_NANOS = 100_000_000L;
 
-  /** After a pause of this length, others may have stopped sending to this node. */
-  private static final long LONG_PAUSE_NANOS = 5_000_000_000L;
+  /** During a pause of this length, a member may have given up waiting for this node, and left. */
+  private static final long LONG_PAUSE_NANOS = 500_000_000L;
 
-  /** The time in which a node that is back learns who has departed meanwhile. */
+  /** The longest time in which a node that is back learns who has departed meanwhile. */
   private static final long CATCH_UP_NANOS = 15_000_000_000L;
 
   /** The side of the application. It must not call the engine. */
@@ -76,7 +76,7 @@ public final class MemberWatch implements Extension {
   @Override
   public void paused(long now, long nanos) {
     if (nanos >= LONG_PAUSE_NANOS) {
-      catchesUpUntil = now + CATCH_UP_NANOS;
+      catchesUpUntil = Math.max(catchesUpUntil, now + Math.min(2 * nanos, CATCH_UP_NANOS));
     }
   }
 

@@ -22,6 +22,9 @@ final class OutgoingStream {
     final long tooEarly;
     boolean isFollowed;
 
+    /** Whether to say how much is still to come, in case this node ends before it is sent. */
+    boolean isBehind;
+
     /** The last message that was sent, or offered if the log is not followed. */
     long told;
 
@@ -123,6 +126,10 @@ final class OutgoingStream {
   }
 
   private static Frame next(long now, MessageLog log, Cursor cursor) {
+    if (cursor.isBehind) {
+      cursor.isBehind = false;
+      return log.offer(now, cursor.tooEarly);
+    }
     if (cursor.isFollowed && cursor.told >= log.dropped()) {
       MessageLog.Entry entry = log.after(cursor.told);
       cursor.told = entry.last();
@@ -136,6 +143,8 @@ final class OutgoingStream {
   /** Returns for how many ticks an answer has been missing. */
   int tick(MessageLogs logs) {
     cursors.keySet().removeIf(log -> logs.find(log.publisher.handle()) != log);
+    cursors.forEach(
+        (log, cursor) -> cursor.isBehind = cursor.isFollowed && cursor.told < log.last());
     silentTicks = isWelcome && framesConfirmed == framesWritten ? 0 : silentTicks + 1;
     return silentTicks;
   }

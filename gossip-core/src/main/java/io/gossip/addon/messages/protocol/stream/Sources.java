@@ -45,6 +45,7 @@ final class Sources {
   private int silentTicks;
   private int patienceTicks = SILENT_TICKS;
   private long goal;
+  private long promised;
   private int laggingTicks;
 
   Sources(long publisher, StreamOutput output) {
@@ -56,7 +57,13 @@ final class Sources {
     return offers.values();
   }
 
+  /** Returns the highest number that any member has offered. */
+  long promised() {
+    return promised;
+  }
+
   void add(long now, IncomingStream stream, Frame.Offer offer) {
+    promised = Math.max(promised, offer.last());
     if (offers.size() < MOST_OFFERS || offers.containsKey(stream) || stream.sender == publisher) {
       offers.put(stream, new Source(stream, offer, now - offer.ageNanos()));
     }
@@ -71,10 +78,8 @@ final class Sources {
 
   /** Returns whether no member offers these messages any longer. */
   boolean isObsolete(long now, StreamView view) {
-    return offers.isEmpty()
-        || (!view.others().containsKey(publisher)
-            && all().stream()
-                .allMatch(source -> now - source.publishedAt > MessageLogs.DEPARTED_NANOS));
+    return !view.others().containsKey(publisher)
+        && all().stream().allMatch(source -> now - source.publishedAt > MessageLogs.DEPARTED_NANOS);
   }
 
   /**

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports messages of which this node has heard, but for which it cannot ask: their publisher is
- * unknown, or no stream brings them. If they arrive later, they are still delivered.
+ * unknown or gone, or no stream brings them. If they arrive later, they are still delivered.
  */
 final class UnreachableMessages {
 
@@ -38,7 +38,11 @@ final class UnreachableMessages {
       }
     }
     for (Sources sources : offered) {
-      if (logs.find(sources.publisher) == null && !view.refused().contains(sources.publisher)) {
+      if (logs.find(sources.publisher) != null) {
+        if (!view.isActive(sources.publisher)) {
+          lastHeardOf.put(sources.publisher, sources.promised());
+        }
+      } else if (!view.refused().contains(sources.publisher)) {
         long last =
             sources.all().stream().mapToLong(source -> source.offer().last()).max().orElse(0);
         if (sources.tooEarly(last - 1) == null) {
@@ -64,7 +68,11 @@ final class UnreachableMessages {
           known == null
               ? new MissedMessages(MissedMessages.Reason.PUBLISHER_GONE, null, last - settled)
               : new MissedMessages(
-                  MissedMessages.Reason.AWAY, known.member().id(), last - settled));
+                  known.isActive()
+                      ? MissedMessages.Reason.AWAY
+                      : MissedMessages.Reason.PUBLISHER_GONE,
+                  known.member().id(),
+                  last - settled));
     }
   }
 }
