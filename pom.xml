@@ -48,6 +48,7 @@
     <bouncycastle.version>1.84</bouncycastle.version>
     <evictor.version>1.0.0</evictor.version>
     <archunit.version>1.5.0</archunit.version>
+    <jgroups.version>5.5.7.Final</jgroups.version>
     <jmh.version>1.37</jmh.version>
     <jol.version>0.17</jol.version>
     <picocli.version>4.7.7</picocli.version>
@@ -140,6 +141,11 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jgroups</groupId>
+        <artifactId>jgroups</artifactId>
+        <version>${jgroups.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
