@@ -40,15 +40,37 @@ public final class Child {
       List<String> args,
       boolean quiet,
       Consumer<List<String>> lines) {
+    // Many JVMs share one machine for some minutes.
+    List<String> options = List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-cp", classPath);
+    return launch(name, prefix, options, main, args, quiet, lines);
+  }
+
+  /** Starts a process whose speed is measured: with both compilers, and with more memory. */
+  static Child startAtFullSpeed(
+      String name,
+      List<String> prefix,
+      Class<?> main,
+      List<String> args,
+      boolean quiet,
+      Consumer<List<String>> lines) {
+    List<String> options = List.of("-Xmx512m", "-cp", System.getProperty("java.class.path"));
+    return launch(name, prefix, options, main, args, quiet, lines);
+  }
+
+  private static Child launch(
+      String name,
+      List<String> prefix,
+      List<String> options,
+      Class<?> main,
+      List<String> args,
+      boolean quiet,
+      Consumer<List<String>> lines) {
     List<String> command = new ArrayList<>(prefix);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-Xmx128m");
+    command.addAll(options);
     command.add("-XX:+UseSerialGC");
-    command.add("-XX:TieredStopAtLevel=1"); // many JVMs share one machine for some minutes
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("-D" + Parent.PID + "=" + ProcessHandle.current().pid());
-    command.add("-cp");
-    command.add(classPath);
     command.add(main.getName());
     command.addAll(args);
     try {
