@@ -27,6 +27,7 @@ final class CacheState {
   private static final int SLOT_BITS = 10;
 
   final String name;
+  final boolean isOfSpring;
   final Misses misses = new Misses();
   final Map<Object, SingleLoads.Load> loads = new ConcurrentHashMap<>();
 
@@ -34,7 +35,7 @@ final class CacheState {
   volatile WeakReference<@Nullable LocalCache> wrapper = new WeakReference<>(null);
 
   private final WeakReference<Object> owner;
-  private final boolean isOfSpring;
+
   private final KeyIndex index = new KeyIndex();
   private final AtomicLong evictions = new AtomicLong();
   private final AtomicLong clearedAt = new AtomicLong();

@@ -39,6 +39,8 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
   /** The time in which the others behind a cut follow the first that returns. */
   private static final Duration RETURN = Duration.ofMillis(1_500);
 
+  private static final Duration SECOND_LEVEL_DELAY = Duration.ofSeconds(1);
+
   private record Lost(Member member, long at) {}
 
   private final SharedCaches caches;
@@ -80,9 +82,17 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
     for (Eviction eviction : evictions) {
       if (caches.isListed(eviction.cache())) {
         caches.apply(eviction);
+        if (caches.mayHaveSecondLevel(eviction.cache())) {
+          repeatLater(eviction);
+        }
         caches.counts().received.add(eviction.count());
       }
     }
+  }
+
+  /** An eviction can overtake the write to Redis, from which the old value is then read again. */
+  private void repeatLater(Eviction eviction) {
+    caches.timer.accept(() -> caches.apply(eviction), SECOND_LEVEL_DELAY);
   }
 
   @Override

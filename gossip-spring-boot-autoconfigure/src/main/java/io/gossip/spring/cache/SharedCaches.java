@@ -23,6 +23,7 @@ public final class SharedCaches {
   static final String PROPERTY = "gossip.cache.names";
 
   private static final int MOST_WARNINGS = 100;
+  private static final int MOST_ON_SERVER = 10_000;
   private static final Logger log = LoggerFactory.getLogger(SharedCaches.class);
 
   final LongSupplier clock;
@@ -33,6 +34,7 @@ public final class SharedCaches {
   private final CacheCounts counts = new CacheCounts();
   private final EvictionSender sender;
   private final CacheStates states = new CacheStates();
+  private final Set<String> alsoOnServer = ConcurrentHashMap.newKeySet();
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
   SharedCaches(List<String> names, LongSupplier clock, BiConsumer<Runnable, Duration> timer) {
@@ -81,6 +83,9 @@ public final class SharedCaches {
   @Nullable LocalCache add(String name, Cache target) {
     LocalStore store = CacheTypes.storeOf(target);
     if (store == null) {
+      if (alsoOnServer.size() < MOST_ON_SERVER) {
+        alsoOnServer.add(name);
+      }
       return null;
     }
     CacheState state = states.of(name, store, CacheTypes.isOfSpring(target));
@@ -107,6 +112,12 @@ public final class SharedCaches {
     if (!CacheTypes.HAS_TRANSACTIONS || !TransactionEvictions.defer(this, cache, key, value)) {
       sender.send(List.of(eviction(cache.name, key == null ? Set.of() : Set.of(key))));
     }
+  }
+
+  /** Returns whether a cache may be filled from one that all instances share. */
+  boolean mayHaveSecondLevel(String name) {
+    return alsoOnServer.contains(name)
+        || states.named(name).stream().anyMatch(state -> !state.isOfSpring);
   }
 
   /** Evicts in this process only. */

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -166,6 +167,40 @@ class CacheKindsTest {
       assertThat(there.get(1L)).isNull();
       assertThat(there.get(2L, String.class)).isEqualTo("old");
     }
+  }
+
+  @Test
+  void evictionThatOvertakesTheWriteToTheSecondLevelIsRepeated() {
+    TwoLevels levels = new TwoLevels(key -> key);
+    Cache there = listed(levels);
+    levels.shared.put(1, "old");
+    here.evict(1);
+    assertThat(there.get(1, String.class)).isEqualTo("old");
+    levels.shared.put(1, "new");
+
+    pair.passSecond();
+
+    assertThat(there.get(1, String.class)).isEqualTo("new");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void plainCacheEvictsAgainOnlyIfOneOnAServerHasItsName(boolean hasTwin) {
+    Cache there = cache(pair.there, "prices");
+    if (hasTwin) {
+      listed(
+          (Cache)
+              Proxy.newProxyInstance(
+                  getClass().getClassLoader(),
+                  new Class<?>[] {Cache.class},
+                  (proxy, method, args) -> "prices"));
+    }
+    here.evict(1);
+    there.put(1, "loaded at once");
+
+    pair.passSecond();
+
+    assertThat(keys(there).isEmpty()).isEqualTo(hasTwin);
   }
 
   @Test
