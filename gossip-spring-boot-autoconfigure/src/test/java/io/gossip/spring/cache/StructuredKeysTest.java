@@ -111,7 +111,7 @@ class StructuredKeysTest {
         id -> List.of("a", id),
         id -> Map.of("a", Optional.of(id)),
         id -> new SimpleKey(sku(id), null, new int[] {id}),
-        id -> TimeUnit.values()[id],
+        id -> id == 1 ? TimeUnit.DAYS : TimeUnit.HOURS,
         id -> "long".repeat(30_000) + id);
   }
 
