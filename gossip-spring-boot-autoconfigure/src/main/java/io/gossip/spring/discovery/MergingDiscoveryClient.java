@@ -32,8 +32,8 @@ class MergingDiscoveryClient extends CompositeDiscoveryClient {
 
   @Override
   public List<ServiceInstance> getInstances(String serviceId) {
-    List<ServiceInstance> local =
-        localClients().flatMap(client -> client.getInstances(serviceId).stream()).toList();
+    Supplier<List<ServiceInstance>> local =
+        () -> localClients().flatMap(client -> client.getInstances(serviceId).stream()).toList();
     return instances(serviceId, local, registries(), others.get(), (members, listed) -> members);
   }
 
@@ -60,22 +60,26 @@ class MergingDiscoveryClient extends CompositeDiscoveryClient {
    */
   static List<ServiceInstance> instances(
       String serviceId,
-      List<ServiceInstance> members,
+      Supplier<List<ServiceInstance>> local,
       List<DiscoveryClient> registries,
       OtherInstances others,
       BinaryOperator<List<ServiceInstance>> adapt) {
+    List<ServiceInstance> members = local.get();
     boolean hasAny = !others.selected(members, Listing.NONE).isEmpty();
     Listing listing = others.askInstances(registries, serviceId, hasAny);
     List<ServiceInstance> listed = listing.instances();
+    List<ServiceInstance> unknown = List.of();
+    if (!listed.isEmpty()) {
+      unknown = others.unknownToMembers(serviceId, listed);
+      members = local.get(); // one that has joined meanwhile would be in neither list
+    }
     List<ServiceInstance> all =
         new ArrayList<>(
             ListedMembers.replace(
                 adapt.apply(others.selected(members, listing), listed),
                 listed,
                 registry -> OtherClients.hasClientOf(registries, registry)));
-    if (!listed.isEmpty()) {
-      all.addAll(others.unknownToMembers(serviceId, listed));
-    }
+    all.addAll(unknown);
     return all;
   }
 

@@ -57,14 +57,15 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
     return merge(
         ReactiveDiscoveryClient::getServices,
         /* mayPrecedeCall= */ false,
-        (local, registries) -> MergingDiscoveryClient.services(local, registries, others.get()));
+        (local, registries) ->
+            MergingDiscoveryClient.services(local.get(), registries, others.get()));
   }
 
   /** Leaves the subscriber's thread only if there is a registry to wait for. */
   private <T> Flux<T> merge(
       Function<ReactiveDiscoveryClient, Flux<T>> question,
       boolean mayPrecedeCall,
-      BiFunction<List<T>, List<DiscoveryClient>, List<T>> addRegistries) {
+      BiFunction<Supplier<List<T>>, List<DiscoveryClient>, List<T>> addRegistries) {
     List<DiscoveryClient> registries =
         getDiscoveryClients().stream()
             .filter(client -> !isLocal(client))
@@ -73,12 +74,16 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
     boolean mayWait = hasRegistry(registries);
     boolean keepsThread =
         mayPrecedeCall && registries.stream().allMatch(OtherClients::answersInCallersThread);
-    return Flux.fromIterable(getDiscoveryClients())
-        .filter(MergingReactiveDiscoveryClient::isLocal)
-        .concatMap(question)
-        .collectList()
+    Mono<List<T>> ofCluster =
+        Flux.fromIterable(getDiscoveryClients())
+            .filter(MergingReactiveDiscoveryClient::isLocal)
+            .concatMap(question)
+            .collectList();
+    return ofCluster
         .flatMap(
-            local -> {
+            first -> {
+              // Only the first reading can have to wait for the cluster.
+              Supplier<List<T>> local = () -> ofCluster.toFuture().getNow(first);
               Callable<List<T>> all = () -> addRegistries.apply(local, registries);
               return mayWait ? LookUpThreads.run(all, keepsThread) : Mono.fromCallable(all);
             })

@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
+import io.gossip.spring.discovery.GossipDiscoveryClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -24,6 +29,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.client.RestClient;
+import reactor.core.publisher.Flux;
 import reactor.netty.DisposableServer;
 
 /**
@@ -54,6 +60,7 @@ class BesideAnotherRegistryTest {
     old = servers.start("old");
     member = cluster.plain("stock", Servers.offering(both));
     registry().list("stock", both.port(), old.port());
+    awaitMember("stock");
     Cluster.awaitInstances(shop, "stock", 2);
   }
 
@@ -87,10 +94,35 @@ class BesideAnotherRegistryTest {
     assertThat(
             shop.getBean(ReactiveDiscoveryClient.class).getInstances("stock").collectList().block())
         .extracting(ServiceInstance::getPort)
-        .contains(both.port());
+        .containsExactlyInAnyOrder(both.port(), old.port());
     assertThat(shop.getBean(DiscoveryClient.class).getServices())
         .filteredOn(name -> name.equalsIgnoreCase("stock"))
         .hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anInstanceThatJoinsWhileTheOtherRegistryIsAskedIsShownOnce(boolean isReactive) {
+    registry().list("prices", old.port());
+    registry().pricesAnswered = new CompletableFuture<>();
+    CompletableFuture<List<ServiceInstance>> shown =
+        CompletableFuture.supplyAsync(
+            () ->
+                isReactive
+                    ? shop.getBean(ReactiveDiscoveryClient.class)
+                        .getInstances("prices")
+                        .collectList()
+                        .block()
+                    : shop.getBean(DiscoveryClient.class).getInstances("prices"));
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(() -> registry().pricesAnswered.getNumberOfDependents() > 0);
+
+    cluster.plain("prices", Servers.offering(old));
+    awaitMember("prices");
+    registry().pricesAnswered.complete(null);
+
+    assertThat(shown.join()).extracting(ServiceInstance::getPort).containsExactly(old.port());
   }
 
   @Test
@@ -122,6 +154,11 @@ class BesideAnotherRegistryTest {
     assertThat(prices.who()).isEqualTo("old");
   }
 
+  private void awaitMember(String service) {
+    DiscoveryClient members = shop.getBean(GossipDiscoveryClient.class);
+    await().atMost(Cluster.PATIENCE).until(() -> !members.getInstances(service).isEmpty());
+  }
+
   private PreviousRegistry registry() {
     return shop.getBean(PreviousRegistry.class);
   }
@@ -147,9 +184,10 @@ class BesideAnotherRegistryTest {
   /** The registry that the application used before. */
   static final class PreviousRegistry implements DiscoveryClient {
 
-    private final Map<String, List<ServiceInstance>> services = new HashMap<>();
+    private final Map<String, List<ServiceInstance>> services = new ConcurrentHashMap<>();
+    volatile CompletableFuture<Void> pricesAnswered = CompletableFuture.completedFuture(null);
 
-    synchronized void list(String service, int... ports) {
+    void list(String service, int... ports) {
       List<ServiceInstance> instances = new ArrayList<>();
       for (int port : ports) {
         instances.add(
@@ -164,13 +202,34 @@ class BesideAnotherRegistryTest {
     }
 
     @Override
-    public synchronized List<ServiceInstance> getInstances(String serviceId) {
+    public List<ServiceInstance> getInstances(String serviceId) {
+      if (serviceId.equals("prices")) {
+        pricesAnswered.join();
+      }
       return services.getOrDefault(serviceId.toLowerCase(Locale.ROOT), List.of());
     }
 
     @Override
-    public synchronized List<String> getServices() {
+    public List<String> getServices() {
       return services.keySet().stream().map(name -> name.toUpperCase(Locale.ROOT)).toList();
+    }
+  }
+
+  record ReactivePreviousRegistry(PreviousRegistry registry) implements ReactiveDiscoveryClient {
+
+    @Override
+    public String description() {
+      return registry.description();
+    }
+
+    @Override
+    public Flux<ServiceInstance> getInstances(String serviceId) {
+      return Flux.defer(() -> Flux.fromIterable(registry.getInstances(serviceId)));
+    }
+
+    @Override
+    public Flux<String> getServices() {
+      return Flux.defer(() -> Flux.fromIterable(registry.getServices()));
     }
   }
 
@@ -187,6 +246,11 @@ class BesideAnotherRegistryTest {
     @Bean
     PreviousRegistry formerRegistry() {
       return new PreviousRegistry();
+    }
+
+    @Bean
+    ReactiveDiscoveryClient reactiveFormerRegistry(PreviousRegistry registry) {
+      return new ReactivePreviousRegistry(registry);
     }
 
     @Bean
