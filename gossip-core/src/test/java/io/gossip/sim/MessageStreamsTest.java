@@ -81,6 +81,25 @@ class MessageStreamsTest {
   }
 
   @Test
+  void steadyMessagesAreOfferedAndConfirmedOnceASecondOnEachStream() {
+    StreamProcess publisher = world.start(100);
+    publisher.publish(10);
+    world.run(3_000);
+    world.processes.forEach(each -> each.framesWritten = 0);
+
+    for (int i = 0; i < 50; i++) {
+      publisher.publish(10);
+      world.run(200);
+    }
+
+    assertHave(others(), 51);
+    int batchesAndTheirConfirmations = 2 * 50 * 99;
+    int offersAndTheirConfirmations = 2 * 10 * 100 * 24;
+    assertThat(world.processes.stream().mapToInt(each -> each.framesWritten).sum())
+        .isLessThanOrEqualTo(batchesAndTheirConfirmations + offersAndTheirConfirmations);
+  }
+
+  @Test
   void silentRelayIsBypassedWithinASecond() {
     StreamProcess publisher = world.start(100);
     publisher.publish(10);

@@ -47,6 +47,7 @@ final class StreamProcess implements StreamOutput {
   final Map<Long, StreamWorld.Pipe> streams = new LinkedHashMap<>();
   boolean hasCrashed;
   int batchesWritten;
+  int framesWritten;
 
   private final StreamWorld world;
   private final NodeId id;
@@ -202,6 +203,7 @@ final class StreamProcess implements StreamOutput {
   public void write(long stream, Frame frame) {
     StreamWorld.Pipe pipe = streams.get(stream);
     if (pipe != null) {
+      framesWritten++;
       batchesWritten += frame instanceof Frame.Data ? 1 : 0;
       ByteBuffer bytes = MessageStreamFuzz.bytesOf(frame);
       pipe.send(

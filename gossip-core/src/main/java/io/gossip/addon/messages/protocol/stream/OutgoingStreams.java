@@ -22,6 +22,9 @@ final class OutgoingStreams {
 
   private static final int LONGEST_RETRY_TICKS = 4;
 
+  /** The streams take turns with their offers, so each gets them once a second. */
+  private static final int OFFER_TICKS = 5;
+
   /** A listener to which this node sends. */
   private static final class Target {
     StreamMember member;
@@ -41,6 +44,7 @@ final class OutgoingStreams {
   private final Map<Long, Target> targets = new LinkedHashMap<>();
   private final Map<Long, OutgoingStream> byId = new LinkedHashMap<>();
   private long lastId;
+  private long offerTurns;
 
   OutgoingStreams(MessageLogs logs, StreamOutput output) {
     this.logs = logs;
@@ -109,8 +113,11 @@ final class OutgoingStreams {
 
   void tick(long now, StreamView view) {
     List<MessageLog> offered = logs.offered(now, view);
-    for (OutgoingStream stream : List.copyOf(all())) {
-      offered.forEach(stream::offer);
+    List<OutgoingStream> streams = List.copyOf(all());
+    for (int served = 0; served < streams.size(); served += OFFER_TICKS) {
+      offered.forEach(streams.get(Math.floorMod(offerTurns++, streams.size()))::offer);
+    }
+    for (OutgoingStream stream : streams) {
       if (stream.tick(logs) > SILENT_TICKS) {
         close(stream.id);
       }
