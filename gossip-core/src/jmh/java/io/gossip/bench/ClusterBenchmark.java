@@ -11,8 +11,10 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -161,16 +163,21 @@ public final class ClusterBenchmark {
         .nodes()
         .forEach(
             node -> node.messages().subscribe(message -> latest.put(node.id(), message.name())));
+    Set<GossipNode> publishers = new HashSet<>();
+    List<Double> firsts = new ArrayList<>();
     List<Double> times = new ArrayList<>();
-    for (int round = 0; round < rounds; round++) {
+    for (int round = 0; times.size() < rounds; round++) {
       String name = "round-" + round;
+      GossipNode publisher = cluster.nodes().get(round * 7 % members);
       long begin = System.nanoTime();
-      cluster.nodes().get(round * 7 % members).messages().publish(name, new byte[240]);
-      times.add(cluster.await(begin, SHORT, node -> name.equals(latest.get(node.id()))));
+      publisher.messages().publish(name, new byte[240]);
+      double took = cluster.await(begin, SHORT, node -> name.equals(latest.get(node.id())));
+      (publishers.add(publisher) ? firsts : times).add(took);
       Cluster.pause(200);
     }
     say("message " + times + " s");
-    table.times("message at the listeners of all", times, 0.015);
+    table.times("first message of a publisher at the listeners of all", firsts);
+    table.times("further message at the listeners of all", times, 0.015);
   }
 
   private double change(int round) {
