@@ -4,8 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -23,7 +21,7 @@ import picocli.CommandLine;
  * }</pre>
  */
 @CommandLine.Command(name = "CacheBenchmark", showDefaultValues = true)
-public final class CacheBenchmark implements Callable<Integer> {
+public final class CacheBenchmark extends Measurement {
 
   @CommandLine.Option(names = "--load", split = ",", description = "Of ${COMPLETION-CANDIDATES}.")
   List<CacheLoad> loads = new ArrayList<>(List.of(CacheLoad.values()));
@@ -37,18 +35,11 @@ public final class CacheBenchmark implements Callable<Integer> {
   @CommandLine.Option(names = "--quiet", description = "Hide the logs of the instances.")
   boolean quiet;
 
-  @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this text.")
-  boolean help;
-
   private CacheBenchmark() {}
 
   /** Runs the program; {@code --help} lists the options. */
   public static void main(String[] args) {
-    Locale.setDefault(Locale.ROOT);
-    System.exit(
-        new CommandLine(new CacheBenchmark())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .execute(args));
+    new CacheBenchmark().runAndExit(args);
   }
 
   @Override

@@ -2,8 +2,6 @@ package io.gossip.samples.chaos;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,7 +19,7 @@ import picocli.CommandLine;
  * }</pre>
  */
 @CommandLine.Command(name = "KillUnderLoad", showDefaultValues = true)
-public final class KillUnderLoad implements Callable<Integer> {
+public final class KillUnderLoad extends NetworkMeasurement<Integer> {
 
   private static final int VICTIM = MessagingGroup.FAR;
   private static final String VICTIM_ID = MessagingInstance.name(VICTIM);
@@ -29,53 +27,40 @@ public final class KillUnderLoad implements Callable<Integer> {
   @CommandLine.Option(names = "--seconds", description = "Time before the kill.")
   int seconds = 10;
 
-  @CommandLine.Option(names = "--repeat", description = "Runs with each number of publishers.")
-  int repeat = 3;
-
   @CommandLine.Option(
       names = "--publishers",
       split = ",",
       description = "Members that publish, from 0 to 5.")
   List<Integer> publishers = new ArrayList<>(List.of(0, MessagingGroup.SIZE));
 
-  @CommandLine.Option(names = "--quiet", description = "Hide the logs of the instances.")
-  boolean quiet;
-
-  @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this text.")
-  boolean help;
+  @CommandLine.Option(
+      names = "--busy-threads",
+      description = "Threads of each member that only keep a processor busy, for comparison.")
+  int busyThreads;
 
   private KillUnderLoad() {}
 
   /** Runs the program; {@code --help} lists the options. */
   public static void main(String[] args) {
-    Locale.setDefault(Locale.ROOT);
-    System.exit(
-        new CommandLine(new KillUnderLoad())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .execute(args));
+    new KillUnderLoad().runAndExit(args);
   }
 
   @Override
-  public Integer call() {
-    if (!NamespacePair.isPossible()) {
-      System.err.println("This needs root and the program ip.");
-      return 2;
+  List<Integer> cases() {
+    return publishers;
+  }
+
+  @Override
+  boolean measure(Integer count, NamespacePair network) {
+    try (MessagingGroup group = new MessagingGroup()) {
+      group.start(network, quiet);
+      return run(group, count);
     }
-    boolean met = true;
-    for (int run = 0; run < repeat; run++) {
-      for (int count : publishers) {
-        try (NamespacePair network = new NamespacePair();
-            MessagingGroup group = new MessagingGroup()) {
-          group.start(network, quiet);
-          met &= run(group, count);
-        }
-      }
-    }
-    return met ? 0 : 1;
   }
 
   private boolean run(MessagingGroup group, int publisherCount) {
     long begin = Line.now();
+    group.keepBusy(busyThreads);
     for (int member = 0; member < publisherCount; member++) {
       group.publish(member, NumberedPublisher.FULL_RATE);
     }

@@ -3,8 +3,6 @@ package io.gossip.samples.chaos;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
 
@@ -21,7 +19,7 @@ import picocli.CommandLine;
  * }</pre>
  */
 @CommandLine.Command(name = "LostMessages", showDefaultValues = true)
-public final class LostMessages implements Callable<Integer> {
+public final class LostMessages extends NetworkMeasurement<LostMessages.Trouble> {
 
   private static final int FAR = MessagingGroup.FAR;
 
@@ -43,47 +41,28 @@ public final class LostMessages implements Callable<Integer> {
   @CommandLine.Option(names = "--rate", description = "Messages a second of each member.")
   int rate = 200;
 
-  @CommandLine.Option(names = "--repeat", description = "Runs of each fault.")
-  int repeat = 1;
-
-  @CommandLine.Option(names = "--quiet", description = "Hide the logs of the instances.")
-  boolean quiet;
-
-  @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this text.")
-  boolean help;
-
   private LostMessages() {}
 
   /** Runs the program; {@code --help} lists the options. */
   public static void main(String[] args) {
-    Locale.setDefault(Locale.ROOT);
-    System.exit(
-        new CommandLine(new LostMessages())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .execute(args));
+    new LostMessages().runAndExit(args);
   }
 
   @Override
-  public Integer call() {
-    if (!NamespacePair.isPossible()) {
-      System.err.println("This needs root and the program ip.");
-      return 2;
+  List<Trouble> cases() {
+    return troubles;
+  }
+
+  @Override
+  boolean measure(Trouble trouble, NamespacePair network) {
+    try (MessagingGroup group = new MessagingGroup()) {
+      group.start(network, quiet);
+      group.living().forEach(member -> group.publish(member, rate));
+      ProcessGroup.pause(5_000);
+      cause(trouble, network, group);
+      ProcessGroup.pause(5_000);
+      return check(trouble, group);
     }
-    boolean met = true;
-    for (Trouble trouble : troubles) {
-      for (int run = 0; run < repeat; run++) {
-        try (NamespacePair network = new NamespacePair();
-            MessagingGroup group = new MessagingGroup()) {
-          group.start(network, quiet);
-          group.living().forEach(member -> group.publish(member, rate));
-          ProcessGroup.pause(5_000);
-          cause(trouble, network, group);
-          ProcessGroup.pause(5_000);
-          met &= check(trouble, group);
-        }
-      }
-    }
-    return met ? 0 : 1;
   }
 
   private void cause(Trouble trouble, NamespacePair network, MessagingGroup group) {

@@ -5,11 +5,9 @@ import io.gossip.samples.chaos.BroadcastTrial.Carrier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -28,7 +26,7 @@ import picocli.CommandLine;
  * }</pre>
  */
 @CommandLine.Command(name = "MessageBenchmark", showDefaultValues = true)
-public final class MessageBenchmark implements Callable<Integer> {
+public final class MessageBenchmark extends Measurement {
 
   private static final List<Carrier> WITHOUT_BROKER =
       List.of(Carrier.GOSSIP, Carrier.GOSSIP_KEYS, Carrier.JGROUPS);
@@ -47,7 +45,7 @@ public final class MessageBenchmark implements Callable<Integer> {
 
   @CommandLine.Option(
       names = "--rounds",
-      description = "Rounds of each carrier, for rate and delay.")
+      description = "Rounds of each carrier for rate and delay, after as many that do not count.")
   int rounds = 5;
 
   @CommandLine.Option(names = "--seconds", description = "Length of a round.")
@@ -59,18 +57,11 @@ public final class MessageBenchmark implements Callable<Integer> {
   @CommandLine.Option(names = "--window", description = "Most messages on their way, for the rate.")
   int window = 50_000;
 
-  @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this text.")
-  boolean help;
-
   private MessageBenchmark() {}
 
   /** Runs the program; {@code --help} lists the options. */
   public static void main(String[] args) {
-    Locale.setDefault(Locale.ROOT);
-    System.exit(
-        new CommandLine(new MessageBenchmark())
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .execute(args));
+    new MessageBenchmark().runAndExit(args);
   }
 
   @Override
@@ -135,6 +126,10 @@ public final class MessageBenchmark implements Callable<Integer> {
         trials.put(carrier, new BroadcastTrial(carrier));
       }
       trials.values().forEach(warm);
+      // Carriers share code, which is compiled again when the next one has used it.
+      for (int round = 0; round < rounds; round++) {
+        trials.values().forEach(trial -> measure.apply(trial).close());
+      }
       for (int round = 0; round < rounds; round++) {
         trials.forEach(
             (carrier, trial) -> {

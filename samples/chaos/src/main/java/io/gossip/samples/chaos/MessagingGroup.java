@@ -59,6 +59,10 @@ final class MessagingGroup implements AutoCloseable {
     workers.get(member).ask("publish " + perSecond);
   }
 
+  void keepBusy(int threads) {
+    Worker.askAll(workers, "busy " + threads);
+  }
+
   /** Ends the messages of a member, and returns their number. */
   long stopPublishing(int member) {
     return Long.parseLong(workers.get(member).ask("stop").get(0));

@@ -16,8 +16,8 @@ import org.springframework.boot.logging.LoggingSystem;
 
 /**
  * A node with default settings that publishes numbered messages, and checks those of all members.
- * Its commands are {@code members}, {@code publish RATE}, {@code stop} and {@code receipts MEMBER
- * PUBLISHED}.
+ * Its commands are {@code members}, {@code publish RATE}, {@code stop}, {@code busy THREADS} and
+ * {@code receipts MEMBER PUBLISHED}.
  */
 public final class MessagingInstance implements MessageListener {
 
@@ -61,6 +61,12 @@ public final class MessagingInstance implements MessageListener {
                 publisher.start(Integer.parseInt(words.get(1)));
                 yield List.of();
               }
+              case "busy" -> {
+                for (int left = Integer.parseInt(words.get(1)); left > 0; left--) {
+                  new Thread(MessagingInstance::spin, "busy").start();
+                }
+                yield List.of();
+              }
               case "stop" -> List.of(publisher.stop());
               case "receipts" ->
                   listener
@@ -91,6 +97,12 @@ public final class MessagingInstance implements MessageListener {
       }
     }
     Line.report(MISSED, Line.now(), missed.reason());
+  }
+
+  private static void spin() {
+    while (!Thread.interrupted()) {
+      Thread.onSpinWait();
+    }
   }
 
   private static void report(MembershipEvent event) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 
 /**
@@ -18,7 +17,7 @@ import picocli.CommandLine;
  * }</pre>
  */
 @CommandLine.Command(name = "StaleReads", showDefaultValues = true)
-public final class StaleReads implements Callable<Integer> {
+public final class StaleReads extends NetworkMeasurement<StaleReads.Trouble> {
 
   private static final long GOAL_MILLIS = 2_000;
   private static final int FAR = CachingGroup.FAR;
@@ -48,9 +47,6 @@ public final class StaleReads implements Callable<Integer> {
   @CommandLine.Option(names = "--seconds", description = "Length of a stop or a cut.")
   int seconds = 90;
 
-  @CommandLine.Option(names = "--repeat", description = "Runs of each fault.")
-  int repeat = 1;
-
   @CommandLine.Option(
       names = "--kill-after",
       description =
@@ -60,38 +56,24 @@ public final class StaleReads implements Callable<Integer> {
   @CommandLine.Option(names = "--set", description = "A property of the instances, as name=value.")
   List<String> settings = new ArrayList<>();
 
-  @CommandLine.Option(names = "--quiet", description = "Hide the logs of the instances.")
-  boolean quiet;
-
-  @CommandLine.Option(names = "--help", usageHelp = true, description = "Show this text.")
-  boolean help;
-
   private StaleReads() {}
 
   /** Runs the faults that the command line names; {@code --help} lists the options. */
   public static void main(String[] args) {
-    System.exit(
-        new CommandLine(new StaleReads()).setCaseInsensitiveEnumValuesAllowed(true).execute(args));
+    new StaleReads().runAndExit(args);
   }
 
   @Override
-  public Integer call() throws IOException {
-    if (!NamespacePair.isPossible()) {
-      System.err.println("This needs root and the program ip.");
-      return 2;
+  List<Trouble> cases() {
+    return troubles;
+  }
+
+  @Override
+  boolean measure(Trouble trouble, NamespacePair network) throws IOException {
+    try (CachingGroup group =
+        new CachingGroup(network, settings.stream().map(each -> "--" + each).toList(), quiet)) {
+      return run(trouble, network, group);
     }
-    boolean met = true;
-    for (Trouble trouble : troubles) {
-      for (int run = 0; run < repeat; run++) {
-        try (NamespacePair network = new NamespacePair();
-            CachingGroup group =
-                new CachingGroup(
-                    network, settings.stream().map(each -> "--" + each).toList(), quiet)) {
-          met &= run(trouble, network, group);
-        }
-      }
-    }
-    return met ? 0 : 1;
   }
 
   private boolean run(Trouble trouble, NamespacePair network, CachingGroup group) {
