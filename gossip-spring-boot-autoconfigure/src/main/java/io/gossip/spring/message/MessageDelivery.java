@@ -124,7 +124,7 @@ public final class MessageDelivery
     if (event instanceof ContextRefreshedEvent) {
       add(source);
       release(source);
-      lookAtNewListeners();
+      mayListen().forEach(MessageListeners::lookAgain);
     } else if (event instanceof ContextClosedEvent && source != context) {
       remove(source);
     }
@@ -161,7 +161,7 @@ public final class MessageDelivery
 
   private void add(ApplicationContext added) {
     if (!has(added) && added instanceof AbstractApplicationContext known && known.isActive()) {
-      MessageListeners found = new MessageListeners(known);
+      MessageListeners found = new MessageListeners(known, types);
       TypeSearch search = found.types();
       types.add(search);
       found.look(search);
@@ -174,13 +174,14 @@ public final class MessageDelivery
     }
   }
 
-  /** Lets the node stop listening, if the listeners that were added last want no messages. */
-  private void lookAtNewListeners() {
-    List<MessageListeners> all;
-    synchronized (this) {
-      all = starting.isEmpty() ? List.copyOf(listeners.values()) : List.of();
-    }
-    all.stream().filter(MessageListeners::mayListen).forEach(MessageListeners::mayWantMessages);
+  /**
+   * Returns the listeners for which the node listens, until a closer look shows that they want no
+   * messages.
+   */
+  private synchronized List<MessageListeners> mayListen() {
+    return starting.isEmpty()
+        ? listeners.values().stream().filter(MessageListeners::mayListen).toList()
+        : List.of();
   }
 
   private synchronized boolean has(ApplicationContext other) {
@@ -220,7 +221,11 @@ public final class MessageDelivery
     @Override
     public void onMessage(ReceivedMessage message) {
       if (message.name().startsWith(MessageTypes.RESERVED)) {
-        lookAtNewListeners();
+        mayListen()
+            .forEach(
+                firstUse.hasHappened()
+                    ? MessageListeners::lookAgain
+                    : MessageListeners::mayWantMessages);
         return;
       }
       List<MessageListeners> all = awaitListeners();

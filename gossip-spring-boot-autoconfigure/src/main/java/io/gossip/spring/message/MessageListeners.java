@@ -25,6 +25,7 @@ final class MessageListeners {
   private record AnyMessage() {}
 
   private final AbstractApplicationContext context;
+  private final MessageTypes records;
 
   /** The context itself lists neither prototypes nor lazy beans that are not yet created. */
   private final List<String> beanNames;
@@ -33,12 +34,14 @@ final class MessageListeners {
   private volatile @Nullable List<ApplicationListener<?>> uninterested;
 
   private volatile boolean isInterested;
+  private volatile Set<Class<?>> interfaces = Set.of();
 
   /** It remembers which listeners want which type, so it is kept until the listeners change. */
   private @Nullable Multicaster multicaster;
 
-  MessageListeners(AbstractApplicationContext context) {
+  MessageListeners(AbstractApplicationContext context, MessageTypes records) {
     this.context = context;
+    this.records = records;
     this.beanNames = List.of(context.getBeanNamesForType(ApplicationListener.class, true, false));
   }
 
@@ -55,29 +58,44 @@ final class MessageListeners {
   }
 
   /**
-   * Returns whether a listener could get a message that it does not name. Listeners can be added at
-   * any time.
+   * Returns whether a listener could get a message. For a listener of an interface, this scans the
+   * packages once.
    */
   boolean mayWantMessages() {
-    return context.isActive()
-        && (isInterested || (!current().equals(uninterested) && look(types())));
+    lookAgain();
+    if (!isInterested && !interfaces.isEmpty()) {
+      records.scan();
+    }
+    return context.isActive() && (isInterested || mayGetMessagesByInterface());
   }
 
   /**
-   * Returns whether the listeners want messages, or have changed since the last look. It takes no
-   * lock, and creates no bean.
+   * Returns whether the listeners may want messages, or have changed since the last look. It takes
+   * no lock, and creates no bean.
    */
   boolean mayListen() {
     List<ApplicationListener<?>> known = uninterested;
     return isInterested
+        || mayGetMessagesByInterface()
         || (known != null && context.getApplicationListeners().size() > known.size());
   }
 
+  private boolean mayGetMessagesByInterface() {
+    return interfaces.stream().anyMatch(records::mayHaveRecordOf);
+  }
+
+  /** Looks at the listeners if they have changed, as they can be added at any time. */
+  void lookAgain() {
+    if (context.isActive() && !isInterested && !current().equals(uninterested)) {
+      look(types());
+    }
+  }
+
   /** Finds out whether the listeners of this search could want messages. */
-  boolean look(TypeSearch search) {
+  void look(TypeSearch search) {
     List<ApplicationListener<?>> now = current();
-    AtomicBoolean isWanted =
-        new AtomicBoolean(search.hasListener() || search.hasInterfaceListener());
+    interfaces = search.interfaces();
+    AtomicBoolean isWanted = new AtomicBoolean(search.hasListener());
     if (!isWanted.get()) {
       new Multicaster(now)
           .call(
@@ -90,7 +108,6 @@ final class MessageListeners {
     }
     isInterested = isWanted.get();
     uninterested = isWanted.get() ? null : now;
-    return isWanted.get();
   }
 
   /**

@@ -2,13 +2,14 @@ package io.gossip.spring.message;
 
 import io.gossip.spring.diagnostics.InvalidClusterMessageException;
 import io.gossip.wire.JournalEntry;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
@@ -16,7 +17,7 @@ import org.springframework.util.ClassUtils;
  * The records of an application by the names of their messages. Thread-safe.
  *
  * <p>Scanning packages takes time. So it is part of the start only if a listener names a message;
- * otherwise it waits for the first unknown name that a listener could want.
+ * otherwise it waits for the first message that a listener could want.
  */
 final class MessageTypes {
 
@@ -25,9 +26,9 @@ final class MessageTypes {
 
   private final Map<String, Class<?>> byName = new ConcurrentHashMap<>();
 
-  // Guarded by this
-  private final Deque<TypeSearch> unscanned = new ArrayDeque<>();
-  private final Set<Class<?>> scanned = new LinkedHashSet<>();
+  // Changed under the lock of this
+  private final Queue<TypeSearch> unscanned = new ConcurrentLinkedQueue<>();
+  private final Set<Class<?>> scanned = new CopyOnWriteArraySet<>();
 
   synchronized void add(TypeSearch search) {
     if (!search.listenedTo().isEmpty()) {
@@ -53,15 +54,32 @@ final class MessageTypes {
     if (known != null) {
       return known;
     }
-    while (!unscanned.isEmpty()) {
-      scanned.addAll(unscanned.remove().scan());
-    }
+    scan();
     List<Class<?>> found = scanned.stream().filter(type -> nameOf(type).equals(name)).toList();
     if (found.size() > 1) {
       throw duplicate(name, found.get(0), found.get(1));
     }
     found.forEach(this::register);
     return byName.get(name);
+  }
+
+  synchronized void scan() {
+    while (!unscanned.isEmpty()) {
+      try {
+        scanned.addAll(unscanned.element().scan());
+      } finally {
+        unscanned.remove();
+      }
+    }
+  }
+
+  /**
+   * Returns whether a record implements the interface, or a scan could find one. It takes no lock.
+   */
+  boolean mayHaveRecordOf(Class<?> type) {
+    return !unscanned.isEmpty()
+        || Stream.concat(byName.values().stream(), scanned.stream())
+            .anyMatch(type::isAssignableFrom);
   }
 
   private static String checkedName(Class<?> type) {

@@ -28,8 +28,8 @@ final class TypeSearch {
   private final @Nullable ClassLoader loader;
   private final Set<Class<?>> listenedTo = new LinkedHashSet<>();
   private final Set<String> packages = new LinkedHashSet<>();
+  private final Set<Class<?>> interfaces = new LinkedHashSet<>();
   private boolean hasMissedListener;
-  private boolean hasInterfaceListener;
 
   TypeSearch(ConfigurableListableBeanFactory beans) {
     this.loader = beans.getBeanClassLoader();
@@ -69,9 +69,12 @@ final class TypeSearch {
     return hasMissedListener || !listenedTo.isEmpty();
   }
 
-  /** Returns whether a listener names an interface, which a message could implement. */
-  boolean hasInterfaceListener() {
-    return hasInterfaceListener;
+  /**
+   * Returns the interfaces of listeners that are not sealed, so that a message could implement
+   * them.
+   */
+  Set<Class<?>> interfaces() {
+    return interfaces;
   }
 
   boolean hasPackages() {
@@ -100,13 +103,15 @@ final class TypeSearch {
 
   private void add(Class<?> type) {
     hasMissedListener |= type == MessagesMissedEvent.class;
-    hasInterfaceListener |= type.isInterface();
     if (type.isAnnotationPresent(ClusterMessage.class)) {
       listenedTo.add(type);
     } else if (type.isSealed()) {
       Arrays.stream(type.getPermittedSubclasses()).forEach(this::add);
-    } else if (type.isInterface() && mayHaveMessages(type.getPackageName())) {
-      packages.add(type.getPackageName());
+    } else if (type.isInterface()) {
+      interfaces.add(type);
+      if (mayHaveMessages(type.getPackageName())) {
+        packages.add(type.getPackageName());
+      }
     }
   }
 

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -33,6 +35,36 @@ class UnusedMessagesTest {
   static class Listening {
     @EventListener
     void on(MessagesMissedEvent missed) {}
+  }
+
+  interface DomainEvent {}
+
+  sealed interface Payment {
+    record Paid() implements Payment {}
+  }
+
+  interface News {}
+
+  @ClusterMessage("unused-messages-test-news")
+  record Headline() implements News {}
+
+  static class WithDomainEvents {
+    @EventListener
+    void on(DomainEvent event) {}
+  }
+
+  static class WithPayments {
+    @EventListener
+    void on(Payment event) {}
+  }
+
+  static class WithNews {
+    final List<News> received = new CopyOnWriteArrayList<>();
+
+    @EventListener
+    void on(News news) {
+      received.add(news);
+    }
   }
 
   private final Cluster cluster = new Cluster();
@@ -80,6 +112,34 @@ class UnusedMessagesTest {
   }
 
   @Test
+  void listenerOfASealedInterfaceWithoutMessagesIsNoUse() {
+    assertThat(Cluster.node(withoutBus(WithPayments.class)).state())
+        .doesNotContainKey(StreamMember.LISTENS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"unused-messages-test", "gossip.reserved"})
+  void listenerOfAnInterfaceStopsListeningIfNoMessageImplementsIt(String firstMessage) {
+    ConfigurableApplicationContext shop = withoutBus(WithDomainEvents.class);
+    ConfigurableApplicationContext reader = withoutBus(WithNews.class);
+    ConfigurableApplicationContext stock = cluster.plain("stock");
+    Cluster.awaitMembers(stock, 3);
+
+    Cluster.node(stock).messages().publish(firstMessage, "{}");
+
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(() -> !Cluster.node(shop).state().containsKey(StreamMember.LISTENS));
+    assertThat(counters(shop)).isEmpty();
+    stock.getBean(ClusterMessages.class).publish(new Headline());
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(() -> reader.getBean(WithNews.class).received.equals(List.of(new Headline())));
+    assertThat(Cluster.node(reader).state()).containsKey(StreamMember.LISTENS);
+    assertThat(counters(reader)).hasSize(7);
+  }
+
+  @Test
   void metersAlsoComeIfTheAutoConfigurationsAreImportedByName() {
     new ApplicationContextRunner()
         .withConfiguration(
@@ -98,6 +158,10 @@ class UnusedMessagesTest {
 
               assertThat(counters(shop)).hasSize(7);
             });
+  }
+
+  private ConfigurableApplicationContext withoutBus(Class<?> listener) {
+    return cluster.plain(listener, "shop", "spring.cloud.bus.enabled=false");
   }
 
   private static Collection<FunctionCounter> counters(ApplicationContext application) {
