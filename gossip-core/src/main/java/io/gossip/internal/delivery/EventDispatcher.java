@@ -189,8 +189,10 @@ public final class EventDispatcher {
     try {
       if (!ended.awaitTermination(nanos, TimeUnit.NANOSECONDS)) {
         log.warn(
-            "A membership listener is still busy; the gossip node stops without waiting for it any"
-                + " longer. Its thread is one of {}*",
+            "A listener is still busy; the gossip node stops without waiting for it any longer. If the"
+                + " process ends, its work is cut off, and the events and messages that still wait ({})"
+                + " are not handled. Its thread is one of {}*",
+            queues.stream().mapToInt(CallQueue::waiting).sum(),
             threadName);
       }
     } catch (InterruptedException e) {

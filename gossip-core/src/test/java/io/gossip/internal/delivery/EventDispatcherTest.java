@@ -3,6 +3,9 @@ package io.gossip.internal.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.gossip.Throwing;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.LoggerFactory;
 
 class EventDispatcherTest {
 
@@ -60,6 +64,31 @@ class EventDispatcherTest {
     await().until(() -> heard.size() == 3);
     assertThat(heard).containsExactly("a in 2", "b in 2", "c in 3");
     assertThat(dispatcher.view().version()).isEqualTo(3);
+  }
+
+  @Test
+  void stopSaysHowManyCallsWaitBehindABusyListener() {
+    Logger logger = (Logger) LoggerFactory.getLogger(EventDispatcher.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    CountDownLatch release = new CountDownLatch(1);
+    CallQueue queue = dispatcher.addQueue(Object.class);
+    for (int i = 0; i < 4; i++) {
+      queue.add(() -> awaitUninterruptibly(release));
+    }
+    dispatcher.deliver();
+    await().until(() -> queue.waiting() == 3);
+
+    dispatcher.close(0);
+
+    release.countDown();
+    logger.detachAppender(lines);
+    assertThat(lines.list)
+        .singleElement()
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .asString()
+        .contains("events and messages that still wait (3)");
   }
 
   @Test
