@@ -34,6 +34,11 @@ final class CacheState {
   /** The wrapper that is in use, so that the application gets the same object each time. */
   volatile WeakReference<@Nullable LocalCache> wrapper = new WeakReference<>(null);
 
+  /** Whether the application has cleared the cache, and has then stored a value without a miss. */
+  volatile boolean isRefilled;
+
+  volatile boolean wasClearedByApplication;
+
   private final WeakReference<Object> owner;
 
   private final KeyIndex index = new KeyIndex();

@@ -82,6 +82,9 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
     for (Eviction eviction : evictions) {
       if (caches.isListed(eviction.cache())) {
         caches.apply(eviction);
+        if (eviction.isClear()) {
+          caches.clearedByOther(eviction.cache());
+        }
         if (caches.mayHaveSecondLevel(eviction.cache())) {
           repeatLater(eviction);
         }

@@ -95,8 +95,11 @@ final class SharedCache implements ListedCache {
         caches.changed(local, key, value);
       }
     } else {
-      if (missedAt == null && local.contains(key)) {
-        caches.replacedLocally(local.name);
+      if (missedAt == null) {
+        local.state.isRefilled = local.state.wasClearedByApplication;
+        if (local.contains(key)) {
+          caches.replacedLocally(local.name);
+        }
       }
       local.fill(key, value, missedAt == null ? local.state.now() : missedAt);
     }
@@ -162,6 +165,7 @@ final class SharedCache implements ListedCache {
   private boolean remove(@Nullable Object key, BooleanSupplier removal) {
     if (key == null) {
       local.state.markCleared();
+      local.state.wasClearedByApplication = true;
     } else {
       endMiss(key); // a put that follows is a new value
       local.markEvicted(key);

@@ -174,17 +174,32 @@ public final class SharedCaches {
 
   /** Warns of a {@code put} of the application that looks like a change. */
   void replacedLocally(String name) {
-    if (warned.size() < MOST_WARNINGS && warned.add(name)) {
+    if (isFirstWarning(name)) {
       log.warn(
           "A call of put has replaced a value in cache '{}', and other instances keep theirs. If the data has changed, call evict before put, or use @CachePut. This is logged once",
           OneLine.of(name));
     }
   }
 
+  /** Warns if the clear of another member removes what this application has filled in itself. */
+  void clearedByOther(String name) {
+    if (states.named(name).stream().anyMatch(state -> state.isRefilled)
+        && isFirstWarning("refilled " + name)) {
+      log.warn(
+          "Another member has cleared cache '{}', which this application clears and refills itself. If all instances do that, they empty each other's caches: remove the cache from {}. This is logged once",
+          OneLine.of(name),
+          PROPERTY);
+    }
+  }
+
   private void countClear(String what, String why) {
     counts.count(CacheCounts.Clear.KEY);
-    if (warned.size() < MOST_WARNINGS && warned.add(what)) {
+    if (isFirstWarning(what)) {
       log.warn("{}, because {}. This is logged once", OneLine.of(what), why);
     }
+  }
+
+  private boolean isFirstWarning(String subject) {
+    return warned.size() < MOST_WARNINGS && warned.add(subject);
   }
 }

@@ -141,6 +141,21 @@ class EvictionsTest {
   }
 
   @Test
+  void instancesThatEachClearAndRefillACacheAreWarnedOnce(CapturedOutput output) {
+    there.put("warmed", 1);
+    here.invalidate();
+    assertThat(output).doesNotContain("empty each other");
+
+    there.invalidate();
+    there.put("a", 1);
+    here.invalidate();
+    here.invalidate();
+
+    assertThat(keys(there)).isEmpty();
+    assertThat(output.getAll()).containsOnlyOnce("empty each other");
+  }
+
+  @Test
   void missedMessagesClear() {
     there.put("apple", 1);
     pair.receiver.onMissed(new MissedMessages(MissedMessages.Reason.AWAY, null, 0));
