@@ -29,8 +29,8 @@ final class DeliveryLog {
     unknown++;
     if (unknownNames.size() < MAX_NAMES && unknownNames.add(message.name())) {
       log.info(
-          "Message {} is ignored, because this application has no @ClusterMessage record with that"
-              + " name. To receive it, add an @EventListener for such a record. {}",
+          "Message {} is ignored, because no listener of this application is for a @ClusterMessage"
+              + " record with that name. To receive it, add an @EventListener for such a record. {}",
           message,
           unknownNames.size() < MAX_NAMES
               ? "Further messages with that name are only counted"
