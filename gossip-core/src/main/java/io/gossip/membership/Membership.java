@@ -14,7 +14,8 @@ import java.util.random.RandomGenerator;
  * @param hash view hash; two nodes have the same hash if their active members have the same
  *     identities, incarnations and state versions
  * @param self this node
- * @param members the active members, alive and suspect, this node included; ordered by id
+ * @param members the active members, alive and suspect, with this node until it leaves; ordered by
+ *     id
  * @param departed members that failed or left and are still remembered; ordered by id
  */
 public record Membership(

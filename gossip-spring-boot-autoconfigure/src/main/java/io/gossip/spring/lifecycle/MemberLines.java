@@ -154,6 +154,10 @@ final class MemberLines {
   }
 
   private static String size(int members) {
-    return "; " + members + (members == 1 ? " member" : " members");
+    return switch (members) {
+      case 0 -> "; no member remains, as this node leaves too";
+      case 1 -> "; 1 member";
+      default -> "; " + members + " members";
+    };
   }
 }

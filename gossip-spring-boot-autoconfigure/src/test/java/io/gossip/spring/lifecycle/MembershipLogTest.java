@@ -58,6 +58,15 @@ class MembershipLogTest {
   }
 
   @Test
+  void nodeThatLeavesLastSaysThatNoMemberRemains() {
+    Member self = VIEW.self().with(MemberStatus.LEFT);
+    Member other = member(1).with(MemberStatus.LEFT);
+    Membership empty = new Membership(2, 0, self, List.of(), List.of(other, self));
+    log.onEvent(new MembershipEvent.Left(other), empty);
+    assertThat(lines()).containsExactly("m-1 left; no member remains, as this node leaves too");
+  }
+
+  @Test
   void manyFailuresAreTenLinesAndASummary() {
     fail(2000);
     log.destroy();
