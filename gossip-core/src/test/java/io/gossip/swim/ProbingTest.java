@@ -7,6 +7,7 @@ import static io.gossip.swim.SwimStats.Counter.PROBES_DIRECT;
 import static io.gossip.swim.SwimStats.Counter.PROBES_FAILED;
 import static io.gossip.swim.SwimStats.Counter.PROBES_INDIRECT;
 import static io.gossip.swim.SwimStats.Counter.PROBES_STREAM;
+import static io.gossip.swim.SwimStats.Counter.SUSPICIONS;
 import static io.gossip.swim.SwimStats.Drop.UNEXPECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,6 +78,55 @@ class ProbingTest {
     assertThat(harness.swim.stats().count(PROBES_INDIRECT)).isEqualTo(1);
     assertThat(harness.swim.stats().count(PROBES_FAILED)).isZero();
     assertThat(silent.status()).isEqualTo(ALIVE);
+  }
+
+  @Test
+  void memberThatRecoversDuringAProbeIsNotAccusedForIt() {
+    SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
+    Actor paused = wakesDuringAProbe(harness, true);
+    paused.answers = true;
+    harness.advanceTime(PERIOD.multipliedBy(3));
+    assertThat(harness.swim.stats().count(PROBES_FAILED)).isEqualTo(1);
+    assertThat(harness.swim.stats().count(SUSPICIONS)).isZero();
+  }
+
+  @Test
+  void memberThatRefutesAnothersSuspicionDuringAProbeIsNotAccusedForIt() {
+    SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
+    Actor paused = wakesDuringAProbe(harness, false);
+    paused.answers = true;
+    harness.advanceTime(PERIOD.multipliedBy(3));
+    assertThat(harness.swim.stats().count(PROBES_FAILED)).isEqualTo(1);
+    assertThat(harness.swim.stats().count(SUSPICIONS)).isZero();
+  }
+
+  @Test
+  void memberThatRecoversButStillDoesNotAnswerIsAccusedByTheNextProbe() {
+    SingleNodeHarness harness = new SingleNodeHarness(withoutStreams());
+    Actor deaf = wakesDuringAProbe(harness, true);
+    harness.advanceTime(PERIOD.multipliedBy(3));
+    assertThat(deaf.status()).isEqualTo(SUSPECT);
+  }
+
+  /** Returns a member that has sent a packet, but has not answered the probe that is running. */
+  private static Actor wakesDuringAProbe(SingleNodeHarness harness, boolean isSuspectedHere) {
+    List<Actor> members = harness.members(2);
+    Actor paused = members.get(0);
+    Actor relay = members.get(1);
+    harness.advanceTime(PERIOD.multipliedBy(3));
+    paused.answers = false;
+    relay.nacks = false;
+    harness.requestsFor(paused, List.of(relay));
+    if (isSuspectedHere) {
+      Update.Charge charge = relay.charge(paused, Evidence.UNRESPONSIVE);
+      relay.says(new Update.Suspect(paused.handle(), 0, List.of(charge)));
+      assertThat(paused.status()).isEqualTo(SUSPECT);
+    } else {
+      paused.incarnation++;
+    }
+    paused.says(new Ping(1, harness.self()));
+    assertThat(paused.status()).isEqualTo(ALIVE);
+    return paused;
   }
 
   /** Lets time pass until this node opens a stream. */

@@ -1,6 +1,7 @@
 package io.gossip.swim.probe;
 
 import io.gossip.membership.Evidence;
+import io.gossip.membership.MemberStatus;
 import io.gossip.swim.members.CompactTrailEntry.Note;
 import io.gossip.swim.members.Peer;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class Probe {
   final long nonce;
   final Peer target;
   final long startedAt;
+  private final int incarnationAtStart;
 
   /** The time in which answers count. */
   final long window;
@@ -67,6 +69,7 @@ final class Probe {
     this.nonce = nonce;
     this.target = target;
     this.startedAt = now;
+    this.incarnationAtStart = target.incarnation();
     this.window = window;
   }
 
@@ -76,6 +79,12 @@ final class Probe {
    */
   boolean isExhausted() {
     return widened && silentRelays.isEmpty() && !streamPending;
+  }
+
+  /** Returns whether the target has ended a suspicion, here or elsewhere, since the probe began. */
+  boolean hasTargetRecovered() {
+    return target.status() == MemberStatus.ALIVE
+        && (target.since > startedAt || target.incarnation() != incarnationAtStart);
   }
 
   /** Returns what the evidence trail says if this probe fails. */

@@ -443,6 +443,11 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
     if (probe.kind == Probe.Kind.ROUND && !probe.evidence().showsCrash()) {
       health.add(probe.relaysAsked == 0 ? 1 : probe.relaysAsked - probe.relaysNacked);
     }
+    if (probe.hasTargetRecovered() && !probe.evidence().showsCrash()) {
+      // After a pause, a process answers its oldest pings first, and may not have come to this one.
+      verify(now, target);
+      return;
+    }
     suspicions.accused(now, target, probe.evidence());
   }
 
