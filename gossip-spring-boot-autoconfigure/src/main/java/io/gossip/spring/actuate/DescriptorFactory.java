@@ -36,15 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.actuate.endpoint.SanitizableData;
 
 /** Converts the report of a node into what the endpoint returns. */
 final class DescriptorFactory {
-
-  private static final Pattern SECRET = Pattern.compile("(?i).*(password|secret|token)");
 
   private final Instant now;
   private final Instant reportedAt;
@@ -320,15 +316,7 @@ final class DescriptorFactory {
         service.weight(),
         service.version(),
         service.ports(),
-        withoutSecrets(service.metadata()));
-  }
-
-  /** Clients of a Config Server and Spring Boot Admin read passwords from metadata. */
-  private static Map<String, String> withoutSecrets(Map<String, String> metadata) {
-    Map<String, String> shown = new TreeMap<>(metadata);
-    shown.replaceAll(
-        (key, value) -> SECRET.matcher(key).matches() ? SanitizableData.SANITIZED_VALUE : value);
-    return shown;
+        MetadataSecrets.hide(service.metadata()));
   }
 
   private static @Nullable String zone(String zone) {
