@@ -1,6 +1,5 @@
 package io.gossip.spring.bench;
 
-import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipDiscoveryClientAutoConfiguration;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -94,11 +92,7 @@ public class CallBenchmark {
               + (81 + i));
     }
     Membership view =
-        Members.view(
-            Members.member("self", Map.of()),
-            IntStream.range(0, instances)
-                .mapToObj(i -> Members.serving("stock-" + i, "stock", 81 + i))
-                .toArray(Member[]::new));
+        Members.view(Members.member("self", Map.of()), Members.fleet("stock", instances));
     context =
         new SpringApplicationBuilder(Caller.class)
             .web(WebApplicationType.NONE)

@@ -19,6 +19,11 @@ public final class PlainText {
         OneLine.of(why), WebEndpointResponse.STATUS_BAD_REQUEST, PLAIN);
   }
 
+  /** Answers a request that cannot be served now with 503 and the reason. */
+  public static WebEndpointResponse<String> unavailable(String why) {
+    return new WebEndpointResponse<>(why, WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, PLAIN);
+  }
+
   /** Answers with 200 and this text. */
   static WebEndpointResponse<String> answer(String text) {
     return new WebEndpointResponse<>(text, WebEndpointResponse.STATUS_OK, PLAIN);

@@ -6,6 +6,7 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.bus.GossipBusProperties;
 import io.gossip.spring.message.GossipMessagesProperties;
+import io.gossip.spring.prometheus.GossipTargetsProperties;
 import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class PropertyRecords {
           Map.entry("gossip.messages", GossipMessagesProperties.class),
           Map.entry("gossip.revocation", GossipRevocationProperties.class),
           Map.entry("gossip.settings", GossipSettingsProperties.class),
+          Map.entry("gossip.targets", GossipTargetsProperties.class),
           Map.entry("gossip.instance", GossipInstanceProperties.class),
           Map.entry("gossip.swim", GossipSwimProperties.class));
 

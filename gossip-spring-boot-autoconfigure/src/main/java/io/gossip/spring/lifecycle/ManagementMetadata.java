@@ -57,6 +57,10 @@ final class ManagementMetadata {
       metadata.put("management.context-path", path.isEmpty() ? "/" : path);
     }
     copy(environment, "management.endpoints.web.path-mapping.health", metadata, "health.path");
+    String meters = environment.getProperty("management.endpoints.web.path-mapping.prometheus", "");
+    if (!meters.isBlank()) {
+      metadata.put("prometheus.path", withoutSlash(path) + "/" + meters.replaceFirst("^/", ""));
+    }
     copy(environment, "spring.cloud.config.server.prefix", metadata, "configPath");
     return metadata;
   }

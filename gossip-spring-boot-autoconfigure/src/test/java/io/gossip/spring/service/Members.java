@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Creates members and views for tests. */
@@ -41,6 +42,13 @@ public final class Members {
   /** A member that offers a service that is up on this port. */
   public static Member serving(String id, String service, int port) {
     return member(id, up(service, port));
+  }
+
+  /** So many members that offer one service, each on a port of its own. */
+  public static Member[] fleet(String service, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> serving(service + "-" + i, service, 81 + i))
+        .toArray(Member[]::new);
   }
 
   /** Returns the state of a service that is up on this port, as a map that can be changed. */
