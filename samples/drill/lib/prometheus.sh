@@ -8,11 +8,16 @@ rule_files: ['$RULES']
 scrape_configs:
   - job_name: drill
     metrics_path: /actuator/prometheus
-    static_configs:
+    relabel_configs: [{source_labels: [__meta_gossip_metadata_host], regex: (.+), target_label: instance}]
+    file_sd_configs: [{files: [outsider.yml]}]
+    http_sd_configs:
 YAML
-  for host in "${HOSTS[@]}"; do
-    echo "      - {targets: ['${ADMIN_ADDRESS[$host]}:8080'], labels: {instance: $host}}"
+  for host in "${SEEDS[@]}"; do
+    echo "      - {url: 'http://${ADMIN_ADDRESS[$host]}:8080/actuator/gossiptargets', refresh_interval: 5s}"
   done >>"$LIVE/prometheus.yml"
+  if [[ ${ALERT:-} == GossipNotJoined ]]; then # no member can list an instance that never joins
+    echo "- {targets: ['${ADMIN_ADDRESS[$VICTIM]}:8080'], labels: {instance: $VICTIM}}" >"$LIVE/outsider.yml"
+  fi
   on hub setsid --fork prometheus "--config.file=$LIVE/prometheus.yml" "--storage.tsdb.path=$LIVE/prometheus" \
     --web.listen-address=127.0.0.1:9090 >"$LIVE/prometheus.log" 2>&1 </dev/null
   await 60 http --fail 127.0.0.1:9090/-/ready

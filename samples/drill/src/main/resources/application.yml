@@ -10,7 +10,7 @@ gossip:
   status.health-group: serving
 
 management:
-  endpoints.web.exposure.include: health, gossip, gossipevents, prometheus
+  endpoints.web.exposure.include: health, gossip, gossipevents, gossiptargets, prometheus
   endpoint:
     gossip.access: unrestricted # only the drill's own namespaces reach it
     health:
