@@ -3,6 +3,7 @@ package io.gossip;
 import io.gossip.addon.messages.MessageExchange;
 import io.gossip.addon.numbers.NumberStore;
 import io.gossip.addon.revocation.RevocationStore;
+import io.gossip.addon.seeds.SourceCalls;
 import io.gossip.addon.settings.SettingStore;
 import io.gossip.addon.table.TableCopies;
 import io.gossip.internal.delivery.EventDispatcher;
@@ -57,6 +58,21 @@ final class AddOns {
                 builder.authorities.get(TableName.REVOCATIONS),
                 Clock.systemUTC()));
     numbers = add(new NumberStore(dispatcher));
+    builder.seedSources.forEach(source -> add(new SourceCalls(source, false)));
+    if (builder.laterSeeds != null) {
+      add(new SourceCalls(builder.laterSeeds, true));
+    }
+  }
+
+  /** Waits briefly for the last work of a run that has stopped. */
+  void awaitEnd() {
+    try {
+      for (AddOn each : all) {
+        each.awaitEnd();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private <A extends AddOn> A add(A addOn) {

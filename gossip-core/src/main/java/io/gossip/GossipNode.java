@@ -512,6 +512,9 @@ public final class GossipNode implements AutoCloseable {
     shell = null;
     state.detach();
     running.stop(STOP_NANOS);
+    if (!running.isIoThread()) {
+      addOns.awaitEnd();
+    }
     dispatcher.close(running.isIoThread() ? 0 : LISTENERS_NANOS);
   }
 }

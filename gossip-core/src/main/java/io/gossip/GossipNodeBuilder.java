@@ -12,6 +12,7 @@ import io.gossip.netty.NettyVersion;
 import io.gossip.netty.Signing;
 import io.gossip.netty.Tls;
 import io.gossip.netty.TransportType;
+import io.gossip.seed.SeedSource;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimConfig;
 import io.gossip.wire.TableName;
@@ -38,6 +39,8 @@ public final class GossipNodeBuilder {
   AddressPreference address = AddressPreference.automatic();
   TransportType transport = TransportType.AUTO;
   List<Seed> seeds = List.of();
+  @Nullable SeedSource laterSeeds;
+  List<SeedSource> seedSources = List.of();
   String zone = "";
   Map<String, String> state = new TreeMap<>();
   @Nullable String cluster;
@@ -139,6 +142,23 @@ public final class GossipNodeBuilder {
    */
   public GossipNodeBuilder seeds(List<Seed> list) {
     this.seeds = List.copyOf(list);
+    this.laterSeeds = null;
+    return this;
+  }
+
+  /**
+   * Sets seeds that may change. The node starts with the first ones, and each list of the source
+   * replaces them. While the source fails, the last ones stay.
+   */
+  public GossipNodeBuilder changingSeeds(List<Seed> first, SeedSource later) {
+    this.seeds = List.copyOf(first);
+    this.laterSeeds = later;
+    return this;
+  }
+
+  /** Sets the directories in which the node finds members, besides its seeds. Default: none. */
+  public GossipNodeBuilder seedSources(List<? extends SeedSource> sources) {
+    this.seedSources = List.copyOf(sources);
     return this;
   }
 

@@ -89,6 +89,10 @@ public final class SimNode {
         swim.extend(
             host -> new Tables(host, name -> name == TableName.SETTINGS ? settings : revocations));
     swim.extend(host -> new NumberRounds(host, numbers));
+    SimDirectory directory = world.directories.get(spec.environment());
+    if (directory != null) {
+      directory.connect(this, swim);
+    }
     loop = new Loop(world, this, swim, sockets, bounds, cipher);
     world
         .historyOfMembers()

@@ -11,7 +11,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -45,6 +47,7 @@ final class SimWorld {
   final MessageLedger ledger = new MessageLedger();
   final WriteLedger writes = new WriteLedger();
   final Environments environments = new Environments();
+  final Map<String, SimDirectory> directories = new LinkedHashMap<>();
   private int fullWatchShare = 1;
   private boolean keepsEvents = true;
   private int started;

@@ -24,7 +24,9 @@ public final class TwoEnvironments {
     /** The address of the first member of the environment, which stays. */
     ADDRESS,
     /** A name with the addresses of all members of the environment, as a headless Service has. */
-    HEADLESS_NAME
+    HEADLESS_NAME,
+    /** A directory for each environment, which keeps the entries of ended processes. */
+    DIRECTORY
   }
 
   /** The world of both. */
@@ -39,6 +41,10 @@ public final class TwoEnvironments {
     this.sim = sim;
     this.seeding = seeding;
     this.size = size;
+    if (seeding == Seeding.DIRECTORY) {
+      new SimDirectory(sim, PRODUCTION);
+      new SimDirectory(sim, STAGING);
+    }
     for (int i = 0; i < 2 * size; i++) {
       String id = i % size == size - 1 ? "in-both" : "m" + i; // as pods of two StatefulSets
       sim.run(Duration.ofMillis(1)); // equal ids get different generations
@@ -147,7 +153,8 @@ public final class TwoEnvironments {
     return sim.spec(0)
         .withId(id)
         .at(address)
-        .withSeeds(List.of(new Seed(host, Simulation.PORT)))
+        .withSeeds(
+            seeding == Seeding.DIRECTORY ? List.of() : List.of(new Seed(host, Simulation.PORT)))
         .inEnvironment(environment);
   }
 }

@@ -103,6 +103,9 @@ public final class AddressMonitor {
     for (InetSocketAddress address : addresses) {
       if (!address.getAddress().isLoopbackAddress()) {
         seeds.put(seed, address);
+        if (seeds.size() > SeedResolver.MAX_ADDRESSES) { // a source may bring ever new ones
+          seeds.remove(seeds.keySet().iterator().next());
+        }
         return;
       }
     }

@@ -39,4 +39,7 @@ public interface AddOn {
 
   /** Ends a run, and the waits of its callers. */
   default void end() {}
+
+  /** Waits briefly for its last work after a stop. It is not called on the I/O thread. */
+  default void awaitEnd() throws InterruptedException {}
 }

@@ -136,7 +136,8 @@ public final class Diagnosis {
     hasJoined |= list.size() > 1;
     unreachableAt = deathClaims.showUnreachable(now) ? now : unreachableAt;
     Problem cut = silentMembers.check(now);
-    if (self.phase() == Phase.JOINING) {
+    if (self.phase() == Phase.JOINING
+        || (self.phase() == Phase.ALONE && seeds.hasFailedEntries())) {
       return notJoined(now);
     }
     if (now - unreachableAt < REPEAT_NANOS) {
@@ -171,27 +172,34 @@ public final class Diagnosis {
     List<SwimReport.SeedReport> missing =
         seeds.report(now).stream().filter(seed -> !Boolean.TRUE.equals(seed.reachable())).toList();
     boolean isRefused = anyProblemBegins(missing, Phrases.REFUSED);
-    if (missing.isEmpty() || now - startedAt < JOIN_NANOS || (hasJoined && !isRefused)) {
+    List<String> sentences = new ArrayList<>(seeds.sourceProblems());
+    for (SwimReport.SeedReport seed : missing) {
+      sentences.add(
+          "Seed "
+              + seed.seed()
+              + ": "
+              + Objects.requireNonNullElse(seed.problem(), "has not answered yet"));
+    }
+    if (sentences.isEmpty() || now - startedAt < JOIN_NANOS || (hasJoined && !isRefused)) {
       return null;
     }
-    List<String> sentences =
-        missing.stream()
-            .map(
-                seed ->
-                    "Seed "
-                        + seed.seed()
-                        + ": "
-                        + Objects.requireNonNullElse(seed.problem(), "has not answered yet"))
-            .toList();
     return own(
         Kind.NOT_JOINED,
         "This node has found no other member yet, and goes on trying. "
             + String.join("; ", sentences),
-        isRefused
-            ? "It joins when the reason for the refusal is gone"
-            : anyProblemBegins(missing, Phrases.CLOSED)
-                ? "Read the log of the seed"
-                : "Set gossip.seeds to members that run, and that this host reaches over TCP");
+        isRefused ? "It joins when the reason for the refusal is gone" : remedyFor(missing));
+  }
+
+  private String remedyFor(List<SwimReport.SeedReport> missing) {
+    if (anyProblemBegins(missing, Phrases.CLOSED)) {
+      return "Read the log of the seed";
+    }
+    if (missing.isEmpty()) {
+      return "It joins when the source answers";
+    }
+    return seeds.hasFailedEntries()
+        ? "If these processes have ended, their entries in the source will expire. If they run, open their port for TCP, or correct their gossip.advertise.host"
+        : "Set gossip.seeds to members that run, and that this host reaches over TCP";
   }
 
   private static boolean anyProblemBegins(List<SwimReport.SeedReport> seeds, String words) {

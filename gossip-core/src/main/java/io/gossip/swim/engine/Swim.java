@@ -18,6 +18,7 @@ import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.join.SourceContact;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.StateLimits;
 import io.gossip.swim.members.Timers;
@@ -90,6 +91,19 @@ public final class Swim {
     E extension = factory.apply(components.host);
     components.extensions.add(extension);
     return extension;
+  }
+
+  /**
+   * Adds a source of seeds before the start. Its answers come through {@link #input}.
+   *
+   * @param replacesConfigured whether its lists take the place of the configured seeds
+   */
+  public SourceContact addSeedSource(
+      String name, SourceContact.Requests requests, boolean replacesConfigured) {
+    if (started) {
+      throw new IllegalStateException("sources must be added before the start");
+    }
+    return components.seeds.addSource(name, requests, replacesConfigured, components.streamPings);
   }
 
   // Inputs

@@ -159,6 +159,11 @@ public final class Joining implements Streams.Owner {
     ask(now, Lead.via(address, handle));
   }
 
+  /** Asks a process that a source lists, and that has just answered at its address. */
+  void askListed(long now, ListedProcess process, SeedContact contact) {
+    ask(now, new Lead(process.address(), contact, process.handle(), Proof.NONE));
+  }
+
   /** Asks a member for all members that it knows, as a joiner does. */
   public void askForMembers(long now, Peer member) {
     if (!isAsked(member.address()) && hasRoom(now)) {

@@ -38,6 +38,7 @@ public final class SeedAddresses {
   private final Timers timers;
   private final Output output;
   private final List<SeedContact> contacts = new ArrayList<>();
+  private final List<SourceContact> sources = new ArrayList<>();
   private final List<LookUp> underWay = new ArrayList<>();
   private LookUp next = new LookUp();
   private long nextAt;
@@ -53,6 +54,10 @@ public final class SeedAddresses {
 
   List<SeedContact> contacts() {
     return contacts;
+  }
+
+  List<SourceContact> sources() {
+    return sources;
   }
 
   /**
@@ -137,6 +142,6 @@ public final class SeedAddresses {
         return true;
       }
     }
-    return contacts.isEmpty();
+    return contacts.isEmpty() && sources.stream().noneMatch(SourceContact::listsThisNode);
   }
 }

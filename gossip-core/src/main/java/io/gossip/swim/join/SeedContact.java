@@ -42,6 +42,9 @@ final class SeedContact {
   /** Whether the current look-up leads to a question to all addresses, or only to the new ones. */
   boolean asksAll;
 
+  /** The source that lists the seed; {@code null} if it is configured. */
+  @Nullable SourceContact source;
+
   private final Map<InetSocketAddress, Integer> selfAnswers = new LinkedHashMap<>();
   private List<InetSocketAddress> addresses = List.of();
   private boolean lookedUp;
@@ -53,6 +56,14 @@ final class SeedContact {
   SeedContact(Seed seed, long pause) {
     this.seed = seed;
     this.pause = pause;
+  }
+
+  /** Returns the contact for an address that needs no look-up. */
+  static SeedContact at(long now, InetSocketAddress address) {
+    SeedContact contact =
+        new SeedContact(new Seed(address.getAddress().getHostAddress(), address.getPort()), 0);
+    contact.resolved(now, List.of(address));
+    return contact;
   }
 
   /** Returns whether a look-up has ended before, with or without addresses. */

@@ -10,15 +10,21 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.suspicion.LocalMember;
+import io.gossip.swim.transmit.StreamPings;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The configured seeds. Each one is looked up and asked again and again, with growing pauses, at
- * every address where no member is known yet. So two clusters that share a seed merge without help.
+ * The seeds that are configured, or come from sources. Each one is looked up and asked again and
+ * again, with growing pauses, at every address where no member is known yet. So two clusters that
+ * share a seed merge without help.
  */
 public final class SeedList {
 
@@ -40,6 +46,7 @@ public final class SeedList {
   private static final long RESTART_PAUSE_NANOS = 500_000_000L;
   private static final long LONGEST_RESTART_NANOS = 300_000_000_000L;
 
+  private final EngineContext context;
   private final SwimConfig config;
   private final LocalMember self;
   private final MembershipList list;
@@ -61,6 +68,7 @@ public final class SeedList {
       LocalMember self,
       Joining joining,
       Introductions introductions) {
+    this.context = context;
     this.config = context.config();
     this.self = self;
     this.list = context.list();
@@ -73,8 +81,40 @@ public final class SeedList {
     this.contacts = seeds.contacts();
   }
 
-  /** Asks all seeds now. */
+  /**
+   * Adds a source before the start.
+   *
+   * @param replacesConfigured whether its lists take the place of the configured seeds
+   */
+  public SourceContact addSource(
+      String name, SourceContact.Requests requests, boolean replacesConfigured, StreamPings pings) {
+    ProcessSearch search = new ProcessSearch(context, pings, joining);
+    SourceContact source =
+        new SourceContact(context, this, search, name, requests, replacesConfigured);
+    seeds.sources().add(source);
+    return source;
+  }
+
+  /** Replaces the seeds of a source, or the configured ones, and asks those that are new. */
+  void replace(long now, @Nullable SourceContact source, List<Seed> listed) {
+    Set<Seed> added = new LinkedHashSet<>(listed);
+    contacts.removeIf(contact -> contact.source == source && !added.contains(contact.seed));
+    contacts.forEach(contact -> added.remove(contact.seed));
+    for (Seed seed : added) {
+      SeedContact contact = new SeedContact(seed, config.joinRetryInitial().toNanos());
+      contact.source = source;
+      contact.lookUpAt = now;
+      contact.askAt = now;
+      contacts.add(contact);
+    }
+    if (!added.isEmpty()) {
+      lookUpDue(now, true);
+    }
+  }
+
+  /** Asks all seeds and sources now. */
   public void begin(long now) {
+    seeds.sources().forEach(source -> source.begin(now));
     for (SeedContact contact : contacts) {
       contact.lookUpAt = now;
       contact.askAt = now;
@@ -154,7 +194,7 @@ public final class SeedList {
    * choice is random each time: a large view may soon become a small one, and then the seeds are
    * the way back to the others.
    */
-  private boolean isChosenToAsk() {
+  boolean isChosenToAsk() {
     int members = list.activeCount();
     return members <= ASKERS || random.nextInt(members) < ASKERS;
   }
@@ -181,7 +221,7 @@ public final class SeedList {
         : contact.askAt;
   }
 
-  private long jittered(long pause) {
+  long jittered(long pause) {
     return pause / 2 + random.nextLong(pause);
   }
 
@@ -227,19 +267,19 @@ public final class SeedList {
     }
   }
 
-  /** Returns whether this node itself answers at one of its seeds. */
+  /** Returns whether this node itself answers at one of its seeds, or a source lists it. */
   boolean isSeed() {
     for (SeedContact contact : contacts) {
       if (contact.includesThisNode(list.self().address())) {
         return true;
       }
     }
-    return false;
+    return seeds.sources().stream().anyMatch(SourceContact::listsThisNode);
   }
 
   /**
-   * Returns the phase of a node that knows no other member: JOINING while it has a seed that does
-   * not lead to itself only, otherwise ALONE.
+   * Returns the phase of a node that knows no other member: JOINING while it has a seed or source
+   * that does not lead to itself only, otherwise ALONE.
    */
   public Phase phaseAlone() {
     for (SeedContact contact : contacts) {
@@ -247,13 +287,30 @@ public final class SeedList {
         return Phase.JOINING;
       }
     }
-    return Phase.ALONE;
+    return seeds.sources().stream().anyMatch(SourceContact::mayLeadToOthers)
+        ? Phase.JOINING
+        : Phase.ALONE;
+  }
+
+  /** Returns whether a source lists a process that this node has tried in vain. */
+  public boolean hasFailedEntries() {
+    return seeds.sources().stream().anyMatch(source -> !source.search.failures().isEmpty());
+  }
+
+  /** Returns a sentence for each source that gives no list. */
+  public List<String> sourceProblems() {
+    return seeds.sources().stream().map(SourceContact::problem).filter(Objects::nonNull).toList();
   }
 
   public List<SeedReport> report(long now) {
     List<SeedReport> reports = new ArrayList<>(contacts.size());
     for (SeedContact contact : contacts) {
       reports.add(contact.report(now, list));
+    }
+    if (list.activeCount() == 1) { // a member need not care about the entries of ended processes
+      for (SourceContact source : seeds.sources()) {
+        source.search.failures().forEach(contact -> reports.add(contact.report(now, list)));
+      }
     }
     return List.copyOf(reports);
   }
