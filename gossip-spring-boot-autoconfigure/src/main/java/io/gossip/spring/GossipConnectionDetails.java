@@ -8,7 +8,8 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
 public interface GossipConnectionDetails extends ConnectionDetails {
 
   /**
-   * Returns the seeds, each as {@code host[:port]}; may be empty. They are read once, at the start.
+   * Returns the seeds, each as {@code host[:port]}; may be empty. They are read at the start, and
+   * then again on a thread of the node, as those of a {@link io.gossip.seed.SeedSource} are.
    */
   List<String> getSeeds();
 }

@@ -79,9 +79,9 @@ public record GossipProperties(
    *
    * @param host Address to listen on. All addresses unless set.
    * @param port UDP and TCP port to listen on. 0 for any free port.
-   * @param portAttempts Number of consecutive ports to try if the first one is in use. 20 if
-   *     localhost is the only seed and no port is set, so that applications on one machine find
-   *     each other.
+   * @param portAttempts Number of consecutive ports to try if the first one is in use. 20 if no
+   *     port is set, and localhost is the only seed or all seeds come from sources, so that
+   *     applications on one machine find each other.
    */
   public record Bind(
       @Nullable InetAddress host,

@@ -26,6 +26,7 @@ class ArchitectureTest {
           Map.entry("number", "GossipNumbers"),
           Map.entry("prometheus", "GossipTargets"),
           Map.entry("revocation", "GossipRevocation|Revocation"),
+          Map.entry("seeds", "GossipSeed"),
           Map.entry("settings|flag", "GossipSettings|GossipFlags|Settings"));
 
   @ArchTest

@@ -73,6 +73,12 @@ class ConsulTest {
   }
 
   @Test
+  @Tag("once")
+  void registryGivesTheSeeds() {
+    movers.assertThatRegistryGivesSeeds(mover);
+  }
+
+  @Test
   void aCopyThatIsNotToBeRegisteredStaysOutWhenItsReadinessReturns() {
     try (ApplicationProcess laptop = movers.start(mover, "laptop", DISCOVERY + "register=false")) {
       awaitCalls(laptop.awaitStarted(), "desk", desk.awaitStarted());

@@ -88,6 +88,12 @@ class EurekaTest {
   }
 
   @Test
+  @Tag("once")
+  void registryGivesTheSeeds() {
+    movers.assertThatRegistryGivesSeeds(mover);
+  }
+
+  @Test
   void hostNameAndMetadataAreKeptInStepOneAndTheWarningLeadsThroughStepTwo() {
     List<String> settings =
         List.of(

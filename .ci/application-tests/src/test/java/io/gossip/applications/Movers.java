@@ -87,6 +87,18 @@ final class Movers implements AutoCloseable {
     return start(client, "shop", arguments.toArray(String[]::new));
   }
 
+  /** Checks that two applications without seeds form a cluster through their registry. */
+  void assertThatRegistryGivesSeeds(Application application) {
+    String[] settings = {
+      "--gossip.seeds=", "--gossip.seed-registry.enabled=true", "--gossip.cluster-name=seedless"
+    };
+    try (ApplicationProcess north = start(application, "north", settings);
+        ApplicationProcess south = start(application, "south", settings)) {
+      assertThat(north.awaitLine(" joined from ")).contains("south-");
+      assertThat(south.awaitStarted().warnings()).noneMatch(line -> line.contains("seed"));
+    }
+  }
+
   /** Lets this process end with the others. */
   ApplicationProcess add(ApplicationProcess process) {
     started.add(process);

@@ -48,6 +48,12 @@ class ZooKeeperTest {
   }
 
   @Test
+  @Tag("once")
+  void registryGivesTheSeeds() {
+    movers.assertThatRegistryGivesSeeds(mover);
+  }
+
+  @Test
   void membersThatAreOutOfServiceOrBelowAnotherRootAreNotCalled() {
     try (ApplicationProcess blue = movers.start(mover, "stock");
         ApplicationProcess green =

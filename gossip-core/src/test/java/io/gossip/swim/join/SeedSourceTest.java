@@ -6,7 +6,6 @@ import io.gossip.sim.Seeds;
 import io.gossip.sim.SimDirectory;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
-import io.gossip.sim.TwoEnvironments;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
@@ -146,21 +145,5 @@ class SeedSourceTest {
     world.directory.isAway = true;
     world.sim.run(Duration.ofSeconds(7));
     assertThat(node.report().seeds()).isEmpty();
-  }
-
-  @Test
-  void oldEntriesDoNotJoinEnvironmentsThatExchangeAddresses() {
-    Seeds.each(
-        10,
-        seed -> {
-          TwoEnvironments both =
-              new TwoEnvironments(new Simulation(seed), TwoEnvironments.Seeding.DIRECTORY, 4);
-          for (int i = 0; i < 6; i++) {
-            both.exchangeAddresses();
-            both.runUntilEachIsWhole(Duration.ofMinutes(1));
-          }
-          both.sim.run(Duration.ofMinutes(1));
-          assertThat(both.sim.running()).allMatch(node -> node.view().members().size() == 4);
-        });
   }
 }

@@ -5,6 +5,7 @@ import io.gossip.MembershipListener;
 import io.gossip.membership.NodeId;
 import io.gossip.netty.MemberFilter;
 import io.gossip.netty.Signing;
+import io.gossip.seed.SeedSource;
 import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipNodeCustomizer;
@@ -147,6 +148,8 @@ public final class GossipAutoConfiguration {
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
     NodeFactory factory = new NodeFactory(properties, inherited.applyTo(instance), environment);
+    factory.askLater(
+        context.getBeanProvider(SeedSource.class).orderedStream().toList(), connection);
     if (SiblingContexts.of(context).addNode(context)) {
       factory.besideSibling();
     }

@@ -9,6 +9,7 @@ import io.gossip.netty.Encryption;
 import io.gossip.netty.MemberFilter;
 import io.gossip.netty.Protection;
 import io.gossip.netty.Signing;
+import io.gossip.seed.SeedSource;
 import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipNodeCustomizer;
@@ -42,6 +43,8 @@ final class NodeFactory {
   private final Environment environment;
   private @Nullable NodeId generated;
   private boolean hasSibling;
+  private List<SeedSource> sources = List.of();
+  private @Nullable SeedSource laterSeeds;
 
   NodeFactory(
       GossipProperties properties, GossipInstanceProperties instance, Environment environment) {
@@ -53,6 +56,13 @@ final class NodeFactory {
   /** Notes that another context of the application has a node, which may have the default port. */
   void besideSibling() {
     hasSibling = true;
+  }
+
+  /** Lets the running node ask these sources, and a bean that has given its seeds. */
+  void askLater(List<SeedSource> beans, GossipConnectionDetails connection) {
+    sources = beans;
+    laterSeeds =
+        connection instanceof PropertiesConnectionDetails ? null : new ConnectionSeeds(connection);
   }
 
   /**
@@ -87,6 +97,7 @@ final class NodeFactory {
             .address(AddressPreferences.of(properties.advertise(), environment))
             .transport(properties.transport().type())
             .seeds(parsed)
+            .seedSources(sources)
             .zone(zone())
             .swim(swim)
             .encryption(encryption(swim, signing != null))
@@ -95,6 +106,9 @@ final class NodeFactory {
             .memberFilter(filter)
             .allowedNetworks(allowedNetworks())
             .eventQueueCapacity(properties.events().queueCapacity());
+    if (laterSeeds != null) {
+      builder.changingSeeds(parsed, laterSeeds);
+    }
     customizers.forEach(customizer -> customizer.customize(builder));
     GossipNode node = builder.build();
     if (node.protection().hasTls()) {
@@ -105,15 +119,17 @@ final class NodeFactory {
 
   /**
    * Returns how many ports the node tries. Without settings for the port, a range of ports is
-   * shared by applications that only have seeds on this machine, and by the contexts of one.
+   * shared by applications that only have seeds on this machine or only sources, and by the
+   * contexts of one.
    */
   private int portAttempts(List<Seed> seeds) {
     Binder binder = Binder.get(environment);
     boolean isSet =
         binder.bind("gossip.bind.port", String.class).isBound()
             || binder.bind("gossip.bind.port-attempts", String.class).isBound();
-    boolean isLocal = !seeds.isEmpty() && seeds.stream().allMatch(NodeFactory::isThisMachine);
-    return !isSet && (isLocal || hasSibling)
+    boolean needsNoFixedPort =
+        seeds.isEmpty() ? !sources.isEmpty() : seeds.stream().allMatch(NodeFactory::isThisMachine);
+    return !isSet && (needsNoFixedPort || hasSibling)
         ? LOCAL_PORT_ATTEMPTS
         : properties.bind().portAttempts();
   }

@@ -8,6 +8,8 @@ import io.gossip.spring.bus.GossipBusProperties;
 import io.gossip.spring.message.GossipMessagesProperties;
 import io.gossip.spring.prometheus.GossipTargetsProperties;
 import io.gossip.spring.revocation.GossipRevocationProperties;
+import io.gossip.spring.seeds.GossipSeedRegistryProperties;
+import io.gossip.spring.seeds.GossipSeedTableProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.Map;
 
@@ -24,6 +26,8 @@ final class PropertyRecords {
           Map.entry("gossip.cache", GossipCacheProperties.class),
           Map.entry("gossip.messages", GossipMessagesProperties.class),
           Map.entry("gossip.revocation", GossipRevocationProperties.class),
+          Map.entry("gossip.seed-registry", GossipSeedRegistryProperties.class),
+          Map.entry("gossip.seed-table", GossipSeedTableProperties.class),
           Map.entry("gossip.settings", GossipSettingsProperties.class),
           Map.entry("gossip.targets", GossipTargetsProperties.class),
           Map.entry("gossip.instance", GossipInstanceProperties.class),

@@ -27,7 +27,7 @@ final class SeedsUnreachableFailureAnalyzer
       description.append(System.lineSeparator()).append("  - ").append(refusal);
     }
     String action =
-        "Correct what is said above about the members in \"gossip.seeds\". To wait longer, set"
+        "Correct what is said above about the members in \"gossip.seeds\", or in the log about a source of seeds. To wait longer, set"
             + " \"gossip.join.startup-timeout\". To start without other members, set"
             + " \"gossip.join.fail-fast=false\": the node then goes on trying.";
     return new FailureAnalysis(description.toString(), action, cause);

@@ -32,6 +32,11 @@ final class Isolation extends EnumerablePropertySource<Object> {
   private static final String ADVERTISED_PORT = "gossip.advertise.port";
   private static final String INCLUDE_SELF = "gossip.discovery.include-self";
   private static final String LOOPBACK = "127.0.0.1";
+
+  /** These are off also in a test that names its seeds, or has a copy of the application's file. */
+  private static final List<String> SOURCES =
+      List.of("gossip.seed-table.enabled", "gossip.seed-registry.enabled");
+
   private static final Logger log = LoggerFactory.getLogger(Isolation.class);
 
   private final ConfigurableEnvironment environment;
@@ -47,6 +52,7 @@ final class Isolation extends EnumerablePropertySource<Object> {
             ? parent.cluster
             : "test-" + UUID.randomUUID();
     values.put(TestSettings.SEEDS, "");
+    SOURCES.forEach(source -> values.put(source, "false"));
     values.put(CLUSTER, cluster);
     values.put(HOST, LOOPBACK);
     values.put(PORT, "0");
@@ -79,7 +85,8 @@ final class Isolation extends EnumerablePropertySource<Object> {
       return null;
     }
     TestSettings test = new TestSettings(environment);
-    return test.isSwitchedOn() && !test.namesSeeds() && !test.isSetByTest(name)
+    return test.isSwitchedOn()
+            && (SOURCES.contains(name) || (!test.namesSeeds() && !test.isSetByTest(name)))
         ? values.get(name)
         : null;
   }
@@ -101,6 +108,7 @@ final class Isolation extends EnumerablePropertySource<Object> {
     if (!test.isSwitchedOn()) {
       return;
     }
+    node.seedSources(List.of());
     if (test.namesSeeds()) {
       log.info("This test is not isolated, because it sets {}", describe(test, TestSettings.SEEDS));
       return;

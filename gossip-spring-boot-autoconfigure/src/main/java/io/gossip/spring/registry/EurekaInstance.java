@@ -55,6 +55,15 @@ public final class EurekaInstance {
     call(manager(), manager().getClass(), "setInstanceStatus", status);
   }
 
+  /** Adds metadata to the entry. The client sends them to the server with its next update. */
+  void addMetadata(Map<String, String> metadata) {
+    Object manager = manager();
+    ReflectionUtils.invokeMethod(
+        ClassUtils.getMethod(manager.getClass(), "registerAppMetadata", Map.class),
+        manager,
+        metadata);
+  }
+
   /** Returns the id of the entry. Code may have changed the one in the client's settings since. */
   @Nullable String id() {
     Object info = get(manager(), "getInfo");

@@ -284,6 +284,8 @@ public final class Inheritance {
     }
     metadata.putAll(settings.impliedMetadata());
     metadata.remove("instance_status"); // ZooKeeper's; the member has a status of its own
+    metadata.remove(SeedMetadata.ENTRY);
+    metadata.remove(SeedMetadata.CLUSTER);
     metadata.remove(ServiceRecord.REGISTERED_AT);
     metadata.remove(ServiceRecord.REGISTERED_HOST);
     return metadata;

@@ -104,7 +104,8 @@ public final class RegistrySettings implements InitializingBean {
   private void warnIfOnlyOtherRegistryIsOff() {
     Binder properties = properties();
     boolean joins =
-        !properties.bind("gossip.seeds", Bindable.listOf(String.class)).orElse(List.of()).isEmpty();
+        !properties.bind("gossip.seeds", Bindable.listOf(String.class)).orElse(List.of()).isEmpty()
+            || properties.bind("gossip.seed-table.enabled", Boolean.class).orElse(false);
     if (joins && clients.isEmpty() && !isSet("gossip.instance.register")) {
       SWITCHES.stream()
           .filter(each -> properties.bind(each, String.class).orElse("").equalsIgnoreCase("false"))

@@ -1,4 +1,9 @@
 package io.gossip.spring.isolation;
+import io.gossip.spring.autoconfigure.GossipSeedTableAutoConfiguration;
+import io.gossip.seed.SeedSource;
+import io.gossip.spring.autoconfigure.GossipSeedRegistryAutoConfiguration;
+import static org.mockito.Mockito.verifyNoInteractions;
+import static org.mockito.Mockito.mock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,6 +98,15 @@ class IsolatedNodeTest {
             isolated(inlined(Map.of("gossip.bind.port", 0)))
                 .withBean(GossipConnectionDetails.class, () -> () -> List.of(seed))
                 .withBean(GossipNodeCustomizer.class, () -> builder -> builder.cluster("shop"))));
+  }
+
+  @Test
+  void sourcesOfSeedsAreOffAlsoIfTheTestHasTheirProperties() {
+    SeedSource own = mock(SeedSource.class);
+    assertIsolated(report(isolated(inlined(Map.of("gossip.seed-table.enabled", true, "gossip.seed-registry.enabled", true)))
+        .withConfiguration(AutoConfigurations.of(GossipSeedTableAutoConfiguration.class, GossipSeedRegistryAutoConfiguration.class))
+        .withBean(SeedSource.class, () -> own)));
+    verifyNoInteractions(own);
   }
 
   @Test

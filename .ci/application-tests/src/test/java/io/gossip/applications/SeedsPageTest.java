@@ -1,0 +1,38 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The first example of SEEDS.md, in applications that migrate their database with Flyway. */
+@Tag("slow")
+class SeedsPageTest {
+
+  @Test
+  void applicationsWithOneDatabaseFindEachOther(@TempDir Path folder) throws IOException {
+    Path example =
+        Files.writeString(
+            folder.resolve("example.yml"), ManualPage.read("docs/SEEDS.md").firstExample("yaml"));
+    Files.writeString(folder.resolve("V1__books.sql"), "CREATE TABLE books (id INTEGER)");
+    Application application =
+        Application.compile(
+                "empty.Empty", Pom.of(Pom.STARTER, Pom.boot("flyway"), "com.h2database:h2"))
+            .withJvmOptions("-Dh2.bindAddress=" + Ports.HOST);
+    String[] settings = {
+      "--spring.config.import=" + example.toUri(),
+      "--spring.main.keep-alive=true",
+      "--spring.flyway.locations=filesystem:" + folder,
+      "--spring.datasource.url=jdbc:h2:" + folder.resolve("shop") + ";AUTO_SERVER=TRUE"
+    };
+    try (ApplicationProcess shop = application.start("shop", settings).awaitStarted();
+        ApplicationProcess books = application.start("books", settings)) {
+      assertThat(shop.awaitLine(" joined from ")).contains("books-");
+      assertThat(books.awaitStarted().warnings()).noneMatch(line -> line.contains("gossip_seeds"));
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.gossip.spring.seeds;
+
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.util.StringUtils;
+
+/**
+ * Finds the database of the {@link SeedTable}. The {@code DataSource} is looked up late, because it
+ * may itself need the node.
+ */
+public final class ApplicationDatabase implements SeedTable.Access, SmartInitializingSingleton {
+
+  private static final String OWN_BEAN = "gossipDataSource";
+
+  private final GossipSeedTableProperties properties;
+  private final BeanFactory beans;
+  private volatile @Nullable DataSource found;
+  private volatile boolean areBeansCreated;
+
+  /** Asks for no bean yet. */
+  public ApplicationDatabase(GossipSeedTableProperties properties, BeanFactory beans) {
+    this.properties = properties;
+    this.beans = beans;
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    if (!StringUtils.hasText(properties.url())) {
+      found = dataSource();
+    }
+    areBeansCreated = true;
+  }
+
+  /** Flyway refuses its first migration if the schema has a table already. */
+  @Override
+  public boolean mayCreate() {
+    return properties.create() && areBeansCreated;
+  }
+
+  @Override
+  public Connection connect() throws SQLException {
+    String url = properties.url();
+    if (!StringUtils.hasText(url)) {
+      return Objects.requireNonNullElseGet(found, this::dataSource).getConnection();
+    }
+    try {
+      DriverManager.getDriver(url); // the error of getConnection has the URL with its password
+    } catch (SQLException e) {
+      throw new SQLException(
+          "No JDBC driver accepts gossip.seed-table.url. Correct it, or add the driver to the application",
+          e);
+    }
+    return DriverManager.getConnection(url, properties.username(), properties.password());
+  }
+
+  private DataSource dataSource() {
+    DataSource source =
+        beans.containsBean(OWN_BEAN)
+            ? beans.getBean(OWN_BEAN, DataSource.class)
+            : beans.getBeanProvider(DataSource.class).getIfUnique();
+    if (source == null) {
+      throw new InvalidGossipPropertyException(
+          "gossip.seed-table.enabled",
+          true,
+          "needs exactly one DataSource or a primary one (or set gossip.seed-table.url, or name a bean "
+              + OWN_BEAN
+              + ")");
+    }
+    return source;
+  }
+}

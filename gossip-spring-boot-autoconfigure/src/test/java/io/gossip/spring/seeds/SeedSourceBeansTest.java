@@ -1,0 +1,118 @@
+package io.gossip.spring.seeds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.seed.SeedSource;
+import io.gossip.spring.Cluster;
+import io.gossip.spring.GossipConnectionDetails;
+import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
+import io.gossip.spring.autoconfigure.GossipSeedRegistryAutoConfiguration;
+import io.gossip.spring.autoconfigure.GossipSeedTableAutoConfiguration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+@ExtendWith(OutputCaptureExtension.class)
+class SeedSourceBeansTest {
+
+  private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+  private final ApplicationContextRunner runner =
+      new ApplicationContextRunner()
+          .withConfiguration(
+              AutoConfigurations.of(
+                  GossipAutoConfiguration.class,
+                  GossipSeedTableAutoConfiguration.class,
+                  GossipSeedRegistryAutoConfiguration.class))
+          .withPropertyValues(
+              "gossip.bind.host=127.0.0.1", "gossip.bind.port=0", "gossip.shutdown.drain-delay=0s");
+  private final ApplicationContextRunner withTable =
+      runner.withPropertyValues("gossip.seed-table.enabled=true");
+
+  @Test
+  void firstMemberStartsDespiteFailFastAndOneWithOnlyAUrlFindsIt() {
+    JdbcDataSource database = new JdbcDataSource();
+    database.setURL(url);
+    ApplicationContextRunner strict =
+        withTable.withPropertyValues(
+            "gossip.join.fail-fast=true", "gossip.join.startup-timeout=30s");
+    strict
+        .withBean(DataSource.class, () -> database)
+        .run(
+            first ->
+                strict
+                    .withPropertyValues("gossip.seed-table.url=" + url)
+                    .run(
+                        second -> assertThat(Cluster.node(second).members().members()).hasSize(2)));
+  }
+
+  @Test
+  void tableThatMustNotBeCreatedIsReportedWithItsScript(CapturedOutput output) {
+    withTable
+        .withPropertyValues("gossip.seed-table.url=" + url, "gossip.seed-table.create=false")
+        .run(
+            context ->
+                await()
+                    .untilAsserted(
+                        () ->
+                            assertThat(output)
+                                .contains("Create the table with classpath:" + SeedTable.SCRIPT)));
+  }
+
+  @Test
+  void urlWithoutADriverIsReportedWithoutItsPassword(CapturedOutput output) {
+    withTable
+        .withPropertyValues("gossip.seed-table.url=jdbc:none:x?password=hidden")
+        .run(
+            context ->
+                await()
+                    .untilAsserted(
+                        () ->
+                            assertThat(output)
+                                .contains("No JDBC driver")
+                                .doesNotContain("hidden")));
+  }
+
+  @Test
+  void tableWithoutADatabaseFailsTheStart() {
+    withTable.run(
+        context ->
+            assertThat(context).getFailure().hasMessageContaining("set gossip.seed-table.url"));
+  }
+
+  @Test
+  void registryThatIsSwitchedOffFailsTheStartUnlessThereAreOtherSeeds() {
+    ApplicationContextRunner off = runner.withPropertyValues("gossip.seed-registry.enabled=true");
+    off.run(
+        context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContaining("set gossip.seeds or gossip.seed-table.enabled"));
+    off.withPropertyValues("gossip.seeds=127.0.0.1:1")
+        .run(context -> assertThat(context).hasNotFailed());
+    off.withBean(SeedSource.class, () -> List::of)
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void connectionDetailsAreAskedAgain() {
+    List<String> seeds = new CopyOnWriteArrayList<>();
+    runner
+        .withBean(GossipConnectionDetails.class, () -> () -> seeds)
+        .run(
+            early ->
+                runner.run(
+                    late -> {
+                      seeds.add("127.0.0.1:" + Cluster.port(late));
+                      Cluster.awaitMembers(early, 2);
+                    }));
+  }
+}
