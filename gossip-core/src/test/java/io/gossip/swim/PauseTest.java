@@ -71,6 +71,15 @@ class PauseTest {
   }
 
   @Test
+  void memberWhoseOnlyPartnerIsPausedNamesThatAsAPossibleCause() {
+    Simulation sim = grown(1, 2);
+    sim.pause(sim.node(1));
+    sim.runUntil(
+        "it has a problem", () -> !sim.node(0).problems().isEmpty(), Duration.ofSeconds(10));
+    assertThat(sim.node(0).problems()).singleElement().asString().contains("look for PAUSED");
+  }
+
+  @Test
   void pauseOfAThirdOfAllMembersAtOnceCausesNoDeaths() {
     Seeds.each(
         5,

@@ -241,7 +241,10 @@ public final class Diagnosis {
     return own(
         Kind.ISOLATED,
         "This node hears no other member",
-        "If the others run, restore the network of this host: they must reach "
+        (list.activeCount() == 2
+                ? "The only other member may stand still: look for PAUSED in its log. "
+                : "")
+            + "If the others run, restore the network of this host: they must reach "
             + ownAddress()
             + " over UDP and TCP");
   }

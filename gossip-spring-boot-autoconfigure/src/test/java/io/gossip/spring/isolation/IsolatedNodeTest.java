@@ -1,17 +1,17 @@
 package io.gossip.spring.isolation;
-import io.gossip.spring.autoconfigure.GossipSeedTableAutoConfiguration;
-import io.gossip.seed.SeedSource;
-import io.gossip.spring.autoconfigure.GossipSeedRegistryAutoConfiguration;
-import static org.mockito.Mockito.verifyNoInteractions;
-import static org.mockito.Mockito.mock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verifyNoInteractions;
 
 import io.gossip.GossipNode;
 import io.gossip.NodeReport;
+import io.gossip.seed.SeedSource;
 import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
+import io.gossip.spring.autoconfigure.GossipSeedRegistryAutoConfiguration;
+import io.gossip.spring.autoconfigure.GossipSeedTableAutoConfiguration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URL;
@@ -103,9 +103,20 @@ class IsolatedNodeTest {
   @Test
   void sourcesOfSeedsAreOffAlsoIfTheTestHasTheirProperties() {
     SeedSource own = mock(SeedSource.class);
-    assertIsolated(report(isolated(inlined(Map.of("gossip.seed-table.enabled", true, "gossip.seed-registry.enabled", true)))
-        .withConfiguration(AutoConfigurations.of(GossipSeedTableAutoConfiguration.class, GossipSeedRegistryAutoConfiguration.class))
-        .withBean(SeedSource.class, () -> own)));
+    assertIsolated(
+        report(
+            isolated(
+                    inlined(
+                        Map.of(
+                            "gossip.seed-table.enabled",
+                            true,
+                            "gossip.seed-registry.enabled",
+                            true)))
+                .withConfiguration(
+                    AutoConfigurations.of(
+                        GossipSeedTableAutoConfiguration.class,
+                        GossipSeedRegistryAutoConfiguration.class))
+                .withBean(SeedSource.class, () -> own)));
     verifyNoInteractions(own);
   }
 
