@@ -65,6 +65,9 @@ final class EncryptionFactory {
       if (text.isEmpty()) {
         continue; // the value of ${KEY:} without a KEY
       }
+      if (text.matches("\\$\\{[\\w.-]+}")) { // only the name of a variable, so it can be shown
+        throw new InvalidGossipPropertyException(PREFIX + "keys[" + i + "]", text, "must be a key");
+      }
       try {
         keys.add(Key.ofBase64(text));
       } catch (IllegalArgumentException e) {

@@ -10,19 +10,20 @@ final class InvalidGossipPropertyFailureAnalyzer
 
   @Override
   protected FailureAnalysis analyze(Throwable rootFailure, InvalidGossipPropertyException cause) {
+    boolean isHidden = cause.value().equals("******");
     String description =
         "Property \""
             + cause.property()
             + "\" "
             + cause.rule()
-            + ", but its value is \""
-            + cause.value()
-            + "\".";
+            + (isHidden ? "." : ", but its value is \"" + cause.value() + "\".");
     String action =
         "Correct the value of \""
             + cause.property()
             + "\", or the other properties that this rule names.";
-    if (cause.property().startsWith("gossip.encryption.keys")) {
+    if (cause.value().contains("${")) {
+      action = "Set the environment variable or property that the placeholder in this value names.";
+    } else if (cause.property().startsWith("gossip.encryption.keys")) {
       action += " This command makes a key: head -c 32 /dev/urandom | base64";
     }
     return new FailureAnalysis(OneLine.of(description), OneLine.of(action), cause);

@@ -36,7 +36,7 @@ public final class ServiceInstancesChangedEvent extends GossipNodeEvent {
     return change.added();
   }
 
-  /** Returns the instances that can no longer be called. */
+  /** Returns the instances that can no longer be called, as they were before the change. */
   public List<GossipInstance> removed() {
     return change.removed();
   }

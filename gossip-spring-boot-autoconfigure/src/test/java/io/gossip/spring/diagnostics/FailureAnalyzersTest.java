@@ -28,6 +28,19 @@ class FailureAnalyzersTest {
       (type, name, failure) -> assertThat(name).doesNotStartWith("io.gossip");
 
   @Test
+  void placeholderWithoutAValueIsNamedAsTheCause() {
+    FailureAnalysis analysis = new InvalidGossipPropertyFailureAnalyzer().analyze(new InvalidGossipPropertyException("gossip.encryption.keys[0]", "${KEY}", "must be a key"));
+    assertThat(analysis.getDescription()).contains("${KEY}");
+    assertThat(analysis.getAction()).startsWith("Set the environment variable");
+  }
+
+  @Test
+  void hiddenValueIsNotQuoted() {
+    FailureAnalysis analysis = new InvalidGossipPropertyFailureAnalyzer().analyze(new InvalidGossipPropertyException("gossip.encryption.keys", "******", "is too short"));
+    assertThat(analysis.getDescription()).endsWith("is too short.");
+  }
+
+  @Test
   void aPortInUseIsNamedWithPossibleRemedies() {
     FailureAnalysis analysis =
         analyze(new PortInUseException(7946, 1, new BindException("in use")));
