@@ -169,7 +169,7 @@ public final class SourceCalls implements AddOn {
       }
     } catch (Throwable e) {
       failed("read seeds from", e);
-      String reason = OneLine.of(e);
+      String reason = OneLine.of(e).replaceFirst("\\.$", "");
       return now -> asking.failed(now, reason);
     }
     succeeded("read seeds from");

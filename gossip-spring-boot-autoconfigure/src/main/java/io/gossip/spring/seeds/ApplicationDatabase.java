@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -18,6 +19,9 @@ import org.springframework.util.StringUtils;
 public final class ApplicationDatabase implements SeedTable.Access, SmartInitializingSingleton {
 
   private static final String OWN_BEAN = "gossipDataSource";
+  private static final boolean HAS_HIKARI =
+      ClassUtils.isPresent(
+          "com.zaxxer.hikari.HikariDataSource", ApplicationDatabase.class.getClassLoader());
 
   private final GossipSeedTableProperties properties;
   private final BeanFactory beans;
@@ -48,7 +52,9 @@ public final class ApplicationDatabase implements SeedTable.Access, SmartInitial
   public Connection connect() throws SQLException {
     String url = properties.url();
     if (!StringUtils.hasText(url)) {
-      return Objects.requireNonNullElseGet(found, this::dataSource).getConnection();
+      DataSource source = Objects.requireNonNullElseGet(found, this::dataSource);
+      Connection own = HAS_HIKARI ? UnpooledConnections.open(source) : null;
+      return own != null ? own : source.getConnection();
     }
     try {
       DriverManager.getDriver(url); // the error of getConnection has the URL with its password

@@ -29,14 +29,22 @@ class FailureAnalyzersTest {
 
   @Test
   void placeholderWithoutAValueIsNamedAsTheCause() {
-    FailureAnalysis analysis = new InvalidGossipPropertyFailureAnalyzer().analyze(new InvalidGossipPropertyException("gossip.encryption.keys[0]", "${KEY}", "must be a key"));
+    FailureAnalysis analysis =
+        new InvalidGossipPropertyFailureAnalyzer()
+            .analyze(
+                new InvalidGossipPropertyException(
+                    "gossip.encryption.keys[0]", "${KEY}", "must be a key"));
     assertThat(analysis.getDescription()).contains("${KEY}");
     assertThat(analysis.getAction()).startsWith("Set the environment variable");
   }
 
   @Test
   void hiddenValueIsNotQuoted() {
-    FailureAnalysis analysis = new InvalidGossipPropertyFailureAnalyzer().analyze(new InvalidGossipPropertyException("gossip.encryption.keys", "******", "is too short"));
+    FailureAnalysis analysis =
+        new InvalidGossipPropertyFailureAnalyzer()
+            .analyze(
+                new InvalidGossipPropertyException(
+                    "gossip.encryption.keys", "******", "is too short"));
     assertThat(analysis.getDescription()).endsWith("is too short.");
   }
 

@@ -3,12 +3,14 @@ package io.gossip.spring.seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.seed.SeedSource;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipSeedRegistryAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipSeedTableAutoConfiguration;
+import io.gossip.swim.SwimReport.Phase;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,6 +54,26 @@ class SeedSourceBeansTest {
                     .withPropertyValues("gossip.seed-table.url=" + url)
                     .run(
                         second -> assertThat(Cluster.node(second).members().members()).hasSize(2)));
+  }
+
+  @Test
+  void tableLiesInTheSchemaOfTheApplicationsPoolWhichItDoesNotUse() {
+    HikariDataSource pool = new HikariDataSource();
+    pool.setJdbcUrl(url + ";INIT=CREATE SCHEMA IF NOT EXISTS SHOP");
+    pool.setUsername("shop");
+    pool.setPassword("for-this-test");
+    pool.setSchema("SHOP");
+    withTable
+        .withBean(DataSource.class, () -> pool)
+        .run(
+            context -> {
+              await()
+                  .atMost(Cluster.PATIENCE)
+                  .until(() -> Cluster.node(context).phase() == Phase.ALONE);
+              assertThat(pool.isRunning()).isFalse();
+              assertThat(new SeedTable(pool::getConnection, "shop.gossip_seeds", "default").list())
+                  .hasSize(1);
+            });
   }
 
   @Test
