@@ -135,8 +135,7 @@ public final class CallReasons {
                             + instance.service().uri()
                             + " fail, though its process is alive: "
                             + quarantine.error(),
-                        "Make its web server answer at that address; it is then called again by"
-                            + " itself"));
+                        "Look for the cause in its log, and if it gives no answer, in the network. It is called again by itself when it works"));
               }
             });
     for (NodeId id : scores == null ? Set.<NodeId>of() : scores.damped().until().keySet()) {
