@@ -34,6 +34,7 @@ class FailureAnalyzersTest {
             .analyze(
                 new InvalidGossipPropertyException(
                     "gossip.encryption.keys[0]", "${KEY}", "must be a key"));
+    Objects.requireNonNull(analysis);
     assertThat(analysis.getDescription()).contains("${KEY}");
     assertThat(analysis.getAction()).startsWith("Set the environment variable");
   }
@@ -45,6 +46,7 @@ class FailureAnalyzersTest {
             .analyze(
                 new InvalidGossipPropertyException(
                     "gossip.encryption.keys", "******", "is too short"));
+    Objects.requireNonNull(analysis);
     assertThat(analysis.getDescription()).endsWith("is too short.");
   }
 
