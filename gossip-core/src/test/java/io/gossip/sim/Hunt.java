@@ -1,8 +1,8 @@
 package io.gossip.sim;
 
 /**
- * Plays seeds of the swarm, and the last ones as a {@link LateSeed} too, until the first one fails,
- * and prints this seed and the broken rule.
+ * Plays seeds of the swarm until one fails, and prints this seed and the broken rule. Some seeds
+ * are also played as {@link PausedAccusers} or {@link LateSeed}, which the swarm rarely draws.
  */
 final class Hunt {
   private Hunt() {}
@@ -18,6 +18,9 @@ final class Hunt {
       try {
         StreamSwarm.play(seed);
         Swarm.play(Schedule.draw(seed));
+        if (seed <= PausedAccusers.SEEDS) {
+          PausedAccusers.play(seed);
+        }
         if (seed > seeds - LateSeed.SEEDS) {
           LateSeed.play(seed);
         }

@@ -42,6 +42,11 @@ class SwarmTest {
     Seeds.each(LateSeed.SEEDS, LateSeed::play);
   }
 
+  @Test
+  void suspicionThatRunsOutInAPauseEndsOnlyAfterAGracePeriod() {
+    Seeds.each(PausedAccusers.SEEDS, PausedAccusers::play);
+  }
+
   private static RareEventCounts play(long seed) {
     Schedule schedule = Schedule.draw(seed);
     try {
