@@ -475,7 +475,7 @@ groups:
             {{- range printf `topk(1, gossip_problems{gossip_cluster=%q, kind="calls-fail", member=%q})` $labels.gossip_cluster $labels.member
             | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}
           description: >-
-            The log of that caller has the error. Make the web server of {{ $labels.member }} answer; it is then called again by itself.
+            The log of that caller has the error, and the log of {{ $labels.member }} its cause. It is called again as soon as it answers.
           runbook_url: docs/observability/ALERTS.md#gossipcallsfail
       - alert: GossipNotReady
         expr: max by (gossip_cluster, application, instance, member) (gossip_problems{kind="not-ready"}) == 1
