@@ -24,6 +24,7 @@ class ArchitectureTest {
           Map.entry("dashboard", "GossipDashboard"),
           Map.entry("message", "GossipMessages"),
           Map.entry("number", "GossipNumbers"),
+          Map.entry("owner", "GossipOwners"),
           Map.entry("prometheus", "GossipTargets"),
           Map.entry("revocation", "GossipRevocation|Revocation"),
           Map.entry("seeds", "GossipSeed"),

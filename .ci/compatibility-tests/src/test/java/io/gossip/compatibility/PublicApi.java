@@ -57,6 +57,9 @@ final class PublicApi {
           "io.gossip.setting.SettingRefusedException",
           "io.gossip.spring.flag.GossipFlagProvider",
           "io.gossip.spring.number.ClusterNumbers",
+          "io.gossip.spring.owner.CallKey",
+          "io.gossip.spring.owner.KeyOwners",
+          "io.gossip.spring.owner.OwnershipChangedEvent",
           "io.gossip.spring.revocation.ClusterRevocations",
           "io.gossip.revocation.RevocationSource",
           // The support for tests.

@@ -10,6 +10,7 @@ import io.gossip.spring.loadbalancer.CacheWarning;
 import io.gossip.spring.loadbalancer.ConfigurationOrder;
 import io.gossip.spring.loadbalancer.GossipLoadBalancerClientConfiguration;
 import io.gossip.spring.loadbalancer.InstanceChoices;
+import io.gossip.spring.loadbalancer.KeyRouting;
 import io.gossip.spring.service.GossipServices;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -67,8 +68,15 @@ public final class GossipLoadBalancerAutoConfiguration {
       ServiceInstances instances,
       CallTable table,
       ObjectProvider<FlapScores> scores,
+      ObjectProvider<KeyRouting.Source> keys,
       GossipProperties properties) {
     boolean avoidSuspects = properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID;
-    return new InstanceChoices(services, instances, table, scores.getIfAvailable(), avoidSuspects);
+    return new InstanceChoices(
+        services,
+        instances,
+        table,
+        scores.getIfAvailable(),
+        avoidSuspects,
+        keys.getIfAvailable(() -> service -> null));
   }
 }

@@ -20,7 +20,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 
 /**
  * The bean {@link ClusterNumbers}, its endpoint and its meters. The bean exists without a node as
@@ -36,7 +35,7 @@ public final class GossipNumbersAutoConfiguration {
     GossipNode node = nodes.getIfAvailable();
     SharedNumbers numbers =
         node == null
-            ? SharedNumbers.alone(serviceId(context.getEnvironment()))
+            ? SharedNumbers.alone(OwnServiceId.of(context.getEnvironment()))
             : SharedNumbers.through(node);
     ConfiguredNumbers.addTo(numbers.forApplication(), context);
     return numbers;
@@ -49,12 +48,6 @@ public final class GossipNumbersAutoConfiguration {
   ClusterNumbers gossipClusterNumbers(SharedNumbers numbers) {
     numbers.firstUse().note();
     return numbers.forApplication();
-  }
-
-  private static String serviceId(Environment environment) {
-    return environment.getProperty(
-        "gossip.instance.service-id",
-        environment.getProperty("spring.application.name", "application"));
   }
 
   /** For applications with Actuator. */

@@ -136,8 +136,11 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     };
   }
 
-  /** Returns whether a cookie names the instance. */
+  /** Returns whether the call has a key, or a cookie that names the instance. */
   private boolean isOfSession(Request<?> request, ServiceInstance instance) {
+    if (instances.key(request) != null) {
+      return true;
+    }
     Map<String, List<String>> cookies = RequestCookies.of(request);
     if (cookies.isEmpty()) {
       return false;

@@ -68,13 +68,15 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
     // Otherwise it removes one copy, and a weighted list has several.
     boolean mayRepeat =
         previous != null && !(list.obtain() instanceof RetryAwareServiceInstanceListSupplier);
+    String key = choice.key(request); // a list of the application has not applied it
     return list.obtain()
         .get(request)
         .next()
         .map(
             selection ->
                 chooseFrom(
-                    selection, mayRepeat && selection.contains(previous) ? List.of() : failed));
+                    choice.forKey(key, selection),
+                    mayRepeat && selection.contains(previous) ? List.of() : failed));
   }
 
   private Response<ServiceInstance> chooseFrom(

@@ -17,9 +17,10 @@ import reactor.core.publisher.Flux;
  * that has been removed from the view is never chosen again.
  *
  * <p>The list begins with the instances that may be called, also those that only other registries
- * know. It selects what the application has asked for, such as a version or a session. Only then it
- * leaves out instances that accept no connections, and never all of them. Other instances to avoid
- * remain, because a load balancer may select further; the default one gives them no turn.
+ * know. It selects what the application has asked for, such as a version, a session or the owner of
+ * a key. Only then it leaves out instances that accept no connections, and never all of them. Other
+ * instances to avoid remain, because a load balancer may select further; the default one gives them
+ * no turn.
  */
 public final class GossipServiceInstanceListSupplier extends DelegatingServiceInstanceListSupplier {
 
@@ -54,18 +55,21 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
 
   @Override
   public Flux<List<ServiceInstance>> get() {
-    return narrowed(ServiceInstanceListSupplier::get, List.of());
+    return narrowed(ServiceInstanceListSupplier::get, null, List.of());
   }
 
   @Override
   @SuppressWarnings("rawtypes") // as inherited
   public Flux<List<ServiceInstance>> get(Request request) {
     return narrowed(
-        list -> list.get(request), Retries.formerInstances(request, choice.identities()::of));
+        list -> list.get(request),
+        choice.key(request),
+        Retries.formerInstances(request, choice.identities()::of));
   }
 
   private Flux<List<ServiceInstance>> narrowed(
       Function<ServiceInstanceListSupplier, Flux<List<ServiceInstance>>> read,
+      @Nullable String key,
       List<Identity> failed) {
     Flux<List<ServiceInstance>> selection = read.apply(selected);
     ServiceInstanceListSupplier second = selectedOfOpen;
@@ -78,6 +82,6 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
                       ? Flux.just(first)
                       : read.apply(second).map(open -> open.isEmpty() ? first : open));
     }
-    return selection.map(list -> choice.narrow(list, zone, failed));
+    return selection.map(list -> choice.narrow(choice.forKey(key, list), zone, failed));
   }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
 
 /**
  * Narrows the instances of one service that an application has selected to those among which a call
@@ -39,6 +40,7 @@ final class InstanceChoice {
   private final InstanceIdentities identities;
   private final Supplier<CallableInstances> known;
   private final Function<CallableInstances, Reasons> reasons;
+  private final @Nullable KeyRouting keys;
   private volatile @Nullable CallableInstances listed;
   private volatile @Nullable CallableInstances zoneReportedFor;
   private volatile @Nullable Result last;
@@ -50,12 +52,15 @@ final class InstanceChoice {
    *
    * @param known returns the instances of the service, without asking other registries
    * @param reasons returns the present reasons to avoid any of them
+   * @param keys {@code null} if the calls to this service have no keys
    */
   InstanceChoice(
       ServiceCalls calls,
       InstanceIdentities identities,
       Supplier<CallableInstances> known,
-      Function<CallableInstances, Reasons> reasons) {
+      Function<CallableInstances, Reasons> reasons,
+      @Nullable KeyRouting keys) {
+    this.keys = keys;
     this.calls = calls;
     this.identities = identities;
     this.known = known;
@@ -192,6 +197,28 @@ final class InstanceChoice {
                 each -> standings.getOrDefault(identities.of(each), Standing.NEW) == Standing.NEW)
             .toList();
     return others.isEmpty() ? without(failed.subList(1, failed.size()), instances) : others;
+  }
+
+  /** Returns the key of a call; {@code null} if any instance can take it. */
+  @Nullable String key(@Nullable Request<?> request) {
+    return keys == null ? null : keys.key(request);
+  }
+
+  /**
+   * Returns only the first owner of a key that accepts connections, or the whole selection for a
+   * call without a key. Other reasons to avoid an instance are guesses, which other callers do not
+   * share.
+   */
+  List<ServiceInstance> forKey(@Nullable String key, List<ServiceInstance> selection) {
+    if (key == null || keys == null || selection.size() < 2) {
+      return selection;
+    }
+    List<ServiceInstance> owner = keys.owners(key, selection, 1);
+    if (!open(owner).isEmpty()) {
+      return owner;
+    }
+    List<ServiceInstance> next = open(keys.owners(key, selection, calls.standings().size() + 1));
+    return next.isEmpty() ? owner : next.subList(0, 1);
   }
 
   /** Returns the instances that accept connections, as far as is known. */

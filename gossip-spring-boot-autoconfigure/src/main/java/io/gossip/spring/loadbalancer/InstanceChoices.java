@@ -35,6 +35,7 @@ public final class InstanceChoices implements CallerChoice {
   private final CallTable table;
   private final @Nullable FlapScores scores;
   private final boolean avoidSuspects;
+  private final KeyRouting.Source keys;
   private final Map<String, InstanceChoice> choices = new ConcurrentHashMap<>();
   private final Map<String, Explained> explained = new ConcurrentHashMap<>();
 
@@ -48,7 +49,9 @@ public final class InstanceChoices implements CallerChoice {
       ServiceInstances instances,
       CallTable table,
       @Nullable FlapScores scores,
-      boolean avoidSuspects) {
+      boolean avoidSuspects,
+      KeyRouting.Source keys) {
+    this.keys = keys;
     this.services = services;
     this.instances = instances;
     this.table = table;
@@ -116,7 +119,8 @@ public final class InstanceChoices implements CallerChoice {
               calls,
               new InstanceIdentities(name, services),
               () -> instances.known(name),
-              all -> reasons(calls, all, true));
+              all -> reasons(calls, all, true),
+              keys.of(name));
         });
   }
 

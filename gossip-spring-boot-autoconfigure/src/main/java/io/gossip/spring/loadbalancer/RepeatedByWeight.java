@@ -14,7 +14,7 @@ import org.springframework.cloud.client.ServiceInstance;
  * all turns of a light instance at its beginning, which overloads that instance in waves.
  * Immutable.
  */
-final class RepeatedByWeight extends AbstractList<ServiceInstance> implements RandomAccess {
+public final class RepeatedByWeight extends AbstractList<ServiceInstance> implements RandomAccess {
 
   private static final int MOST_TURNS = 1 << 30;
 
@@ -66,7 +66,7 @@ final class RepeatedByWeight extends AbstractList<ServiceInstance> implements Ra
   }
 
   /** As in Spring Cloud, a weight that is missing or wrong counts as 1. */
-  private static int weightOf(ServiceInstance instance) {
+  public static int weightOf(ServiceInstance instance) {
     Map<String, String> metadata = instance.getMetadata();
     try {
       return metadata == null

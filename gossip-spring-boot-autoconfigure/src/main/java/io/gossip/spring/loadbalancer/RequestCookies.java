@@ -15,17 +15,33 @@ import org.springframework.util.StringUtils;
  * Reads the cookies of a call. Spring Cloud understands a header only if it has a single cookie,
  * and does not look at that of Feign or {@code WebClient}.
  */
-final class RequestCookies {
+public final class RequestCookies {
 
   private RequestCookies() {}
 
   /** Returns the values by name, those that Spring Cloud has found first. */
   static Map<String, List<String>> of(@Nullable Request<?> request) {
     RequestData data = Requests.data(request);
-    if (data == null) {
-      return Map.of();
+    return data == null
+        ? Map.of()
+        : withHeader(data, data.getCookies() == null ? Map.of() : data.getCookies());
+  }
+
+  /**
+   * Returns the value of a cookie, which is the same for every client; {@code null} if the call has
+   * none. The header has priority, because Spring Cloud may have split it in the wrong places.
+   */
+  public static @Nullable String first(RequestData data, String name) {
+    List<String> values = withHeader(data, Map.of()).get(name);
+    if (values != null) {
+      return values.get(0);
     }
-    Map<String, List<String>> known = data.getCookies() == null ? Map.of() : data.getCookies();
+    String value = data.getCookies() == null ? null : data.getCookies().getFirst(name);
+    return value == null ? null : value.replace("\"", "");
+  }
+
+  private static Map<String, List<String>> withHeader(
+      RequestData data, Map<String, List<String>> known) {
     List<String> headers =
         data.getHeaders() == null ? List.of() : data.getHeaders().getOrEmpty(HttpHeaders.COOKIE);
     if (headers.isEmpty()) {

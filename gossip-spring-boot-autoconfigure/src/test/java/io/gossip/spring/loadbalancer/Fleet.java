@@ -151,7 +151,9 @@ final class Fleet {
     table = new CallTable(rules, () -> start + elapsed);
     service = table.of("stock");
     GossipServices services = new GossipServices(() -> view, true);
-    choices = new InstanceChoices(services, new ServiceInstances(services), table, null, true);
+    choices =
+        new InstanceChoices(
+            services, new ServiceInstances(services), table, null, true, service -> null);
     balancer =
         balancer(
             new GossipServiceInstanceListSupplier(

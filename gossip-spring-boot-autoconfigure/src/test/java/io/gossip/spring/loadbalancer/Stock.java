@@ -30,7 +30,8 @@ final class Stock {
   Stock(Supplier<Membership> view, @Nullable FlapScores scores, boolean avoidSuspects) {
     GossipServices services = new GossipServices(view, true);
     instances = new ServiceInstances(services);
-    choices = new InstanceChoices(services, instances, table, scores, avoidSuspects);
+    choices =
+        new InstanceChoices(services, instances, table, scores, avoidSuspects, service -> null);
   }
 
   static ServiceInstance instance(Member member) {
