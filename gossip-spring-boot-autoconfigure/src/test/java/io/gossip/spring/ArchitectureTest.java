@@ -22,6 +22,7 @@ class ArchitectureTest {
           Map.entry("bus", "GossipBus"),
           Map.entry("cache", "GossipCache"),
           Map.entry("dashboard", "GossipDashboard"),
+          Map.entry("dns", "GossipDns"),
           Map.entry("message", "GossipMessages"),
           Map.entry("number", "GossipNumbers"),
           Map.entry("owner", "GossipOwners"),

@@ -53,6 +53,7 @@ public final class FirstView implements MembershipListener {
     if (phase == Phase.CONFLICT || phase == Phase.LEAVING || phase == Phase.LEFT) {
       return "This node takes no part in the cluster. Ask another member";
     }
+    noteJoin(view); // a look-up may have joined the node before its listeners were subscribed
     Instant joined = joinedAt;
     if (joined != null) {
       return isOver(joined, ARRIVAL)

@@ -1,0 +1,79 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.GossipNode;
+import io.gossip.spring.dns.DnsMeters;
+import io.gossip.spring.dns.DnsServer;
+import io.gossip.spring.dns.GossipDnsProperties;
+import io.gossip.spring.dns.ListedServices;
+import io.gossip.spring.service.CallerChoice;
+import io.gossip.spring.service.GossipServices;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.StringUtils;
+
+/** The DNS server that {@code gossip.dns.port} turns on, and its meter. */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@Conditional(GossipDnsAutoConfiguration.OnPort.class)
+@ConditionalOnBean(value = GossipServices.class, search = SearchStrategy.CURRENT)
+@EnableConfigurationProperties(GossipDnsProperties.class)
+public final class GossipDnsAutoConfiguration {
+
+  private static final String PORT = "gossip.dns.port";
+
+  @Bean
+  ListedServices gossipDnsServices(
+      GossipNode node, GossipServices services, ObjectProvider<CallerChoice> choice) {
+    return new ListedServices(
+        node::members,
+        node::phase,
+        services,
+        choice.getIfAvailable(() -> services::whyNotListed),
+        InstantSource.system());
+  }
+
+  /** Null if an application that was built ahead of time has no port when it runs. */
+  @Bean
+  @Nullable DnsServer gossipDnsServer(GossipDnsProperties properties, ListedServices services) {
+    Integer port = properties.port();
+    if (port == null) {
+      return null;
+    }
+    PropertyRules.between(PORT, port, 0, 65_535);
+    return new DnsServer(properties, services);
+  }
+
+  /** For applications with meters. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  static class MetersConfiguration {
+
+    @Bean
+    @Nullable DnsMeters gossipDnsMeters(ObjectProvider<DnsServer> servers) {
+      DnsServer server = servers.getIfAvailable();
+      return server == null ? null : new DnsMeters(server);
+    }
+  }
+
+  /** Matches if the port is set, or may be set after a build ahead of time. */
+  static final class OnPort implements Condition {
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return AheadOfTime.isBuilding()
+          || StringUtils.hasText(context.getEnvironment().getProperty(PORT));
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.gossip.spring.dns;
+
+import io.gossip.MembershipListener;
+import io.gossip.membership.MemberStatus;
+import io.gossip.membership.Membership;
+import io.gossip.membership.MembershipEvent;
+import io.gossip.spring.service.CallerChoice;
+import io.gossip.spring.service.FirstView;
+import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.Suspects;
+import io.gossip.swim.SwimReport.Phase;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The instances that this member would call, and whether a proxy can rely on them. Thread-safe. */
+public final class ListedServices implements MembershipListener {
+
+  private final Supplier<Membership> view;
+  private final Supplier<Phase> phase;
+  private final GossipServices services;
+  private final CallerChoice choice;
+  private final FirstView firstView;
+
+  /** Lists what a node with this view and phase knows. It needs all events of that node. */
+  public ListedServices(
+      Supplier<Membership> view,
+      Supplier<Phase> phase,
+      GossipServices services,
+      CallerChoice choice,
+      InstantSource clock) {
+    this.view = view;
+    this.phase = phase;
+    this.services = services;
+    this.choice = choice;
+    this.firstView = new FirstView(clock);
+  }
+
+  @Override
+  public void onEvent(MembershipEvent event, Membership after) {
+    firstView.onEvent(event, after);
+  }
+
+  @Override
+  public void onResync(Membership after, int dropped) {
+    firstView.onResync(after, dropped);
+  }
+
+  boolean knowsCluster() {
+    return firstView.whyIncomplete(view.get(), phase.get()) == null;
+  }
+
+  Set<String> names() {
+    return services.peek().services();
+  }
+
+  List<GossipInstance> instances(String service) {
+    List<GossipInstance> all = services.peek().instances(service);
+    List<GossipInstance> called =
+        all.stream().filter(each -> choice.whyAvoided(each) == null).toList();
+    List<GossipInstance> listed = called.isEmpty() ? all : called; // the view may just have changed
+    return choice.includesSuspects() ? listed : Suspects.avoid(listed);
+  }
+
+  /** Returns whether a service may lack instances only because this node is cut off. */
+  boolean isLostInIsolation(String service) {
+    return switch (phase.get()) {
+      case JOINING -> true; // it has been alone for so long that it has forgotten the dead
+      case ISOLATED ->
+          view.get().departed().stream()
+              .anyMatch(
+                  each ->
+                      each.status() == MemberStatus.DEAD
+                          && service.equalsIgnoreCase(ServiceRecord.serviceId(each)));
+      default -> false;
+    };
+  }
+}
