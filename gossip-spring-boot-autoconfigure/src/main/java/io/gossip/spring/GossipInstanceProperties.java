@@ -23,7 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param zone Zone in which the application runs. spring.cloud.loadbalancer.zone unless set.
  * @param region Region in which the application runs.
  * @param weight Share of the calls relative to other instances, for callers with
- *     spring.cloud.loadbalancer.configurations=weighted. With 0, no caller calls the instance.
+ *     spring.cloud.loadbalancer.configurations=weighted, and share of the keys. With 0, no caller
+ *     calls the instance.
  * @param version Version of the application. The version in the build information unless set.
  * @param metadata Further metadata to announce. Replaces automatic metadata with the same key.
  * @param autoMetadata Whether to announce where the management endpoints are.

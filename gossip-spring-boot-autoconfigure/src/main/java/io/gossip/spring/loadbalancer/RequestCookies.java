@@ -28,16 +28,19 @@ public final class RequestCookies {
   }
 
   /**
-   * Returns the value of a cookie, which is the same for every client; {@code null} if the call has
-   * none. The header has priority, because Spring Cloud may have split it in the wrong places.
+   * Returns the cookies in the same form for every client. The header has priority, because Spring
+   * Cloud may have split it in the wrong places.
    */
-  public static @Nullable String first(RequestData data, String name) {
-    List<String> values = withHeader(data, Map.of()).get(name);
-    if (values != null) {
-      return values.get(0);
+  public static MultiValueMap<String, String> uniform(RequestData data) {
+    MultiValueMap<String, String> cookies = new LinkedMultiValueMap<>();
+    if (data.getCookies() != null) {
+      cookies.addAll(data.getCookies());
+      cookies
+          .values()
+          .forEach(values -> values.replaceAll(value -> StringUtils.delete(value, "\"")));
     }
-    String value = data.getCookies() == null ? null : data.getCookies().getFirst(name);
-    return value == null ? null : value.replace("\"", "");
+    cookies.putAll(withHeader(data, Map.of()));
+    return cookies;
   }
 
   private static Map<String, List<String>> withHeader(

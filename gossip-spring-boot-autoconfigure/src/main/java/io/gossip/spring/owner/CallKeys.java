@@ -17,7 +17,7 @@ public final class CallKeys implements KeyRouting.Source {
   /** What HTTP allows in the name of a header or cookie. */
   private static final Pattern TOKEN = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
 
-  private final List<CallKey> keys;
+  private final List<CallKey> keys = new ArrayList<>();
   private final GossipServices services;
 
   /**
@@ -26,8 +26,11 @@ public final class CallKeys implements KeyRouting.Source {
    * @throws InvalidGossipPropertyException if no header or cookie can have a configured name
    */
   public CallKeys(List<CallKey> beans, GossipOwnersProperties properties, GossipServices services) {
-    this.keys = new ArrayList<>(beans);
     this.services = services;
+    for (CallKey bean : beans) {
+      keys.add(
+          new CallKey(bean.serviceId(), request -> bean.function().apply(withCookies(request))));
+    }
     properties
         .header()
         .forEach(
@@ -41,7 +44,7 @@ public final class CallKeys implements KeyRouting.Source {
                     "cookie",
                     service,
                     name,
-                    request -> RequestCookies.first(request, name.strip())));
+                    request -> RequestCookies.uniform(request).getFirst(name.strip())));
   }
 
   @Override
@@ -54,7 +57,7 @@ public final class CallKeys implements KeyRouting.Source {
     }
     return sources.isEmpty()
         ? null
-        : new OwnerRouting(sources, () -> services.peek().instances(service));
+        : new OwnerRouting(service, sources, () -> services.peek().instances(service));
   }
 
   private void add(
@@ -69,6 +72,15 @@ public final class CallKeys implements KeyRouting.Source {
           "must be the name of one " + kind + " (a CallKey bean can combine several)");
     }
     keys.add(new CallKey(service, read));
+  }
+
+  private static RequestData withCookies(RequestData request) {
+    return new RequestData(
+        request.getHttpMethod(),
+        request.getUrl(),
+        request.getHeaders(),
+        RequestCookies.uniform(request),
+        request.getAttributes());
   }
 
   private static @Nullable String header(RequestData request, String name) {

@@ -6,10 +6,13 @@ import io.gossip.spring.loadbalancer.KeyRouting;
 import io.gossip.spring.loadbalancer.RepeatedByWeight;
 import io.gossip.spring.service.GossipInstance;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
@@ -28,6 +31,13 @@ final class OwnerRouting implements KeyRouting {
     }
   }
 
+  private static final Logger log = LoggerFactory.getLogger(OwnerRouting.class);
+
+  /** Each call is looked at three times. */
+  private static final int LOOKS_BEFORE_WARNING = 30;
+
+  private final AtomicInteger looksLeft = new AtomicInteger(LOOKS_BEFORE_WARNING);
+  private final String service;
   private final List<Function<RequestData, @Nullable String>> sources;
   private final Supplier<List<GossipInstance>> members;
   private volatile @Nullable Order last;
@@ -39,8 +49,10 @@ final class OwnerRouting implements KeyRouting {
    * @param members the instances that the cluster has for the service
    */
   OwnerRouting(
+      String service,
       List<Function<RequestData, @Nullable String>> sources,
       Supplier<List<GossipInstance>> members) {
+    this.service = service;
     this.sources = sources;
     this.members = members;
   }
@@ -52,9 +64,11 @@ final class OwnerRouting implements KeyRouting {
       for (Function<RequestData, @Nullable String> source : sources) {
         String key = source.apply(data);
         if (StringUtils.hasText(key)) {
+          looksLeft.lazySet(0);
           return key;
         }
       }
+      warnIfNoCallHasAKey();
     }
     return null;
   }
@@ -67,6 +81,15 @@ final class OwnerRouting implements KeyRouting {
       last = order;
     }
     return order.rendezvous.first(key, count);
+  }
+
+  /** A header that is added too late still arrives, so nothing else shows the mistake. */
+  private void warnIfNoCallHasAKey() {
+    if (looksLeft.get() > 0 && looksLeft.decrementAndGet() == 0) {
+      log.warn(
+          "No call to {} has had a key so far, so they go to any instance. If an interceptor or filter adds the key, put it before the load balancer's: requestInterceptors(all -> all.add(0, yours)), or filters(all -> all.add(0, yours))",
+          service);
+    }
   }
 
   /** A list of the application may hold copies of members, and instances of other registries. */

@@ -18,10 +18,13 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -140,6 +143,32 @@ class CallsByKeyTest {
                     .isEqualTo(owner(context, key + "=="));
               }
             });
+  }
+
+  @Test
+  void functionSeesEachCookieOfAHeader() {
+    runner
+        .withBean(
+            CallKey.class,
+            () ->
+                new CallKey(
+                    "my-carts",
+                    request -> Objects.requireNonNull(request.getCookies()).getFirst("user")))
+        .run(
+            context ->
+                assertThat(KEYS)
+                    .allSatisfy(
+                        key ->
+                            assertThat(
+                                    choose(context, request("Cookie", "theme=dark; user=" + key)))
+                                .isEqualTo(owner(context, key))));
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void callerWhoseCallsNeverHaveAKeyIsWarnedOnce(CapturedOutput output) {
+    runner.run(context -> KEYS.forEach(key -> choose(context, request("X-Other", key))));
+    assertThat(output).containsOnlyOnce("No call to my-carts has had a key");
   }
 
   @Test
