@@ -93,6 +93,10 @@ public final class GossipLeaveLifecycle
     }
     if (closing == context) {
       leave();
+      if (announcement.hasGrpcServer()) {
+        awaitDrained(); // Spring gRPC stops its server in the very first phase
+        running = false;
+      }
     } else if (announcement.isServedBy(closing)) {
       leave();
       awaitDrained(); // the web server of a child context stops next, and not in a later phase

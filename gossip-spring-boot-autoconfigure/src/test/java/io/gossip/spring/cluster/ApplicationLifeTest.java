@@ -138,11 +138,27 @@ class ApplicationLifeTest {
     }
   }
 
+  @Test
+  void aGrpcServerRunsForTheDrainDelayThoughItStopsInTheFirstPhase() {
+    ConfigurableApplicationContext stock =
+        cluster.plain("stock", "gossip.instance.ports.grpc=9090", "gossip.shutdown.drain-delay=1s");
+    CallersAtStop server = new CallersAtStop(cluster.plain("shop"));
+    Cluster.awaitInstances(server.caller, "stock", 1);
+    stock.getBeanFactory().registerSingleton("server", server);
+    server.start();
+    long start = System.nanoTime();
+    stock.close();
+    assertThat(server.found).isEmpty();
+    assertThat(Duration.ofNanos(server.stoppedAt - start))
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+  }
+
   /** Records which instances a caller still finds when the first beans of an application stop. */
   private static final class CallersAtStop implements SmartLifecycle {
 
     private final ConfigurableApplicationContext caller;
     private volatile boolean running;
+    private long stoppedAt;
     private List<String> found = List.of("not yet");
 
     CallersAtStop(ConfigurableApplicationContext caller) {
@@ -156,6 +172,7 @@ class ApplicationLifeTest {
 
     @Override
     public void stop() {
+      stoppedAt = System.nanoTime();
       found = Cluster.instances(caller, "stock");
       running = false;
     }
