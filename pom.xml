@@ -44,6 +44,8 @@
     <source-checker>-Xdiags:compact</source-checker>
     <spring-boot-admin.version>4.0.4</spring-boot-admin.version>
     <spring-grpc.version>1.0.3</spring-grpc.version>
+    <!-- That of Spring gRPC. -->
+    <grpc.version>1.77.1</grpc.version>
     <openfeature.version>1.22.0</openfeature.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <evictor.version>1.0.0</evictor.version>

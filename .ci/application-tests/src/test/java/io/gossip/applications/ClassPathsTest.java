@@ -28,8 +28,6 @@ class ClassPathsTest {
 
   private static final Pom ALONE = Pom.of(STARTER);
   private static final Pom MVC = ALONE.with(boot("webmvc"), boot("restclient"));
-  private static final String GRPC_STARTER =
-      "org.springframework.grpc:spring-grpc-spring-boot-starter:1.0.3";
 
   /** Processes that start side by side take each other's time, which is no reason for a warning. */
   private static final String[] PATIENT = {
@@ -150,9 +148,8 @@ class ClassPathsTest {
 
   @Test
   void grpcOnly() {
-    boolean isOfBoot = !Build.SPRING_BOOT.startsWith("4.0."); // before 4.1 a project of its own
-    String starter = isOfBoot ? boot("grpc-server") : GRPC_STARTER;
-    String loopback = "--spring.grpc.server." + (isOfBoot ? "address=" : "host=") + Ports.HOST;
+    String starter = SpringGrpc.starter("server");
+    String loopback = SpringGrpc.LOOPBACK;
     Application echo = Application.compile("grpcserver.Echo", ALONE.with(starter));
     try (ApplicationProcess server = join(echo, "echo", loopback, "--spring.grpc.server.port=0")) {
       server.awaitThat(() -> assertThat(partner.get("/instances/echo")).startsWith(Ports.HOST));

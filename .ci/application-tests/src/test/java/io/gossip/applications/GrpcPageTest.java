@@ -1,0 +1,62 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the example of the page on gRPC against three real servers. */
+@Tag("slow")
+class GrpcPageTest {
+
+  private final Deque<ApplicationProcess> servers = new ArrayDeque<>();
+
+  @AfterEach
+  void killServers() {
+    servers.forEach(ApplicationProcess::close);
+  }
+
+  @Test
+  void rollingRestartFailsNoCall() throws IOException {
+    String source =
+        Files.readString(Build.MODULE.resolve("src/test/resources/grpc-application.txt"))
+            .formatted(ManualPage.read("docs/GRPC.md").firstExample("java"));
+    Pom pom = Pom.of(Pom.STARTER, SpringGrpc.starter("server"), SpringGrpc.starter("client"));
+    Application server = Application.compile("grpcserver.Echo", pom);
+    Application caller = Application.compileText("grpccaller.Shop", source, pom.classPath());
+    String seed = start(server, "--gossip.seeds=").asSeed();
+    start(server, seed);
+    start(server, seed);
+    servers.forEach(ApplicationProcess::awaitStarted);
+
+    try (ApplicationProcess shop =
+        caller.start("shop", seed, "--spring.grpc.server.enabled=false")) {
+      servers.forEach(each -> shop.awaitLine("answered by " + each.ports().http()));
+      for (int i = 0; i < 3; i++) {
+        servers.getFirst().stop();
+        assertThat(servers.removeFirst().output())
+            .containsOnlyOnce("Leaving: ")
+            .containsSubsequence("Leaving: ", "Completed gRPC server shutdown");
+        shop.awaitLine("answered by " + start(server, shop.asSeed()).ports().http());
+      }
+      assertThat(shop.output()).doesNotContain("call failed");
+    }
+  }
+
+  private ApplicationProcess start(Application server, String seed) {
+    Ports ports = Ports.free();
+    servers.add(
+        server.start(
+            "inventory",
+            ports,
+            seed,
+            SpringGrpc.LOOPBACK,
+            "--spring.grpc.server.port=" + ports.http()));
+    return servers.getLast();
+  }
+}

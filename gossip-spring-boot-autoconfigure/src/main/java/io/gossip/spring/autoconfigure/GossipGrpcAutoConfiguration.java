@@ -1,0 +1,40 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.GossipNode;
+import io.gossip.spring.GossipProperties;
+import io.gossip.spring.grpc.DiscoveryScheme;
+import io.gossip.spring.grpc.GrpcServers;
+import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.ViewWatch;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.NameResolver;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
+
+/** Lets the channels of Spring gRPC call {@code discovery:///name}. */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass({NameResolver.Args.Key.class, GrpcChannelBuilderCustomizer.class})
+@ConditionalOnBean(GossipNode.class)
+public final class GossipGrpcAutoConfiguration {
+
+  @Bean
+  DiscoveryScheme gossipGrpcScheme(
+      ObjectProvider<GossipNode> node,
+      ObjectProvider<GossipServices> services,
+      GossipProperties properties) {
+    boolean avoidsSuspects = properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID;
+    return new DiscoveryScheme(
+        new GrpcServers(
+            services::getObject, avoidsSuspects, task -> new ViewWatch(node.getObject(), task)));
+  }
+
+  @Bean
+  <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipGrpcChannels(
+      DiscoveryScheme scheme) {
+    return (target, builder) -> scheme.assign(builder);
+  }
+}
