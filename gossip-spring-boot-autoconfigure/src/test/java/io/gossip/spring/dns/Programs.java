@@ -17,7 +17,7 @@ final class Programs {
           .replaceAll("[ \t]+", " ")
           .strip();
     } catch (IOException e) {
-      return Assumptions.abort(e.getMessage());
+      return Assumptions.abort(e.toString());
     }
   }
 
