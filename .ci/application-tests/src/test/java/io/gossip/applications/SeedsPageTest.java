@@ -35,4 +35,39 @@ class SeedsPageTest {
       assertThat(books.awaitStarted().warnings()).noneMatch(line -> line.contains("gossip_seeds"));
     }
   }
+
+  @Test
+  @Tag("once")
+  void configServerIsFoundThroughTheTable(@TempDir Path folder) {
+    Pom pom = Pom.of(Pom.STARTER, Pom.boot("jdbc"), "com.h2database:h2");
+    String[] table = {
+      "-Dh2.bindAddress=" + Ports.HOST,
+      "-Dgossip.seed-table.enabled=true",
+      "-Dspring.datasource.url=jdbc:h2:" + folder.resolve("shop") + ";AUTO_SERVER=TRUE"
+    };
+    Application server =
+        Application.compile(
+                "configserver.ConfigServer", pom.with(Pom.boot("webmvc"), Movers.CONFIG_SERVER))
+            .withJvmOptions(table);
+    Application client =
+        Application.compile("empty.Empty", pom.with(Pom.cloud("config"))).withJvmOptions(table);
+
+    try (ApplicationProcess config =
+            server
+                .start(
+                    "configserver",
+                    "--spring.profiles.active=native",
+                    "--spring.cloud.config.server.overrides.gossip.node-id=named-by-server")
+                .awaitStarted();
+        ApplicationProcess shop =
+            client.start(
+                "shop",
+                "--spring.main.keep-alive=true",
+                "--spring.config.import=configserver:",
+                "--spring.cloud.config.uri=http://" + Ports.HOST + ":" + Ports.next(),
+                "--spring.cloud.config.discovery.enabled=true")) {
+      shop.awaitStarted();
+      config.awaitLine("named-by-server");
+    }
+  }
 }

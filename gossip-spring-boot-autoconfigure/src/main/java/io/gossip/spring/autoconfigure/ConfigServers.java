@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.seed.SeedSource;
 import io.gossip.spring.isolation.StartOfTest;
 import java.net.URI;
 import java.util.ArrayList;
@@ -92,7 +93,12 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
     // It matters which file has the seeds, and a binder behind another does not tell that.
     boolean profileHasSeeds = hasSeeds(BoundEnvironment.withFirst(profiles.get(), new Binder()));
     boolean isIsolated = StartOfTest.isIsolated(environment, profileHasSeeds ? binder : readSoFar);
-    if (running == null && !isIsolated && hasSeeds(binder)) {
+    List<SeedSource> sources =
+        StartOfTest.usesSources(environment, binder)
+            ? GossipSeedsWithoutBeans.of(Binder.get(known))
+            : List.of();
+    boolean canJoin = hasSeeds(binder) || !sources.isEmpty();
+    if (running == null && !isIsolated && canJoin) {
       running = RunningApplication.inCluster(known);
     }
     List<ServiceInstance> found;
@@ -101,14 +107,14 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
       found = found.isEmpty() ? elsewhere.get() : found;
     } else if (!last.isEmpty() || isIsolated) {
       found = elsewhere.get();
-    } else if (hasSeeds(binder)) {
-      found = searchBoth(serviceId, known, log, elsewhere);
+    } else if (canJoin) {
+      found = searchBoth(serviceId, known, sources, log, elsewhere);
     } else {
       found = elsewhere.get();
       if (found.isEmpty()) {
         log.warn(
             "The cluster was not searched for the Config Server, because gossip.seeds is not set"
-                + " before that server is asked. Set it in the file that has"
+                + " before that server is asked. Set it, or gossip.seed-table with its url, in the file that has"
                 + " spring.cloud.config.discovery.enabled, or set spring.cloud.config.uri");
       }
     }
@@ -130,11 +136,15 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
    * thrown only if no server is found.
    */
   private List<ServiceInstance> searchBoth(
-      String serviceId, Environment known, Log log, Supplier<List<ServiceInstance>> elsewhere) {
+      String serviceId,
+      Environment known,
+      List<SeedSource> sources,
+      Log log,
+      Supplier<List<ServiceInstance>> elsewhere) {
     List<RuntimeException> failures = new ArrayList<>();
     List<ServiceInstance> listed;
     List<ServiceInstance> members;
-    try (TemporaryMember member = new TemporaryMember(known)) {
+    try (TemporaryMember member = new TemporaryMember(known, sources)) {
       listed = emptyOnFailure(elsewhere, failures);
       boolean isListed = !listed.isEmpty();
       members = emptyOnFailure(() -> member.instances(serviceId, isListed), failures);

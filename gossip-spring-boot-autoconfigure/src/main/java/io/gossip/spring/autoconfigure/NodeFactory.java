@@ -58,6 +58,12 @@ final class NodeFactory {
     hasSibling = true;
   }
 
+  /** Lets the running node ask these sources. */
+  NodeFactory withSources(List<SeedSource> asked) {
+    sources = asked;
+    return this;
+  }
+
   /** Lets the running node ask these sources, and a bean that has given its seeds. */
   void askLater(List<SeedSource> beans, GossipConnectionDetails connection) {
     sources = beans;

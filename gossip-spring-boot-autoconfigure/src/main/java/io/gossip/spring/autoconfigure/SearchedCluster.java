@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.seed.SeedSource;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import java.util.Collections;
 import java.util.List;
@@ -25,12 +26,13 @@ final class SearchedCluster
   private static final String NAME = "gossip.cluster-name";
   private static final String SEEDS = "gossip.seeds";
 
-  private record Cluster(String name, List<String> seeds) {
+  private record Cluster(String name, List<String> seeds, List<SeedSource> sources) {
 
     static Cluster of(Binder binder) {
       return new Cluster(
           binder.bind(NAME, String.class).orElseGet(() -> "default"),
-          binder.bind(SEEDS, Bindable.listOf(String.class)).orElseGet(List::of));
+          binder.bind(SEEDS, Bindable.listOf(String.class)).orElseGet(List::of),
+          GossipSeedsWithoutBeans.of(binder));
     }
   }
 
@@ -51,8 +53,11 @@ final class SearchedCluster
     if (!own.name.equals(first.name)) {
       throw refusal(NAME, own.name, first.name);
     }
-    if (Collections.disjoint(own.seeds, first.seeds)) {
+    if (!first.seeds.isEmpty() && Collections.disjoint(own.seeds, first.seeds)) {
       throw refusal(SEEDS, String.join(",", own.seeds), String.join(",", first.seeds));
+    }
+    if (!own.sources.containsAll(first.sources)) { // the URL is not shown: it may have a password
+      throw refusal("gossip.seed-table", "changed later", "a different table or database");
     }
   }
 

@@ -100,6 +100,7 @@ final class SettingsAfterFailedStart implements Runnable {
             properties,
             binder.bindOrCreate("gossip.instance", GossipInstanceProperties.class),
             failed.getEnvironment())
+        .withSources(GossipSeedsWithoutBeans.of(binder))
         .create(
             SwimConfigs.of(properties, binder),
             properties.seeds(),

@@ -1,6 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.seed.SeedSource;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -30,12 +32,14 @@ final class TemporaryMember implements AutoCloseable {
   /** The view of a large cluster arrives in several messages. */
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
 
+  private final List<SeedSource> sources;
   private @Nullable GossipNode node;
   private @Nullable RuntimeException failure;
   private List<String> seeds = List.of();
 
   /** Begins to join. If the node cannot start, {@link #instances} says why. */
-  TemporaryMember(Environment environment) {
+  TemporaryMember(Environment environment, List<SeedSource> sources) {
+    this.sources = sources;
     try {
       Binder binder = Binder.get(environment);
       GossipProperties properties = binder.bindOrCreate("gossip", GossipProperties.class);
@@ -46,6 +50,7 @@ final class TemporaryMember implements AutoCloseable {
       GossipNodeCustomizer ownId = builder -> builder.id("config-client-" + UUID.randomUUID());
       node =
           new NodeFactory(properties, noService, environment)
+              .withSources(sources)
               .create(
                   SwimConfigs.of(properties, binder),
                   seeds,
@@ -77,6 +82,7 @@ final class TemporaryMember implements AutoCloseable {
           "The cluster could not be searched for the Config Server, because no seed of"
               + " gossip.seeds="
               + String.join(",", seeds)
+              + sources.stream().map(each -> " or of " + each.name()).collect(Collectors.joining())
               + " has accepted this application within "
               + wait.toSeconds()
               + " s");

@@ -27,10 +27,15 @@ public final class StartOfTest {
    * @param files the properties including the files that the environment does not have yet
    */
   public static boolean isIsolated(ConfigurableEnvironment environment, Binder files) {
-    return environment.getPropertySources().contains(OF_EACH_TEST)
-        && files.bind(TestSettings.SWITCH, Boolean.class).orElse(true)
+    return !usesSources(environment, files)
         && !new TestSettings(environment).namesSeeds()
         && !hasSeedsFromFileOfTest(files);
+  }
+
+  /** Returns whether sources of seeds count. They do not in a test, even if that names seeds. */
+  public static boolean usesSources(ConfigurableEnvironment environment, Binder files) {
+    return !environment.getPropertySources().contains(OF_EACH_TEST)
+        || !files.bind(TestSettings.SWITCH, Boolean.class).orElse(true);
   }
 
   private static boolean hasSeedsFromFileOfTest(Binder files) {

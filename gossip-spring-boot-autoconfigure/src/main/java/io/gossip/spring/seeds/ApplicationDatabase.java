@@ -50,12 +50,16 @@ public final class ApplicationDatabase implements SeedTable.Access, SmartInitial
 
   @Override
   public Connection connect() throws SQLException {
-    String url = properties.url();
-    if (!StringUtils.hasText(url)) {
+    if (!StringUtils.hasText(properties.url())) {
       DataSource source = Objects.requireNonNullElseGet(found, this::dataSource);
       Connection own = HAS_HIKARI ? UnpooledConnections.open(source) : null;
       return own != null ? own : source.getConnection();
     }
+    return connectByUrl(properties);
+  }
+
+  static Connection connectByUrl(GossipSeedTableProperties properties) throws SQLException {
+    String url = properties.url();
     try {
       DriverManager.getDriver(url); // the error of getConnection has the URL with its password
     } catch (SQLException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -11,6 +12,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.mock.env.MockEnvironment;
 
 /** Properties that arrive after the Config Server was found in the cluster dev. */
 class SearchedClusterTest {
@@ -30,6 +32,23 @@ class SearchedClusterTest {
   })
   void furtherSeedsAndThoseFromTheServerDoNot(String source, String seeds) {
     assertThatNoException().isThrownBy(() -> start(source, "gossip.seeds", seeds));
+  }
+
+  @Test
+  void aProfileThatNamesTheTableOfAnotherDatabaseStopsTheStart() {
+    MockEnvironment environment =
+        new MockEnvironment()
+            .withProperty("gossip.seed-table.enabled", "true")
+            .withProperty("spring.datasource.url", "jdbc:h2:mem:dev;PASSWORD=hidden");
+    GenericApplicationContext context = new GenericApplicationContext();
+    context.setEnvironment(environment);
+    SearchedCluster cluster = new SearchedCluster();
+    cluster.found(Binder.get(environment));
+    assertThatNoException().isThrownBy(() -> cluster.initialize(context));
+    environment.setProperty("spring.datasource.url", "jdbc:h2:mem:prod;PASSWORD=hidden");
+    assertThatThrownBy(() -> cluster.initialize(context))
+        .hasMessageStartingWith("gossip.seed-table was still a different table")
+        .hasMessageNotContaining("hidden");
   }
 
   private static void start(String source, String key, String value) {

@@ -11,6 +11,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.openfeature.sdk.Client;
 import io.gossip.Settings;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.autoconfigure.GossipSeedTableAutoConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -192,21 +195,34 @@ class RefusedValuesTest {
         });
   }
 
-  @Test
-  void memberThatAStoredValueKeepsFromStartingGetsTheCorrection(@TempDir Path folder) {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void memberThatAStoredValueKeepsFromStartingGetsTheCorrection(
+      boolean byTable, @TempDir Path folder) {
     record Beans() {
       @Bean
       ZoneId zone(@Value("${shop.zone:UTC}") String zone) {
         return ZoneId.of(zone);
       }
     }
+    UnaryOperator<ApplicationContextRunner> table =
+        runner ->
+            runner
+                .withConfiguration(AutoConfigurations.of(GossipSeedTableAutoConfiguration.class))
+                .withPropertyValues(
+                    "gossip.seed-table.enabled=" + byTable,
+                    "gossip.seed-table.url=jdbc:h2:mem:"
+                        + folder.getFileName()
+                        + ";DB_CLOSE_DELAY=-1");
     member("first")
+        .with(table)
         .run(
             first -> {
               ApplicationContextRunner stored =
                   member("second", Beans.class)
+                      .with(table)
                       .withPropertyValues(
-                          "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                          "gossip.seeds=" + (byTable ? "" : "127.0.0.1:" + Cluster.port(first)),
                           "gossip.settings.startup-timeout=30s",
                           "gossip.settings.file=" + folder.resolve("file"));
               set(first, "shop.zone", "Europe/Berln");
