@@ -10,7 +10,7 @@ import org.springframework.util.ConcurrentLruCache;
  */
 final class QueryRates {
 
-  /** nginx asks two questions a second for each instance. */
+  /** nginx asks two questions for each new instance, all at once. */
   static final int PER_CLIENT = 10_000;
 
   private static final int OF_ALL = 3 * PER_CLIENT;

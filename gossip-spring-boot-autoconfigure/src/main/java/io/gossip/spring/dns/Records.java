@@ -14,12 +14,23 @@ final class Records {
 
   private static final int TTL_SECONDS = 1;
 
+  /** A target's address never changes, and nginx drops a server if it asks for it in vain. */
+  private static final int TARGET_TTL_SECONDS = 86_400;
+
   private Records() {}
 
   static DnsRecord address(String name, InetAddress address) {
+    return address(name, address, TTL_SECONDS);
+  }
+
+  private static DnsRecord address(String name, InetAddress address, int ttlSeconds) {
     DnsRecordType type = address instanceof Inet4Address ? DnsRecordType.A : DnsRecordType.AAAA;
     return new DefaultDnsRawRecord(
-        name, type, TTL_SECONDS, Unpooled.wrappedBuffer(address.getAddress()));
+        name, type, ttlSeconds, Unpooled.wrappedBuffer(address.getAddress()));
+  }
+
+  static DnsRecord target(String name, InetAddress address) {
+    return address(name, address, TARGET_TTL_SECONDS);
   }
 
   /** All instances have the same priority. The target must not be compressed (RFC 2782). */

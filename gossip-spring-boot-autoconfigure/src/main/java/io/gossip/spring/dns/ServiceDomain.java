@@ -65,7 +65,7 @@ final class ServiceDomain {
     String inner = name.substring(0, name.length() - domain.length() - 1);
     InetAddress target = TargetLabel.address(inner);
     if (target != null) {
-      return existing(question, List.of(Records.address(question.name(), target)));
+      return existing(question, List.of(Records.target(question.name(), target)));
     }
     return services.knowsCluster()
         ? ofService(question, inner, now)
@@ -139,7 +139,7 @@ final class ServiceDomain {
           String target = TargetLabel.of(address) + "." + domain;
           int scaled = (int) Math.max(1, (long) weight * WEIGHT_UNIT * MAX_UNITS / greatest);
           records.add(Records.service(name, scaled, address.getPort(), target));
-          additional.add(Records.address(target, address.getAddress()));
+          additional.add(Records.target(target, address.getAddress()));
         });
     return new Answer(DnsResponseCode.NOERROR, records, List.of(), additional);
   }

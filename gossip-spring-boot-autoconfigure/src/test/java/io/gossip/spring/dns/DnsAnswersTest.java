@@ -40,7 +40,7 @@ class DnsAnswersTest {
             "1 256 82 ip-10-0-0-1-82.gossip.internal.",
             "1 768 83 ip-fd00--1-83.gossip.internal.");
     assertThat(dig(option + " SRV " + BOOKS))
-        .contains("flags: qr aa rd;", "ip-fd00--1-83.gossip.internal. 1 IN AAAA fd00::1");
+        .contains("flags: qr aa rd;", "ip-fd00--1-83.gossip.internal. 86400 IN AAAA fd00::1");
     assertThat(dig(option + " +short AAAA ip-fd00--1-83.gossip.internal")).isEqualTo("fd00::1");
   }
 

@@ -10,9 +10,11 @@ import io.gossip.lab.Lab;
 import io.gossip.lab.NetworkLab;
 import io.gossip.spring.Cluster;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +54,16 @@ class ProxiesScenarioTest {
     south.run("stop 8083", "start 8093");
     north.awaitBackends("[8082, 8091, 8093]");
     assertThat(north.run("failures")).isEqualTo("[]");
+
+    // A member may stop between a list of targets and the questions for their addresses.
+    String target = HexFormat.of().formatHex("ip-10-44-0-2".getBytes(StandardCharsets.US_ASCII));
+    north.host.rules(
+        "table inet lost { chain in { type filter hook input priority 0; udp dport 8600 @th,168,96 0x"
+            + target
+            + " drop; }; }\n");
+    lab.pass(Duration.ofSeconds(6));
+    north.awaitBackends("[8082, 8091, 8093]");
+    north.host.run("nft", "delete table inet lost");
 
     south.host.unplug();
     await().atMost(Cluster.PATIENCE).untilAsserted(() -> assertThat(north.dig()).hasLineCount(2));
