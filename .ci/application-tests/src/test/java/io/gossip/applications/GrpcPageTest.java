@@ -48,6 +48,29 @@ class GrpcPageTest {
     }
   }
 
+  @Test
+  @Tag("once")
+  void serverInAServletContainerDoesNotAnnounceThePortThatItIgnores() {
+    Pom pom =
+        Pom.of(
+            Pom.STARTER,
+            SpringGrpc.starter("server"),
+            Pom.boot("webmvc"),
+            "io.grpc:grpc-servlet-jakarta:1.77.1");
+    try (ApplicationProcess server =
+        Application.compile("grpcserver.Echo", pom)
+            .start(
+                "inventory",
+                SpringGrpc.LOOPBACK,
+                "--server.http2.enabled=true",
+                "--spring.grpc.server.port=" + Ports.next(),
+                "--management.endpoints.web.exposure.include=gossip")) {
+      assertThat(server.awaitStarted().get("/actuator/gossip"))
+          .contains(server.url(""))
+          .doesNotContain("\"grpc\"");
+    }
+  }
+
   private ApplicationProcess start(Application server, String seed) {
     Ports ports = Ports.free();
     servers.add(

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -43,6 +44,14 @@ public record ServiceDefinition(
     ServiceStatus initialStatus) {
 
   static final String GRPC = "grpc";
+
+  /**
+   * The servlet ignores the property for the port. A server that uses it reports its port later.
+   */
+  private static final boolean HAS_GRPC_SERVLET =
+      ClassUtils.isPresent(
+          "io.grpc.servlet.jakarta.GrpcServlet", ServiceDefinition.class.getClassLoader());
+
   private static final String VERSION = "version";
   private static final String GROUP = "gossip.instance.";
   private static final String LONGEST_ADDRESS = "ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255";
@@ -70,6 +79,7 @@ public record ServiceDefinition(
     Integer grpc = environment.getProperty("spring.grpc.server.port", Integer.class);
     if (grpc != null
         && grpc > 0
+        && !HAS_GRPC_SERVLET
         && environment.getProperty("spring.grpc.server.enabled", Boolean.class, true)) {
       ports.putIfAbsent(GRPC, grpc);
     }
