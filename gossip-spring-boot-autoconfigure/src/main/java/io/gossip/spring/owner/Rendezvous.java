@@ -56,6 +56,34 @@ final class Rendezvous<T> {
       return List.of();
     }
     long keyHash = hash(key);
+    int winner = wanted == 1 ? clearWinner(keyHash) : -1;
+    return winner < 0 ? inOrder(keyHash, wanted) : List.of(instances.get(winner));
+  }
+
+  /**
+   * Returns the owner if that needs no logarithm, and otherwise -1. The value of -ln(x) lies
+   * between 1 - x and (1 - x) / x, which are close for the best of many instances.
+   */
+  private int clearWinner(long keyHash) {
+    int best = 0;
+    double least = Double.POSITIVE_INFINITY;
+    double second = Double.POSITIVE_INFINITY;
+    for (int i = 0; i < names.length; i++) {
+      double rest = 1 - draw(keyHash, names[i]);
+      if (rest > second * weights[i]) {
+        continue; // spares the division
+      }
+      double bound = rest / weights[i];
+      second = Math.max(least, bound);
+      if (bound < least) {
+        least = bound;
+        best = i;
+      }
+    }
+    return least / draw(keyHash, names[best]) * MARGIN < second ? best : -1;
+  }
+
+  private List<T> inOrder(long keyHash, int wanted) {
     int[] best = new int[wanted + 1]; // the last place is for the one that drops out
     double[] times = new double[wanted + 1];
     Arrays.fill(times, Double.POSITIVE_INFINITY);

@@ -63,6 +63,12 @@ class OwnershipTest {
   }
 
   @Test
+  void ownerIsTheFirstOfTheOwners() {
+    assertThat(keys(10_000))
+        .allMatch(key -> VECTORS.owner(key).orElseThrow().equals(VECTORS.owners(key, 6).get(0)));
+  }
+
+  @Test
   void ofAHundredInstancesNoneOwnsATenthMoreOrLessThanTheMean() {
     assertThat(shares(among(Members.fleet("carts", 100)), 1_000_000).values())
         .hasSize(100)
