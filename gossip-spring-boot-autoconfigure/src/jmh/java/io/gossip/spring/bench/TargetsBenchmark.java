@@ -7,11 +7,12 @@ import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -46,13 +47,16 @@ public class TargetsBenchmark {
       Arrays.setAll(fleet, i -> Members.with(fleet[i], "meta." + key, "value-" + i));
     }
     Membership view = Members.view(Members.member("self", Map.of()), fleet);
+    AtomicLong seconds = new AtomicLong();
     endpoint =
         new GossipTargetsEndpoint(
             () -> view,
-            () -> Phase.ALONE,
+            () -> Phase.JOINED,
             new GossipServices(() -> view, true),
             Duration.ZERO,
-            InstantSource.system());
+            () -> Instant.ofEpochSecond(seconds.get()));
+    endpoint.onResync(view, 0);
+    seconds.set(60);
     if (endpoint.targets(null).getStatus() != 200) {
       throw new IllegalStateException("the endpoint must answer with its list");
     }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -45,6 +46,11 @@ public final class GossipTargetsEndpoint implements MembershipListener {
   private final InstantSource clock;
   private final FirstView firstView;
   private final FailedTargets failed;
+
+  /**
+   * Labels take most of the time of an answer. An entry lasts as long as its instance is in use.
+   */
+  private final Map<GossipInstance, Map<String, Object>> knownGroups = new WeakHashMap<>();
 
   /** Lists the instances that a node with this view and phase knows. */
   public GossipTargetsEndpoint(
@@ -95,15 +101,16 @@ public final class GossipTargetsEndpoint implements MembershipListener {
             (url, instance) -> {
               if ((wanted.isEmpty() || wanted.contains(instance.service().serviceId()))
                   && revoked.find(instance.member()).isEmpty()) {
-                groups.add(
-                    Map.of(
-                        "targets",
-                        List.of(url.address()),
-                        "labels",
-                        TargetLabels.of(instance, url)));
+                groups.add(group(instance, url));
               }
             });
     return new WebEndpointResponse<>(groups);
+  }
+
+  private synchronized Map<String, Object> group(GossipInstance instance, MetricsUrl url) {
+    return knownGroups.computeIfAbsent(
+        instance,
+        any -> Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(instance, url)));
   }
 
   private synchronized Map<MetricsUrl, GossipInstance> instances() {
