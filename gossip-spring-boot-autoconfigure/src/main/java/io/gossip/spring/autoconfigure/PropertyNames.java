@@ -15,6 +15,10 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 final class PropertyNames {
 
   private final Set<String> names = new TreeSet<>();
+
+  /** Those of the node itself. They are more likely to be meant than one of an add-on. */
+  private final Set<String> mainNames = new TreeSet<>();
+
   private final Set<ConfigurationPropertyName> values = new TreeSet<>();
   private final Set<ConfigurationPropertyName> maps = new TreeSet<>();
 
@@ -24,16 +28,19 @@ final class PropertyNames {
    * @param bound the records, by prefix
    */
   PropertyNames(Map<String, Class<?>> bound) {
-    bound.forEach(this::add);
+    bound.forEach((prefix, type) -> add(prefix, type, !prefix.contains(".")));
   }
 
-  private void add(String prefix, Class<?> type) {
+  private void add(String prefix, Class<?> type, boolean isMain) {
     for (Parameter parameter : type.getDeclaredConstructors()[0].getParameters()) {
       String name = prefix + "." + DataObjectPropertyName.toDashedForm(parameter.getName());
       if (parameter.getType().isRecord()) {
-        add(name, parameter.getType());
+        add(name, parameter.getType(), isMain);
       } else {
         names.add(name);
+        if (isMain) {
+          mainNames.add(name);
+        }
         boolean isMap = Map.class.isAssignableFrom(parameter.getType());
         (isMap ? maps : values).add(ConfigurationPropertyName.of(name));
       }
@@ -68,9 +75,10 @@ final class PropertyNames {
       int distance = distance(wrong, name);
       boolean close =
           name.endsWith(end) || name.startsWith(wrong) || distance * 4 <= wrong.length();
-      if (close && distance < least) {
+      int rank = mainNames.contains(name) ? distance : distance + 1;
+      if (close && rank < least) {
         closest = name;
-        least = distance;
+        least = rank;
       }
     }
     return closest;

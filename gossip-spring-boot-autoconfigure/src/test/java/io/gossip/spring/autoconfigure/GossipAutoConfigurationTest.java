@@ -110,6 +110,7 @@ class GossipAutoConfigurationTest {
                       "gossipMessageDelivery",
                       "gossipClusterNumbers",
                       "gossipSharedNumbers",
+                      "gossipKeyOwners",
                       "gossipClusterSettings",
                       "gossipSettingsAuthority",
                       "gossipSettingsMeters",
