@@ -21,6 +21,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
 
@@ -35,10 +36,13 @@ public final class GossipDnsAutoConfiguration {
 
   @Bean
   ListedServices gossipDnsServices(
-      GossipNode node, GossipServices services, ObjectProvider<CallerChoice> choice) {
+      GossipNode node,
+      Environment environment,
+      GossipServices services,
+      ObjectProvider<CallerChoice> choice) {
     return new ListedServices(
         node::members,
-        node::phase,
+        PhaseForOutsiders.of(node, environment),
         services,
         choice.getIfAvailable(() -> services::whyNotListed),
         InstantSource.system());

@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /** The endpoint {@code gossiptargets}, at which Prometheus finds the instances. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
@@ -28,9 +29,16 @@ public final class GossipTargetsAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   GossipTargetsEndpoint gossipTargetsEndpoint(
-      GossipNode node, GossipServices services, GossipTargetsProperties properties) {
+      GossipNode node,
+      Environment environment,
+      GossipServices services,
+      GossipTargetsProperties properties) {
     PropertyRules.notNegative("gossip.targets.keep-failed", properties.keepFailed());
     return new GossipTargetsEndpoint(
-        node::members, node::phase, services, properties.keepFailed(), InstantSource.system());
+        node::members,
+        PhaseForOutsiders.of(node, environment),
+        services,
+        properties.keepFailed(),
+        InstantSource.system());
   }
 }

@@ -68,14 +68,16 @@ public final class ListedServices implements MembershipListener {
   /** Returns whether a service may lack instances only because this node is cut off. */
   boolean isLostInIsolation(String service) {
     return switch (phase.get()) {
-      case JOINING -> true; // it has been alone for so long that it has forgotten the dead
-      case ISOLATED ->
-          view.get().departed().stream()
-              .anyMatch(
-                  each ->
-                      each.status() == MemberStatus.DEAD
-                          && service.equalsIgnoreCase(ServiceRecord.serviceId(each)));
+      case JOINING -> !hasDeparted(service, MemberStatus.LEFT); // it may have forgotten the dead
+      case ISOLATED -> hasDeparted(service, MemberStatus.DEAD);
       default -> false;
     };
+  }
+
+  private boolean hasDeparted(String service, MemberStatus how) {
+    return view.get().departed().stream()
+        .anyMatch(
+            each ->
+                each.status() == how && service.equalsIgnoreCase(ServiceRecord.serviceId(each)));
   }
 }

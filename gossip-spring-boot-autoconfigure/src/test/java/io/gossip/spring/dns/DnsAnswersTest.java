@@ -137,6 +137,17 @@ class DnsAnswersTest {
     assertThat(dig(BOOKS)).contains("status: NXDOMAIN");
   }
 
+  @Test
+  void lastMemberDeniesOnlyAServiceThatItHasSeenLeave() {
+    served.join(ONE);
+    served.phase = Phase.JOINING;
+    served.view =
+        new Membership(
+            0, 0, ServedView.SELF, List.of(ServedView.SELF), List.of(ONE.with(MemberStatus.LEFT)));
+    assertThat(dig(BOOKS)).contains("status: NXDOMAIN");
+    assertThat(dig("films.gossip.internal")).contains("status: SERVFAIL");
+  }
+
   private String dig(String arguments) {
     return Programs.dig(served.server.port(), arguments);
   }

@@ -1,6 +1,7 @@
 package io.gossip.spring.seeds;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -22,6 +23,11 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.web.client.RestClient;
 
 @ExtendWith(OutputCaptureExtension.class)
 class SeedSourceBeansTest {
@@ -54,6 +60,47 @@ class SeedSourceBeansTest {
                     .withPropertyValues("gossip.seed-table.url=" + url)
                     .run(
                         second -> assertThat(Cluster.node(second).members().members()).hasSize(2)));
+  }
+
+  @Test
+  void memberThatFindsNobodyInARegistryDoesNotTakeItsListForComplete() {
+    try (Cluster cluster = new Cluster()) {
+      ConfigurableApplicationContext alone =
+          cluster.web(
+              EmptyRegistry.class,
+              "edge",
+              "gossip.seed-registry.enabled=true",
+              "management.endpoints.web.exposure.include=gossiptargets");
+      await().atMost(Cluster.PATIENCE).until(() -> Cluster.node(alone).phase() == Phase.ALONE);
+      assertThatThrownBy(
+              () ->
+                  RestClient.builder()
+                      .requestFactory(new SimpleClientHttpRequestFactory())
+                      .build()
+                      .get()
+                      .uri(Cluster.management(alone, "/actuator/gossiptargets"))
+                      .retrieve()
+                      .toBodilessEntity())
+          .hasMessageContainingAll("503", "has not joined");
+    }
+  }
+
+  /** Eureka's client answers like this while its server is down. */
+  static class EmptyRegistry implements DiscoveryClient {
+    @Override
+    public String description() {
+      return "a registry that is down";
+    }
+
+    @Override
+    public List<ServiceInstance> getInstances(String service) {
+      return List.of();
+    }
+
+    @Override
+    public List<String> getServices() {
+      return List.of();
+    }
   }
 
   @Test
