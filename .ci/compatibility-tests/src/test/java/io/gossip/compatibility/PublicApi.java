@@ -57,13 +57,17 @@ final class PublicApi {
           "io.gossip.setting.SettingRefusedException",
           "io.gossip.spring.flag.GossipFlagProvider",
           "io.gossip.spring.number.ClusterNumbers",
-          "io.gossip.spring.owner.CallKey",
-          "io.gossip.spring.owner.KeyOwners",
-          "io.gossip.spring.owner.OwnershipChangedEvent",
           "io.gossip.spring.revocation.ClusterRevocations",
           "io.gossip.revocation.RevocationSource",
           // The support for tests.
           "io.gossip.spring.test.*");
+
+  /** Types that no released version has yet. The test of the page notices if one is missing. */
+  private static final List<String> UNRELEASED =
+      List.of(
+          "io.gossip.spring.owner.CallKey",
+          "io.gossip.spring.owner.KeyOwners",
+          "io.gossip.spring.owner.OwnershipChangedEvent");
 
   /**
    * The types of messages on the network: nodes have to understand them, programs never see one.
@@ -115,6 +119,7 @@ final class PublicApi {
         absentEntries.add(entry);
       }
     }
+    UNRELEASED.stream().filter(all::contains).forEach(name -> add(load(released, name)));
     while (!unread.isEmpty()) {
       read(unread.remove());
     }

@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
 /** Lets the channels of Spring gRPC call {@code discovery:///name}. */
@@ -21,20 +22,26 @@ import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 @ConditionalOnBean(GossipNode.class)
 public final class GossipGrpcAutoConfiguration {
 
-  @Bean
-  DiscoveryScheme gossipGrpcScheme(
-      ObjectProvider<GossipNode> node,
-      ObjectProvider<GossipServices> services,
-      GossipProperties properties) {
-    boolean avoidsSuspects = properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID;
-    return new DiscoveryScheme(
-        new GrpcServers(
-            services::getObject, avoidsSuspects, task -> new ViewWatch(node.getObject(), task)));
-  }
+  /** Nested, so that the public class can be read without gRPC. */
+  @Configuration(proxyBeanMethods = false)
+  static class ChannelsConfiguration {
 
-  @Bean
-  <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipGrpcChannels(
-      DiscoveryScheme scheme) {
-    return (target, builder) -> scheme.assign(builder);
+    @Bean
+    DiscoveryScheme gossipGrpcScheme(
+        ObjectProvider<GossipNode> node,
+        ObjectProvider<GossipServices> services,
+        GossipProperties properties) {
+      boolean avoidsSuspects =
+          properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID;
+      return new DiscoveryScheme(
+          new GrpcServers(
+              services::getObject, avoidsSuspects, task -> new ViewWatch(node.getObject(), task)));
+    }
+
+    @Bean
+    <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipGrpcChannels(
+        DiscoveryScheme scheme) {
+      return (target, builder) -> scheme.assign(builder);
+    }
   }
 }
