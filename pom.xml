@@ -466,6 +466,7 @@
       <properties>
         <spring-boot.version>4.2.0</spring-boot.version>
         <spring-cloud.version>2026.0.0</spring-cloud.version>
+        <grpc.version>1.84.1</grpc.version>
       </properties>
     </profile>
     <profile>
