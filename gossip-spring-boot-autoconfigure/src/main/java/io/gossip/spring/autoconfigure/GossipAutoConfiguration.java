@@ -148,8 +148,9 @@ public final class GossipAutoConfiguration {
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
     NodeFactory factory = new NodeFactory(properties, inherited.applyTo(instance), environment);
-    factory.askLater(
-        context.getBeanProvider(SeedSource.class).orderedStream().toList(), connection);
+    factory
+        .withSources(context.getBeanProvider(SeedSource.class).orderedStream().toList())
+        .askAgain(connection);
     if (SiblingContexts.of(context).addNode(context)) {
       factory.besideSibling();
     }

@@ -64,9 +64,8 @@ final class NodeFactory {
     return this;
   }
 
-  /** Lets the running node ask these sources, and a bean that has given its seeds. */
-  void askLater(List<SeedSource> beans, GossipConnectionDetails connection) {
-    sources = beans;
+  /** Lets the running node ask a bean again that has given its seeds. */
+  void askAgain(GossipConnectionDetails connection) {
     laterSeeds =
         connection instanceof PropertiesConnectionDetails ? null : new ConnectionSeeds(connection);
   }
