@@ -26,6 +26,7 @@ start_cluster() {
   start_prometheus
   launch "${OTHERS[@]}"
   sleep 3 # for the joins and the first calls
+  await 120 has_result 'up{instance="shop-1"}' # a new cluster lists its targets after a minute
 }
 
 configure_all() { # NAME=VALUE...

@@ -50,7 +50,7 @@ public final class ListedServices implements MembershipListener {
   }
 
   boolean knowsCluster() {
-    return firstView.whyIncomplete(view.get(), phase.get()) == null;
+    return firstView.isUsable(view.get(), phase.get());
   }
 
   Set<String> names() {
@@ -65,8 +65,11 @@ public final class ListedServices implements MembershipListener {
     return choice.includesSuspects() ? listed : Suspects.avoid(listed);
   }
 
-  /** Returns whether a service may lack instances only because this node is cut off. */
-  boolean isLostInIsolation(String service) {
+  /** Returns whether a service may lack instances only because this node is new or cut off. */
+  boolean mayRunElsewhere(String service) {
+    if (!firstView.hasWaitedForOthers(view.get(), phase.get())) {
+      return true;
+    }
     return switch (phase.get()) {
       case JOINING -> !hasDeparted(service, MemberStatus.LEFT); // it may have forgotten the dead
       case ISOLATED -> hasDeparted(service, MemberStatus.DEAD);

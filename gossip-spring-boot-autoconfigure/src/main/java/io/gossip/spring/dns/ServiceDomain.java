@@ -83,7 +83,7 @@ final class ServiceDomain {
             .filter(each -> port(each.service(), port) > 0)
             .toList();
     if (instances.isEmpty()) {
-      return services.isLostInIsolation(parts.group("service"))
+      return services.mayRunElsewhere(parts.group("service"))
           ? Answer.error(DnsResponseCode.SERVFAIL)
           : negative(hasNamesBelow(name) ? DnsResponseCode.NOERROR : DnsResponseCode.NXDOMAIN);
     }

@@ -12,6 +12,8 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,10 @@ public final class SeedTable implements SeedSource {
   private static final Pattern NAME = Pattern.compile("\\w+(\\.\\w+){0,2}");
   private static final String EXPIRY = Database.NOW + " + 120";
   private static final int MAX_ROWS = 20_000;
+
+  /** The time after an outage within which all running members renew their rows. */
+  private static final long RENEWAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private static final Logger log = LoggerFactory.getLogger(SeedTable.class);
 
   private record Row(String entry, long createdAt, boolean isExpired) {}
@@ -44,11 +50,17 @@ public final class SeedTable implements SeedSource {
   private final Access access;
   private final String table;
   private final String cluster;
+  private final LongSupplier nanos;
+  private long failedAt;
   private boolean isWritable;
   private boolean mayHaveExpiredRows = true;
 
   /** Does not ask the database yet. */
   public SeedTable(Access access, String table, String cluster) {
+    this(access, table, cluster, System::nanoTime);
+  }
+
+  SeedTable(Access access, String table, String cluster, LongSupplier nanos) {
     if (!NAME.matcher(table).matches()) {
       throw new InvalidGossipPropertyException(
           "gossip.seed-table.name",
@@ -58,6 +70,8 @@ public final class SeedTable implements SeedSource {
     this.access = access;
     this.table = table;
     this.cluster = cluster;
+    this.nanos = nanos;
+    this.failedAt = nanos.getAsLong() - RENEWAL_NANOS;
   }
 
   @Override
@@ -79,12 +93,20 @@ public final class SeedTable implements SeedSource {
         createAndWrite(database, self);
       }
       isWritable = true;
-      if (mayHaveExpiredRows) {
+      if (mayHaveExpiredRows && couldAllRenew()) {
         database.update(
             "DELETE FROM " + table + " WHERE format_version = 1 AND expires_at < " + Database.NOW);
         mayHaveExpiredRows = false;
       }
+    } finally {
+      if (!isWritable) {
+        failedAt = nanos.getAsLong();
+      }
     }
+  }
+
+  private boolean couldAllRenew() {
+    return isWritable && nanos.getAsLong() - failedAt >= RENEWAL_NANOS;
   }
 
   private void write(Database database, SeedEntry self) throws SQLException {
@@ -146,7 +168,7 @@ public final class SeedTable implements SeedSource {
     }
   }
 
-  /** While rows cannot be renewed, expired ones are still the best hint. */
+  /** During an outage and just after it, expired rows are still the best hint. */
   @Override
   public List<SeedEntry> list() throws SQLException {
     List<Row> rows;
@@ -167,7 +189,7 @@ public final class SeedTable implements SeedSource {
                       row.getLong(4) < 0),
               cluster);
     }
-    mayHaveExpiredRows = isWritable && rows.removeIf(Row::isExpired);
+    mayHaveExpiredRows = couldAllRenew() && rows.removeIf(Row::isExpired);
     return StoredEntries.parse(promisingFirst(rows), this);
   }
 

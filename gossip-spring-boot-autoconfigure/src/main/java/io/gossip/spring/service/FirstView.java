@@ -1,6 +1,7 @@
 package io.gossip.spring.service;
 
 import io.gossip.MembershipListener;
+import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.SwimReport.Phase;
@@ -11,18 +12,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether this node knows enough of the cluster to give its list to a program that has one
- * already. That program would drop each instance that is missing. Thread-safe.
+ * already. That program would drop each instance that is missing.
+ *
+ * <p>A join alone does not prove it. When all seeds restart together, or a source of seeds has lost
+ * its entries, new members join each other before the running ones find them. Thread-safe.
  */
 public final class FirstView implements MembershipListener {
 
   /** The time after a join in which the members arrive. */
   private static final Duration ARRIVAL = Duration.ofSeconds(3);
 
-  /** The time within which the others find a seed that has restarted, and has no other to ask. */
+  /** The time within which running members find a new one at a seed, or in a source. */
   private static final Duration FOUND_WITHIN = Duration.ofMinutes(1);
 
   private final InstantSource clock;
-  private volatile @Nullable Instant joinedAt;
+  private @Nullable Instant joinedAt;
+  private @Nullable Instant metOlderMemberAt;
+  private @Nullable Instant aloneSince;
+  private boolean wasSeenJoining;
+  private boolean hasWaited;
 
   /** Creates the check of a node that has not joined. It needs all events of that node. */
   public FirstView(InstantSource clock) {
@@ -30,46 +38,88 @@ public final class FirstView implements MembershipListener {
   }
 
   @Override
-  public void onEvent(MembershipEvent event, Membership view) {
-    noteJoin(view);
+  public synchronized void onEvent(MembershipEvent event, Membership view) {
+    noteMembers(view);
   }
 
   @Override
-  public void onResync(Membership view, int dropped) {
+  public synchronized void onResync(Membership view, int dropped) {
     if (dropped == 0) {
       joinedAt = null;
+      metOlderMemberAt = null;
+      aloneSince = null;
+      wasSeenJoining = false;
+      hasWaited = false;
     }
-    noteJoin(view);
+    noteMembers(view);
   }
 
-  private void noteJoin(Membership view) {
-    if (joinedAt == null && view.members().size() > 1) {
-      joinedAt = clock.instant();
-    }
+  /** Returns whether the instances in the view can be given out, though others may be missing. */
+  public synchronized boolean isUsable(Membership view, Phase phase) {
+    return whyUnusable(view, phase) == null;
+  }
+
+  /**
+   * Returns whether the view is usable, and all running members have had time to find this node.
+   */
+  public synchronized boolean hasWaitedForOthers(Membership view, Phase phase) {
+    return isUsable(view, phase) && hasWaited;
   }
 
   /** Returns why the view may lack members, as a sentence; {@code null} if it can be given out. */
-  public @Nullable String whyIncomplete(Membership view, Phase phase) {
+  public synchronized @Nullable String whyIncomplete(Membership view, Phase phase) {
+    String why = whyUnusable(view, phase);
+    if (why != null || hasWaited || isOver(metOlderMemberAt, ARRIVAL)) {
+      return why;
+    }
+    return "This node may know only new members so far. It answers a minute after its join at the latest";
+  }
+
+  private @Nullable String whyUnusable(Membership view, Phase phase) {
     if (phase == Phase.CONFLICT || phase == Phase.LEAVING || phase == Phase.LEFT) {
       return "This node takes no part in the cluster. Ask another member";
     }
-    noteJoin(view); // a look-up may have joined the node before its listeners were subscribed
-    Instant joined = joinedAt;
-    if (joined != null) {
-      return isOver(joined, ARRIVAL)
+    noteMembers(view); // a look-up may have joined the node before its listeners were subscribed
+    if (joinedAt != null) {
+      hasWaited |= isOver(joinedAt, FOUND_WITHIN);
+      return isOver(joinedAt, ARRIVAL)
           ? null
           : "This node has just joined. Ask again in a few seconds";
     }
     if (phase != Phase.ALONE) {
+      wasSeenJoining = true;
+      aloneSince = null;
       return "This node has not joined the cluster yet. If that lasts, its log says why";
     }
-    return isOver(Instant.ofEpochMilli(view.self().generation()), FOUND_WITHIN)
+    if (aloneSince == null) {
+      aloneSince = wasSeenJoining ? clock.instant() : startOf(view.self());
+    }
+    hasWaited |= isOver(aloneSince, FOUND_WITHIN);
+    return hasWaited
         ? null
-        : "This node knows no other member yet. It answers when one has joined, or a minute after its start";
+        : "This node knows no other member yet. It waits a minute for them before it answers";
+  }
+
+  private void noteMembers(Membership view) {
+    if (joinedAt == null && view.members().size() > 1) {
+      joinedAt = clock.instant();
+    }
+    Instant start = startOf(view.self());
+    // If this node had to wait longer, an older member may have been waiting too.
+    if (metOlderMemberAt == null && !isOver(start, FOUND_WITHIN)) {
+      Instant longBefore = start.minus(FOUND_WITHIN);
+      if (view.members().stream().anyMatch(each -> startOf(each).isBefore(longBefore))) {
+        metOlderMemberAt = clock.instant();
+      }
+    }
+  }
+
+  private static Instant startOf(Member member) {
+    return Instant.ofEpochMilli(member.generation());
   }
 
   /** A clock that is set back must not lengthen the wait by hours. */
-  private boolean isOver(Instant since, Duration wait) {
-    return Duration.between(since, clock.instant()).abs().compareTo(wait) >= 0;
+  private boolean isOver(@Nullable Instant since, Duration wait) {
+    return since != null && Duration.between(since, clock.instant()).abs().compareTo(wait) >= 0;
   }
 }

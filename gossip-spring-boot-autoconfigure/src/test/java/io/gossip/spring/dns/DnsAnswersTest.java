@@ -122,6 +122,16 @@ class DnsAnswersTest {
   }
 
   @Test
+  void newMemberListsWhatItKnowsButDeniesNoServiceForAMinute() {
+    served.joinSince(3, ONE);
+    assertThat(dig("+short " + BOOKS)).isEqualTo("10.0.0.1");
+    assertThat(dig("films.gossip.internal")).contains("status: SERVFAIL");
+
+    served.joinSince(57, ONE);
+    assertThat(dig("films.gossip.internal")).contains("status: NXDOMAIN");
+  }
+
+  @Test
   void isolatedMemberListsWhatItWouldCallAndFailsOnlyForWhatItHasLost() {
     served.join(ONE, Members.suspected(TWO));
     served.phase = Phase.ISOLATED;

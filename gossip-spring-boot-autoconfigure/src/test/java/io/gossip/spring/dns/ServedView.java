@@ -30,10 +30,14 @@ final class ServedView implements AutoCloseable {
 
   /** Makes these the other members, since a minute. */
   void join(Member... others) {
+    joinSince(60, others);
+  }
+
+  void joinSince(int seconds, Member... others) {
     view = Members.view(SELF, others);
     phase = Phase.JOINED;
     listed.onResync(view, 1);
-    now = now.plusSeconds(60);
+    now = now.plusSeconds(seconds);
   }
 
   /** Returns the instances of books, each at a loopback address of its own. */

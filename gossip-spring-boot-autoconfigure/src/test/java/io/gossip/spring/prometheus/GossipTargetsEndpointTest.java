@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 class GossipTargetsEndpointTest {
 
   private static final Duration KEEP = Duration.ofMinutes(15);
-  private static final Member SELF = Members.member("self", Map.of());
+  private static final Member SELF = Members.startedAt(Members.member("self", Map.of()), 3_600_000);
   private static final Member BOOKS = Members.serving("books-1", "books", 81);
 
   private Instant now = Instant.ofEpochMilli(SELF.generation());
@@ -170,7 +170,6 @@ class GossipTargetsEndpointTest {
 
   @Test
   void nodeAnswersOnlyFromShortlyAfterItsJoinUntilItLeaves() {
-    now = now.plusSeconds(3600);
     assertThat(status()).isEqualTo(503);
     join(BOOKS);
     assertThat(status()).isEqualTo(200);
@@ -189,6 +188,59 @@ class GossipTargetsEndpointTest {
     assertThat(status()).isEqualTo(503);
     now = now.plusSeconds(1);
     assertThat(status()).isEqualTo(200);
+  }
+
+  @Test
+  void newMembersThatJoinEachOtherGiveRunningOnesAMinuteToFindThem() {
+    join(Members.startedAt(BOOKS, SELF.generation() - 20_000));
+    now = now.plusSeconds(56);
+    assertThat(status()).isEqualTo(503);
+
+    now = now.plusSeconds(1);
+    assertThat(status()).isEqualTo(200);
+  }
+
+  @Test
+  void waitEndsWhenRunningMembersHaveArrived() {
+    Member other = Members.startedAt(Members.serving("shop-1", "shop", 82), SELF.generation());
+    join(other);
+    view = Members.view(SELF, other, BOOKS);
+    assertThat(status()).isEqualTo(503);
+
+    now = now.plusSeconds(3);
+    assertThat(urls()).hasSize(2);
+  }
+
+  @Test
+  void afterAnOutageAnOlderMemberMayHaveBeenWaitingToo() {
+    now = now.plusSeconds(3600);
+    assertThat(status()).isEqualTo(503);
+    join(BOOKS);
+    assertThat(status()).isEqualTo(503);
+
+    now = now.plusSeconds(57);
+    assertThat(status()).isEqualTo(200);
+  }
+
+  @Test
+  void sourceThatComesBackEmptyGivesTheOthersAMinuteToWriteToIt() {
+    now = now.plusSeconds(3600);
+    assertThat(status()).isEqualTo(503);
+    phase = Phase.ALONE;
+    assertThat(status()).isEqualTo(503);
+
+    now = now.plusSeconds(60);
+    assertThat(status()).isEqualTo(200);
+  }
+
+  @Test
+  void firstMemberGoesOnAnsweringWhenASecondJoins() {
+    phase = Phase.ALONE;
+    now = now.plusSeconds(3600);
+    assertThat(urls()).isEmpty();
+
+    join(Members.startedAt(BOOKS, now.toEpochMilli()));
+    assertThat(urls()).hasSize(1);
   }
 
   @Test

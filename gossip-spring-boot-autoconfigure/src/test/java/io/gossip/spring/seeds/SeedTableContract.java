@@ -17,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,27 @@ abstract class SeedTableContract {
     SeedTable table = new SeedTable(this::readOnly, name, "shop");
     assertThatThrownBy(() -> table.register(B)).isInstanceOf(SQLException.class);
     assertThat(table.list()).containsExactly(A);
+  }
+
+  @Test
+  void rowsThatExpiredInAnOutageCountUntilTheirMembersCouldRenewThem() throws Exception {
+    table().register(A);
+    age(3600);
+    AtomicLong seconds = new AtomicLong();
+    SeedTable table =
+        new SeedTable(
+            () -> seconds.get() == 0 ? readOnly() : connect(),
+            name,
+            "shop",
+            () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+    assertThatThrownBy(() -> table.register(B)).isInstanceOf(SQLException.class);
+
+    seconds.set(59);
+    table.register(B);
+    assertThat(table.list()).containsExactly(B, A);
+
+    seconds.set(60);
+    assertThat(table.list()).containsExactly(B);
   }
 
   @Test

@@ -92,6 +92,11 @@ public final class Members {
     return withProcess(member, member.generation() + 1, member.address().getPort());
   }
 
+  /** The same member with another start, in milliseconds since 1970. */
+  public static Member startedAt(Member member, long generation) {
+    return withProcess(member, generation, member.address().getPort());
+  }
+
   private static Member withProcess(Member member, long generation, int port) {
     return new Member(
         member.id(),
