@@ -17,13 +17,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.util.StringUtils;
 
 /** The DNS server that {@code gossip.dns.port} turns on, and its meter. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
@@ -71,13 +67,9 @@ public final class GossipDnsAutoConfiguration {
     }
   }
 
-  /** Matches if the port is set, or may be set after a build ahead of time. */
-  static final class OnPort implements Condition {
-
-    @Override
-    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return AheadOfTime.isBuilding()
-          || StringUtils.hasText(context.getEnvironment().getProperty(PORT));
+  static final class OnPort extends OnServerPort {
+    OnPort() {
+      super(PORT);
     }
   }
 }

@@ -1,11 +1,10 @@
 package io.gossip.spring.discovery;
 
 import io.gossip.membership.NodeId;
+import io.gossip.spring.service.CallerMetadata;
 import io.gossip.spring.service.GossipInstance;
-import io.gossip.spring.service.ServiceRecord;
 import java.net.URI;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -56,33 +55,7 @@ public final class GossipServiceInstance implements ServiceInstance {
    * these three only if they are set for its service, because callers may route by their absence.
    */
   public static Map<String, String> metadata(GossipInstance instance) {
-    ServiceRecord service = instance.service();
-    Map<String, String> metadata = new TreeMap<>(service.metadata());
-    put(metadata, "region", service.region());
-    if (!metadata.containsKey(ServiceRecord.REGISTERED_IN)) {
-      put(metadata, "zone", instance.zone());
-      put(metadata, "version", service.version());
-      metadata.putIfAbsent("weight", "1");
-    }
-    if (service.weight() != 1) {
-      metadata.put("weight", Integer.toString(service.weight()));
-    }
-    service
-        .ports()
-        .forEach(
-            (name, port) -> {
-              metadata.put("port." + name, port.toString());
-              if (name.equals("grpc")) {
-                metadata.putIfAbsent("gRPC_port", port.toString());
-              }
-            });
-    return metadata;
-  }
-
-  private static void put(Map<String, String> metadata, String key, @Nullable String value) {
-    if (value != null && !value.isEmpty()) {
-      metadata.put(key, value);
-    }
+    return CallerMetadata.of(instance);
   }
 
   /** Returns the service and the member that offers it. */
