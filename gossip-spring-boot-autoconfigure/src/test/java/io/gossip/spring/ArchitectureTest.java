@@ -23,6 +23,7 @@ class ArchitectureTest {
           Map.entry("cache", "GossipCache"),
           Map.entry("dashboard", "GossipDashboard"),
           Map.entry("dns", "GossipDns"),
+          Map.entry("eureka", "GossipEurekaPort"),
           Map.entry("grpc", "GossipGrpc"),
           Map.entry("message", "GossipMessages"),
           Map.entry("number", "GossipNumbers"),

@@ -6,6 +6,7 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.bus.GossipBusProperties;
 import io.gossip.spring.dns.GossipDnsProperties;
+import io.gossip.spring.eureka.GossipEurekaProperties;
 import io.gossip.spring.message.GossipMessagesProperties;
 import io.gossip.spring.owner.GossipOwnersProperties;
 import io.gossip.spring.prometheus.GossipTargetsProperties;
@@ -27,6 +28,7 @@ final class PropertyRecords {
           Map.entry("gossip.bus", GossipBusProperties.class),
           Map.entry("gossip.cache", GossipCacheProperties.class),
           Map.entry("gossip.dns", GossipDnsProperties.class),
+          Map.entry("gossip.eureka", GossipEurekaProperties.class),
           Map.entry("gossip.messages", GossipMessagesProperties.class),
           Map.entry("gossip.owners", GossipOwnersProperties.class),
           Map.entry("gossip.revocation", GossipRevocationProperties.class),

@@ -61,6 +61,7 @@ final class Isolation extends EnumerablePropertySource<Object> {
     values.put("gossip.bus.refresh-when-missed", "false"); // Spring pauses the contexts of tests
     values.put(INCLUDE_SELF, "false");
     values.put("gossip.dns.port", "");
+    values.put("gossip.eureka.port", "");
     values.put("gossip.join.fail-fast", "false");
     values.put("gossip.join.min-members", "1");
     values.put("gossip.revocation.file", "");

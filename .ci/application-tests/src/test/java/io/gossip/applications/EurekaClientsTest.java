@@ -1,0 +1,233 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Eureka's real clients at two members, set up as the manual says, and its real server beside them.
+ */
+@Tag("long")
+class EurekaClientsTest {
+
+  private static final ManualPage PAGE = ManualPage.read("docs/EUREKA-CLIENTS.md");
+  private static final String PASSWORD = "for-this-test";
+  private static final String SET_PASSWORD = "--EUREKA_PASSWORD=" + PASSWORD;
+  private static final int ANSWERING = Ports.next();
+  private static final int NOT_JOINED = Ports.next();
+
+  private static Application web;
+  @AutoClose private static ApplicationProcess seed;
+  @AutoClose private static ApplicationProcess notJoined;
+  @AutoClose private static ApplicationProcess books;
+
+  @BeforeAll
+  static void start() throws IOException {
+    Application bare =
+        Application.compile("empty.Empty", Pom.of(Pom.STARTER))
+            .withJvmOptions("-Dspring.main.keep-alive=true");
+    web =
+        Application.compile(
+            "empty.Empty",
+            Pom.of(
+                Pom.STARTER, Pom.boot("webmvc"), "io.micrometer:micrometer-registry-prometheus"));
+    seed = bare.start("seed", settings(0), SET_PASSWORD, "--gossip.eureka.port=" + ANSWERING);
+    notJoined =
+        bare.start(
+            "lost",
+            settings(0),
+            SET_PASSWORD,
+            "--gossip.eureka.port=" + NOT_JOINED,
+            "--gossip.seeds=" + Ports.HOST + ":" + Ports.next());
+    books =
+        web.start(
+            "books",
+            seed.asSeed(),
+            "--management.endpoints.web.exposure.include=prometheus",
+            "--gossip.instance.metadata[1st_team/name]=<a> & b");
+    notJoined.awaitStarted();
+    books
+        .awaitStarted()
+        .awaitThat(() -> assertThat(get(ANSWERING, "apps", "xml").body()).contains("UP_1_"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2.7.18, 2021.0.9, false", "3.5.16, 2025.0.3, false", "3.5.16, 2025.0.3, true"})
+  void springCallsMembersAndFollowsAReplacement(String boot, String cloud, boolean triesToRegister)
+      throws IOException {
+    Pom pom = Pom.of(Pom.boot("web"), Pom.cloud("netflix-eureka-client")).withSpring(boot, cloud);
+    try (ApplicationProcess client =
+        Application.compile("outsider.Outsider", pom)
+            .start(
+                "outsider",
+                settings(1),
+                SET_PASSWORD,
+                "--eureka.client.register-with-eureka=" + triesToRegister,
+                "--eureka.client.registry-fetch-interval-seconds=2")) {
+      client.awaitThat(() -> assertThat(client.get("/call/books")).contains(books.url("/")));
+
+      for (int i = 0; i < 2; i++) {
+        try (ApplicationProcess stock = web.start("stock", seed.asSeed())) {
+          client.awaitThat(
+              () ->
+                  assertThat(client.get("/ports/stock"))
+                      .isEqualTo("[" + stock.ports().http() + "]"));
+        }
+      }
+      client.awaitThat(() -> assertThat(client.get("/ports/stock")).isEqualTo("[]"));
+    }
+  }
+
+  @Test
+  void nodeFindsTheMembers() {
+    Commands.assumeInstalled("node");
+    assumeTrue(
+        Files.exists(Path.of(System.getenv().getOrDefault("NODE_PATH", ""), "eureka-js-client")),
+        "eureka-js-client is not in NODE_PATH");
+    List<String> command =
+        List.of(
+            "env",
+            "EUREKA_PASSWORD=" + PASSWORD,
+            "node",
+            "-e",
+            onLoopback(PAGE.examples("js").get(0)));
+
+    try (ApplicationProcess node = ApplicationProcess.start("node", Ports.free(), command)) {
+      assertThat(node.awaitLine("homePageUrl")).contains(books.url("/"));
+    }
+  }
+
+  @Test
+  void prometheusScrapesTheMembers() throws IOException {
+    Commands.assumeInstalled("prometheus");
+    Path folder = Build.newFolder("prometheus");
+    Files.writeString(folder.resolve("eureka-password"), PASSWORD);
+    Path file =
+        Files.writeString(
+            folder.resolve("prometheus.yml"),
+            "global: {scrape_interval: 2s}\n" + onLoopback(PAGE.examples("yaml").get(3)));
+    Ports ports = Ports.free();
+    List<String> command =
+        List.of(
+            "prometheus",
+            "--config.file=" + file,
+            "--storage.tsdb.path=data",
+            "--web.listen-address=" + Ports.HOST + ":" + ports.http());
+
+    try (ApplicationProcess prometheus = ApplicationProcess.start("prometheus", ports, command)) {
+      prometheus.awaitThat(
+          () -> assertThat(prometheus.get("/api/v1/query?query=up%3D%3D1")).contains(idOfBooks()));
+    }
+  }
+
+  @Test
+  void realServerWithTheSameInstanceGivesTheSameAnswers() {
+    Ports ports = Ports.free();
+    try (ApplicationProcess eureka =
+        Application.compile("eurekaserver.EurekaServer", Pom.of(Pom.cloud("netflix-eureka-server")))
+            .start(
+                "eureka",
+                ports,
+                "--eureka.instance.hostname=" + Ports.HOST,
+                "--eureka.client.service-url.defaultZone=http://"
+                    + Ports.HOST
+                    + ":"
+                    + ports.http()
+                    + "/eureka/",
+                "--eureka.client.register-with-eureka=false",
+                "--eureka.client.fetch-registry=false",
+                "--eureka.server.use-read-only-response-cache=false")) {
+      eureka.awaitStarted().awaitLine("Started Eureka Server");
+      String instance = get(ANSWERING, "instances/" + idOfBooks(), "json").body();
+      HttpRequest.Builder registration =
+          request(ports.http(), "apps/BOOKS")
+              .header("Content-Type", "application/json")
+              .POST(HttpRequest.BodyPublishers.ofString(instance));
+      assertThat(eureka.send(registration).statusCode()).isEqualTo(204);
+
+      SoftAssertions softly = new SoftAssertions();
+      for (String path :
+          List.of(
+              "apps",
+              "apps/",
+              "apps/books",
+              "apps/BOOKS/" + idOfBooks(),
+              "instances/" + idOfBooks(),
+              "vips/books",
+              "svips/books",
+              "vips/none",
+              "apps/NONE",
+              "apps/BOOKS/none",
+              "instances/none")) {
+        for (String type : List.of("json", "xml")) {
+          softly
+              .assertThat(parts(get(ANSWERING, path, type)))
+              .as("%s as %s", path, type)
+              .containsExactlyInAnyOrderElementsOf(parts(get(ports.http(), path, type)));
+        }
+      }
+      softly.assertAll();
+    }
+  }
+
+  /** Returns the status, the type and the fields, without the differences that the page names. */
+  private static List<String> parts(HttpResponse<String> response) {
+    String text =
+        response.statusCode() != 200
+            ? ""
+            : response.headers().allValues("Content-Type") + "," + response.body();
+    return Pattern.compile("\\s*[,{}<]")
+        .splitAsStream(
+            response.statusCode()
+                + ","
+                + text.replaceAll("(Timestamp|versions__delta)([\":>]+)-?\\d+", "$1$2"))
+        .toList();
+  }
+
+  private static HttpResponse<String> get(int port, String path, String type) {
+    return seed.send(request(port, path).header("Accept", "application/" + type));
+  }
+
+  private static HttpRequest.Builder request(int port, String path) {
+    byte[] credential = ("fleet:" + PASSWORD).getBytes(StandardCharsets.UTF_8);
+    return HttpRequest.newBuilder(
+            URI.create("http://" + Ports.HOST + ":" + port + "/eureka/" + path))
+        .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credential));
+  }
+
+  private static String idOfBooks() {
+    return Ports.HOST + ":books:" + books.ports().http();
+  }
+
+  private static String settings(int example) throws IOException {
+    Path file = Build.newFolder("settings").resolve("example.yml");
+    return "--spring.config.import=file:"
+        + Files.writeString(file, onLoopback(PAGE.examples("yaml").get(example)));
+  }
+
+  private static String onLoopback(String example) {
+    String local =
+        example
+            .replace("seed-0.internal:8761", Ports.HOST + ":" + ANSWERING)
+            .replace("seed-1.internal:8761", Ports.HOST + ":" + NOT_JOINED);
+    assertThat(local).doesNotContain(".internal");
+    return local;
+  }
+}

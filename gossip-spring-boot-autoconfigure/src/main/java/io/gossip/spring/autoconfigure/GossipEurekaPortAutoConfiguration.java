@@ -1,0 +1,93 @@
+package io.gossip.spring.autoconfigure;
+
+import io.gossip.GossipNode;
+import io.gossip.spring.GossipProperties;
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.eureka.EurekaMeters;
+import io.gossip.spring.eureka.EurekaPort;
+import io.gossip.spring.eureka.GossipEurekaProperties;
+import io.gossip.spring.eureka.MemberInstances;
+import io.gossip.spring.service.GossipServices;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** The server for Eureka's clients that {@code gossip.eureka.port} turns on, and its meter. */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@Conditional(GossipEurekaPortAutoConfiguration.OnPort.class)
+@ConditionalOnBean(value = GossipServices.class, search = SearchStrategy.CURRENT)
+@EnableConfigurationProperties(GossipEurekaProperties.class)
+public final class GossipEurekaPortAutoConfiguration {
+
+  private static final String PORT = "gossip.eureka.port";
+
+  @Bean
+  MemberInstances gossipEurekaInstances(
+      GossipNode node,
+      Environment environment,
+      GossipServices services,
+      GossipEurekaProperties properties) {
+    return new MemberInstances(
+        node::members,
+        PhaseForOutsiders.of(node, environment),
+        services,
+        /* hidesSecrets= */ properties.openReading(),
+        InstantSource.system());
+  }
+
+  /** Null if an application that was built ahead of time has no port when it runs. */
+  @Bean
+  @Nullable EurekaPort gossipEurekaPort(
+      GossipEurekaProperties properties,
+      GossipProperties node,
+      ObjectProvider<SslBundles> bundles,
+      MemberInstances members) {
+    Integer port = properties.port();
+    if (port == null) {
+      return null;
+    }
+    PropertyRules.between(PORT, port, 0, 65_535);
+    if (!ClassUtils.isPresent("tools.jackson.core.JsonGenerator", getClass().getClassLoader())) {
+      throw new InvalidGossipPropertyException(
+          PORT,
+          port,
+          "needs tools.jackson.core:jackson-core, so do not exclude it from the starter");
+    }
+    return new EurekaPort(
+        properties,
+        node.bind().host(),
+        bundles.getIfAvailable(DefaultSslBundleRegistry::new),
+        members);
+  }
+
+  /** For applications with meters. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  static class MetersConfiguration {
+
+    @Bean
+    @Nullable EurekaMeters gossipEurekaMeters(ObjectProvider<EurekaPort> ports) {
+      EurekaPort port = ports.getIfAvailable();
+      return port == null ? null : new EurekaMeters(port);
+    }
+  }
+
+  static final class OnPort extends OnServerPort {
+    OnPort() {
+      super(PORT);
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.gossip.spring.eureka;
+
+import io.gossip.membership.AddressText;
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.netty.channel.ChannelPipeline;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.SmartLifecycle;
+
+/** Answers Eureka's clients for as long as the node runs. It can be started again. */
+public final class EurekaPort implements SmartLifecycle {
+
+  private static final Logger log = LoggerFactory.getLogger(EurekaPort.class);
+
+  private record Run(HttpSockets sockets, int port) {}
+
+  private final InetSocketAddress address;
+  private final @Nullable ServerTls tls;
+  private final RequestGuard guard;
+  private final Routes routes;
+  private final Map<Outcome, Long> counts = new ConcurrentHashMap<>();
+  private volatile @Nullable Run run;
+
+  /**
+   * Opens no socket yet.
+   *
+   * @param properties with a port
+   * @param nodeHost where the node listens; {@code null} for all addresses
+   * @throws InvalidGossipPropertyException if a property is not valid, or the port would be
+   *     unprotected
+   */
+  public EurekaPort(
+      GossipEurekaProperties properties,
+      @Nullable InetAddress nodeHost,
+      SslBundles bundles,
+      MemberInstances members) {
+    Password password = Password.of(properties);
+    this.address = address(properties, nodeHost);
+    this.tls = ServerTls.of(properties.ssl(), bundles);
+    this.guard = new RequestGuard(password, properties.openReading(), System::nanoTime);
+    this.routes = new Routes(members);
+    boolean isProtected = password != null || (tls != null && tls.checksClients());
+    if (!isProtected && !address.getAddress().isLoopbackAddress()) {
+      throw new InvalidGossipPropertyException(
+          "gossip.eureka.port",
+          address.getPort(),
+          "needs gossip.eureka.username and gossip.eureka.password, or gossip.eureka.ssl.client-auth=need, or gossip.eureka.host=127.0.0.1");
+    }
+  }
+
+  private static InetSocketAddress address(
+      GossipEurekaProperties properties, @Nullable InetAddress nodeHost) {
+    int port = Objects.requireNonNull(properties.port());
+    String host = Objects.requireNonNullElse(properties.host(), "").strip();
+    InetSocketAddress address =
+        host.isEmpty() ? new InetSocketAddress(nodeHost, port) : new InetSocketAddress(host, port);
+    if (address.isUnresolved()) {
+      throw new InvalidGossipPropertyException(
+          "gossip.eureka.host", host, "must be an address of this machine, or 0.0.0.0 for all");
+    }
+    return address;
+  }
+
+  @Override
+  public synchronized void start() {
+    if (run != null) {
+      return;
+    }
+    HttpSockets sockets = new HttpSockets(this::addHandlers);
+    try {
+      run = new Run(sockets, sockets.bind(address));
+    } catch (IOException e) {
+      sockets.close();
+      throw new InvalidGossipPropertyException(
+          "gossip.eureka.port",
+          address.getPort(),
+          "must be a port that this process can open at gossip.eureka.host="
+              + address.getHostString()
+              + " ("
+              + e.getMessage()
+              + ")");
+    }
+    log.info("Answering Eureka's clients at {}", url());
+  }
+
+  private void addHandlers(ChannelPipeline pipeline) {
+    if (tls != null) {
+      pipeline.addLast(tls.newHandler());
+    }
+    new Exchange(guard, routes, outcome -> counts.merge(outcome, 1L, Long::sum)).addTo(pipeline);
+  }
+
+  @Override
+  public synchronized void stop() {
+    Run ending = run;
+    run = null;
+    if (ending != null) {
+      ending.sockets.close();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return run != null;
+  }
+
+  @Override
+  public int getPhase() {
+    return GossipLifecycle.PHASE + 2; // when the revocations are known
+  }
+
+  String url() {
+    int port = Objects.requireNonNull(run, "the server does not run").port;
+    return (tls == null ? "http://" : "https://")
+        + AddressText.of(address.getHostString(), port)
+        + "/eureka";
+  }
+
+  long count(Outcome outcome) {
+    return counts.getOrDefault(outcome, 0L);
+  }
+}

@@ -1,0 +1,92 @@
+package io.gossip.spring.eureka;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The instances of one moment, and the documents that list them. Not thread-safe. */
+final class InstanceList {
+
+  /** Members at one address are a process and its successor, or stand behind one proxy. */
+  private static final Comparator<ListedInstance> BY_CLAIM_TO_A_PLACE =
+      Comparator.comparing((ListedInstance each) -> each.instance().isRoutable())
+          .thenComparingLong(each -> each.instance().member().generation());
+
+  private final Map<String, List<ListedInstance>> byApp =
+      new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private final Map<Format, byte[]> written = new HashMap<>();
+
+  InstanceList(List<ListedInstance> instances) {
+    Map<String, ListedInstance> byPlace = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    instances.forEach(
+        each -> byPlace.merge(each.place(), each, BinaryOperator.maxBy(BY_CLAIM_TO_A_PLACE)));
+    byPlace
+        .values()
+        .forEach(each -> byApp.computeIfAbsent(each.app(), app -> new ArrayList<>()).add(each));
+    byApp.values().forEach(InstanceList::tellApart);
+  }
+
+  /** A client would keep only one of the instances that have the same id. */
+  private static void tellApart(List<ListedInstance> instances) {
+    Map<String, Long> uses = count(instances.stream().map(ListedInstance::id));
+    instances.replaceAll(each -> uses.getOrDefault(each.id(), 0L) > 1 ? each.namedByPlace() : each);
+  }
+
+  Stream<ListedInstance> all() {
+    return byApp.values().stream().flatMap(List::stream);
+  }
+
+  List<ListedInstance> ofApp(String app) {
+    return byApp.getOrDefault(app, List.of());
+  }
+
+  /** Returns the whole list. All clients share the array. */
+  byte[] in(Format format) {
+    return written.computeIfAbsent(
+        format, any -> format.write(out -> writeApps(out, hash(), byApp.values())));
+  }
+
+  /**
+   * Writes no change, and a hash that no list has, so that the client fetches the whole list. True
+   * changes would depend on the member that it has asked before.
+   */
+  static void writeDelta(DocumentWriter out) {
+    writeApps(out, "FETCH_ALL", List.of());
+  }
+
+  /** Writes an application, which must have an instance. */
+  static void writeApp(DocumentWriter out, List<ListedInstance> instances) {
+    out.begin("application");
+    out.text("name", instances.get(0).app());
+    out.list("instance", () -> instances.forEach(each -> each.writeTo(out)));
+    out.end();
+  }
+
+  private static void writeApps(
+      DocumentWriter out, String hash, Collection<List<ListedInstance>> apps) {
+    out.begin("applications");
+    out.text("versions__delta", "1");
+    out.text("apps__hashcode", hash);
+    out.list("application", () -> apps.forEach(each -> writeApp(out, each)));
+    out.end();
+  }
+
+  /** Returns a text such as {@code DOWN_1_UP_7_}. */
+  private String hash() {
+    StringBuilder hash = new StringBuilder();
+    count(all().map(ListedInstance::status))
+        .forEach((status, count) -> hash.append(status).append('_').append(count).append('_'));
+    return hash.toString();
+  }
+
+  private static Map<String, Long> count(Stream<String> texts) {
+    return texts.collect(Collectors.groupingBy(text -> text, TreeMap::new, Collectors.counting()));
+  }
+}

@@ -1,0 +1,102 @@
+package io.gossip.spring.eureka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.membership.Member;
+import io.gossip.membership.Membership;
+import io.gossip.revocation.RevocationList;
+import io.gossip.spring.Cluster;
+import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.Members;
+import io.gossip.swim.SwimReport.Phase;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.Map;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.boot.ssl.SslBundles;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A Eureka port on loopback for a view that a test makes up. */
+final class AnsweringMember implements AutoCloseable {
+
+  static final Member SELF = Members.member("self", Map.of());
+
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+  final EurekaPort port;
+  volatile RevocationList revoked = RevocationList.UNKNOWN;
+  private final MemberInstances members;
+  private volatile Membership view = Members.view(SELF);
+  private volatile Phase phase = Phase.JOINING;
+  private volatile Instant now = Instant.EPOCH;
+
+  AnsweringMember(Map<String, String> settings) {
+    this(settings, new DefaultSslBundleRegistry());
+  }
+
+  AnsweringMember(Map<String, String> settings, SslBundles bundles) {
+    MapConfigurationPropertySource source = new MapConfigurationPropertySource(settings);
+    source.put("port", "0");
+    GossipEurekaProperties properties =
+        new Binder(source).bindOrCreate("", GossipEurekaProperties.class);
+    members =
+        new MemberInstances(
+            () -> view,
+            () -> phase,
+            new GossipServices(() -> view, () -> revoked, false),
+            properties.openReading(),
+            () -> now);
+    port = new EurekaPort(properties, NetUtil.LOCALHOST4, bundles, members);
+    port.start();
+  }
+
+  void join(Member... others) {
+    see(Phase.JOINED, Members.view(SELF, others));
+  }
+
+  /** Changes the view, and lets a minute pass. */
+  void see(Phase newPhase, Membership newView) {
+    view = newView;
+    phase = newPhase;
+    members.onResync(newView, 1);
+    now = now.plusSeconds(60);
+  }
+
+  HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create(port.url() + path)).timeout(Cluster.PATIENCE);
+  }
+
+  HttpResponse<byte[]> send(HttpRequest.Builder request) {
+    return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
+  }
+
+  int status(String path) {
+    return send(request(path)).statusCode();
+  }
+
+  JsonNode json(String path) {
+    HttpResponse<byte[]> response = send(request(path).header("Accept", "application/json"));
+    assertThat(response.statusCode()).isEqualTo(200);
+    return JsonMapper.shared().readTree(response.body());
+  }
+
+  Socket connect() throws IOException {
+    Socket socket = new Socket(NetUtil.LOCALHOST4, URI.create(port.url()).getPort());
+    socket.setSoTimeout(20_000);
+    return socket;
+  }
+
+  @Override
+  public void close() {
+    port.stop();
+  }
+}
