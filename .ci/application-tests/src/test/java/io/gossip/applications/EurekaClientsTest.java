@@ -96,6 +96,48 @@ class EurekaClientsTest {
   }
 
   @Test
+  void clientThatTakesTheStarterIsNotHeldBackByTheEchoOfItsOwnStatus() throws IOException {
+    Commands.assumeInstalled("curl");
+    Pom pom = Pom.of(Pom.STARTER, Pom.boot("webmvc"), Pom.cloud("netflix-eureka-client"));
+    try (ApplicationProcess both =
+        Application.compile("empty.Empty", pom)
+            .start(
+                "both",
+                settings(1),
+                SET_PASSWORD,
+                seed.asSeed(),
+                "--eureka.client.register-with-eureka=true",
+                "--eureka.client.registry-fetch-interval-seconds=1",
+                "--logging.level.com.netflix.discovery.DiscoveryClient=debug",
+                "--management.endpoints.web.exposure.include=gossip",
+                "--management.endpoint.gossip.access=unrestricted")) {
+      setStatus(both.awaitStarted(), "OUT_OF_SERVICE", "OUT_OF_SERVICE");
+      long before = fetches(both);
+      both.awaitThat(() -> assertThat(fetches(both)).isGreaterThan(before + 10));
+
+      setStatus(both, "CANCEL_OVERRIDE", "UP");
+    } finally {
+      books.awaitThat(
+          () -> assertThat(get(ANSWERING, "apps", "xml").body()).doesNotContain("BOTH"));
+    }
+  }
+
+  private static void setStatus(ApplicationProcess member, String status, String listed) {
+    Commands.curl(
+        member,
+        "-H 'Content-Type: application/json'",
+        "curl -d '{\"status\":\"" + status + "\"}' localhost:8080/actuator/gossip");
+    member.awaitThat(
+        () ->
+            assertThat(get(ANSWERING, "apps/" + member.name(), "xml").body())
+                .contains("<status>" + listed));
+  }
+
+  private static long fetches(ApplicationProcess client) {
+    return client.output().lines().filter(line -> line.contains("Completed cache refresh")).count();
+  }
+
+  @Test
   void nodeFindsTheMembers() {
     Commands.assumeInstalled("node");
     assumeTrue(

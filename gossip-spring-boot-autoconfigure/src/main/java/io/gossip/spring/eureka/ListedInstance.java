@@ -90,7 +90,7 @@ record ListedInstance(String id, GossipInstance instance, boolean hidesSecrets) 
     out.text("secureVipAddress", vipAddress());
     out.text("isCoordinatingDiscoveryServer", "false");
     out.text("lastUpdatedTimestamp", Long.toString(started));
-    out.text("lastDirtyTimestamp", Long.toString(started));
+    out.text("lastDirtyTimestamp", "0"); // tells the member itself that this is no registration
     out.text("actionType", "ADDED");
     out.end();
   }

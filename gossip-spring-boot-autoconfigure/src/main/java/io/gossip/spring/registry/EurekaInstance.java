@@ -99,7 +99,7 @@ public final class EurekaInstance {
     Object application = find(client(), "getApplication", get(own, "getAppName"));
     Object found =
         application == null ? null : find(application, "getByInstanceId", get(own, "getId"));
-    return found == null ? null : entry(found);
+    return registered(found);
   }
 
   Duration fetchInterval() {
@@ -111,7 +111,16 @@ public final class EurekaInstance {
   @Nullable EurekaEntry askServer() {
     Object own = get(manager(), "getInfo");
     Object found = find(client(), "getInstanceInfo", get(own, "getAppName"), get(own, "getId"));
-    return found == null ? null : entry(found);
+    return registered(found);
+  }
+
+  /**
+   * An entry that no client has changed comes from a member with {@code gossip.eureka.port}. It
+   * only repeats what this application has announced, and would keep it out of service for ever.
+   */
+  private static @Nullable EurekaEntry registered(@Nullable Object info) {
+    EurekaEntry entry = info == null ? null : entry(info);
+    return entry == null || entry.changed() == 0 ? null : entry;
   }
 
   @SuppressWarnings("unchecked") // so InstanceInfo declares its metadata
