@@ -77,7 +77,9 @@ class EurekaLimitsTest {
       assertThat(guard.refusal(request, NetUtil.LOCALHOST4)).isNull();
     }
 
-    assertThat(guard.refusal(request, NetUtil.LOCALHOST4).outcome).isEqualTo(Outcome.LIMITED);
+    assertThat(guard.refusal(request, NetUtil.LOCALHOST4))
+        .extracting(reply -> reply.outcome)
+        .isEqualTo(Outcome.LIMITED);
     assertThat(guard.refusal(request, NetUtil.LOCALHOST6)).isNull();
   }
 
