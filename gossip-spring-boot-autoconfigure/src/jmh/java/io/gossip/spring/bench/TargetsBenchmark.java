@@ -52,6 +52,7 @@ public class TargetsBenchmark {
         new GossipTargetsEndpoint(
             () -> view,
             () -> Phase.JOINED,
+            (key, value) -> {},
             new GossipServices(() -> view, true),
             Duration.ZERO,
             () -> Instant.ofEpochSecond(seconds.get()));

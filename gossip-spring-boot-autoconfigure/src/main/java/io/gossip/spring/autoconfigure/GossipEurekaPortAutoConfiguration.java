@@ -43,6 +43,7 @@ public final class GossipEurekaPortAutoConfiguration {
     return new MemberInstances(
         node::members,
         PhaseForOutsiders.of(node, environment),
+        node::put,
         services,
         /* hidesSecrets= */ properties.openReading(),
         InstantSource.system());

@@ -37,6 +37,7 @@ public final class GossipTargetsAutoConfiguration {
     return new GossipTargetsEndpoint(
         node::members,
         PhaseForOutsiders.of(node, environment),
+        node::put,
         services,
         properties.keepFailed(),
         InstantSource.system());

@@ -36,7 +36,7 @@ public final class ListedServices implements MembershipListener {
     this.phase = phase;
     this.services = services;
     this.choice = choice;
-    this.firstView = new FirstView(clock);
+    this.firstView = new FirstView(clock, (key, value) -> {}); // DNS gives no whole list
   }
 
   @Override

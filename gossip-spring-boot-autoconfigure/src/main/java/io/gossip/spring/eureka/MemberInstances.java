@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class MemberInstances implements MembershipListener {
   public MemberInstances(
       Supplier<Membership> view,
       Supplier<Phase> phase,
+      BiConsumer<String, String> announce,
       GossipServices services,
       boolean hidesSecrets,
       InstantSource clock) {
@@ -48,7 +50,7 @@ public final class MemberInstances implements MembershipListener {
     this.services = services;
     this.hidesSecrets = hidesSecrets;
     this.clock = clock;
-    this.firstView = new FirstView(clock);
+    this.firstView = new FirstView(clock, announce);
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -56,6 +57,7 @@ public final class GossipTargetsEndpoint implements MembershipListener {
   public GossipTargetsEndpoint(
       Supplier<Membership> view,
       Supplier<Phase> phase,
+      BiConsumer<String, String> announce,
       GossipServices services,
       Duration keepFailed,
       InstantSource clock) {
@@ -63,7 +65,7 @@ public final class GossipTargetsEndpoint implements MembershipListener {
     this.phase = phase;
     this.services = services;
     this.clock = clock;
-    this.firstView = new FirstView(clock);
+    this.firstView = new FirstView(clock, announce);
     this.failed = new FailedTargets(keepFailed);
   }
 

@@ -8,14 +8,18 @@ import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether this node knows enough of the cluster to give its list to a program that has one
  * already. That program would drop each instance that is missing.
  *
  * <p>A join alone does not prove it. When all seeds restart together, or a source of seeds has lost
- * its entries, new members join each other before the running ones find them. Thread-safe.
+ * its entries, new members join each other before the running ones find them. So a node waits for
+ * these, unless it meets a member that has waited and gives its list. Thread-safe.
  */
 public final class FirstView implements MembershipListener {
 
@@ -25,15 +29,28 @@ public final class FirstView implements MembershipListener {
   /** The time within which running members find a new one at a seed, or in a source. */
   private static final Duration FOUND_WITHIN = Duration.ofMinutes(1);
 
+  /**
+   * A key of the state. Its value is the generation, because the state outlasts a run of the node.
+   */
+  private static final String GIVES_LIST = "gossip.gives-list";
+
+  private static final Logger log = LoggerFactory.getLogger(FirstView.class);
+
   private final InstantSource clock;
+  private final BiConsumer<String, String> announce;
   private @Nullable Instant joinedAt;
-  private @Nullable Instant metOlderMemberAt;
+  private @Nullable Instant metListingMemberAt;
   private @Nullable Instant aloneSince;
   private boolean wasSeenJoining;
   private boolean hasWaited;
 
-  /** Creates the check of a node that has not joined. It needs all events of that node. */
-  public FirstView(InstantSource clock) {
+  /**
+   * Creates the check of a node that has not joined. It needs all events of that node.
+   *
+   * @param announce puts an entry into the state of the node, once a whole list has been asked for
+   */
+  public FirstView(InstantSource clock, BiConsumer<String, String> announce) {
+    this.announce = announce;
     this.clock = clock;
   }
 
@@ -46,7 +63,7 @@ public final class FirstView implements MembershipListener {
   public synchronized void onResync(Membership view, int dropped) {
     if (dropped == 0) {
       joinedAt = null;
-      metOlderMemberAt = null;
+      metListingMemberAt = null;
       aloneSince = null;
       wasSeenJoining = false;
       hasWaited = false;
@@ -69,10 +86,16 @@ public final class FirstView implements MembershipListener {
   /** Returns why the view may lack members, as a sentence; {@code null} if it can be given out. */
   public synchronized @Nullable String whyIncomplete(Membership view, Phase phase) {
     String why = whyUnusable(view, phase);
-    if (why != null || hasWaited || isOver(metOlderMemberAt, ARRIVAL)) {
+    if (why != null) {
       return why;
     }
-    return "This node may know only new members so far. It answers a minute after its join at the latest";
+    if (isOver(joinedAt, FOUND_WITHIN) || isOver(metListingMemberAt, ARRIVAL)) {
+      tellOthers(view.self());
+      return null;
+    }
+    return hasWaited
+        ? null
+        : "Running members may not have found this node yet. It answers a minute after its join at the latest";
   }
 
   private @Nullable String whyUnusable(Membership view, Phase phase) {
@@ -92,7 +115,8 @@ public final class FirstView implements MembershipListener {
       return "This node has not joined the cluster yet. If that lasts, its log says why";
     }
     if (aloneSince == null) {
-      aloneSince = wasSeenJoining ? clock.instant() : startOf(view.self());
+      aloneSince =
+          wasSeenJoining ? clock.instant() : Instant.ofEpochMilli(view.self().generation());
     }
     hasWaited |= isOver(aloneSince, FOUND_WITHIN);
     return hasWaited
@@ -104,18 +128,27 @@ public final class FirstView implements MembershipListener {
     if (joinedAt == null && view.members().size() > 1) {
       joinedAt = clock.instant();
     }
-    Instant start = startOf(view.self());
-    // If this node had to wait longer, an older member may have been waiting too.
-    if (metOlderMemberAt == null && !isOver(start, FOUND_WITHIN)) {
-      Instant longBefore = start.minus(FOUND_WITHIN);
-      if (view.members().stream().anyMatch(each -> startOf(each).isBefore(longBefore))) {
-        metOlderMemberAt = clock.instant();
-      }
+    if (metListingMemberAt == null
+        && !isOver(joinedAt, FOUND_WITHIN)
+        && view.members().stream().anyMatch(FirstView::givesList)) {
+      metListingMemberAt = clock.instant();
     }
   }
 
-  private static Instant startOf(Member member) {
-    return Instant.ofEpochMilli(member.generation());
+  private static boolean givesList(Member member) {
+    String generation = member.state().get(GIVES_LIST);
+    return generation != null && generation.equals(Long.toString(member.generation()));
+  }
+
+  private void tellOthers(Member self) {
+    try {
+      if (!givesList(self)) {
+        announce.accept(GIVES_LIST, Long.toString(self.generation()));
+      }
+    } catch (IllegalArgumentException e) {
+      log.debug(
+          "The state of this node has no room for {}, so new members wait longer", GIVES_LIST, e);
+    }
   }
 
   /** A clock that is set back must not lengthen the wait by hours. */

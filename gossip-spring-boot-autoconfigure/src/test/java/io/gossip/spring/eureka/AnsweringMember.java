@@ -52,6 +52,7 @@ final class AnsweringMember implements AutoCloseable {
         new MemberInstances(
             () -> view,
             () -> phase,
+            (key, value) -> {},
             new GossipServices(() -> view, () -> revoked, false),
             properties.openReading(),
             () -> now);

@@ -12,12 +12,14 @@ import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.util.ObjectUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,7 +28,10 @@ class GossipTargetsEndpointTest {
   private static final Duration KEEP = Duration.ofMinutes(15);
   private static final Member SELF = Members.startedAt(Members.member("self", Map.of()), 3_600_000);
   private static final Member BOOKS = Members.serving("books-1", "books", 81);
+  private static final Member LISTING =
+      Members.member("listing", Map.of("gossip.gives-list", "1000"));
 
+  private final Map<String, String> announced = new HashMap<>();
   private Instant now = Instant.ofEpochMilli(SELF.generation());
   private Membership view = Members.view(SELF);
   private Phase phase = Phase.JOINING;
@@ -35,6 +40,7 @@ class GossipTargetsEndpointTest {
       new GossipTargetsEndpoint(
           () -> view,
           () -> phase,
+          announced::put,
           new GossipServices(() -> view, () -> revoked, false),
           KEEP,
           () -> now);
@@ -170,6 +176,7 @@ class GossipTargetsEndpointTest {
 
   @Test
   void nodeAnswersOnlyFromShortlyAfterItsJoinUntilItLeaves() {
+    now = now.plusSeconds(3600);
     assertThat(status()).isEqualTo(503);
     join(BOOKS);
     assertThat(status()).isEqualTo(200);
@@ -191,35 +198,26 @@ class GossipTargetsEndpointTest {
   }
 
   @Test
-  void newMembersThatJoinEachOtherGiveRunningOnesAMinuteToFindThem() {
-    join(Members.startedAt(BOOKS, SELF.generation() - 20_000));
+  void membersOfAnyAgeThatJoinEachOtherGiveRunningOnesAMinuteToFindThem() {
+    meet(BOOKS, Members.restarted(LISTING));
     now = now.plusSeconds(56);
     assertThat(status()).isEqualTo(503);
+    assertThat(announced).isEmpty();
 
     now = now.plusSeconds(1);
     assertThat(status()).isEqualTo(200);
+    assertThat(announced).containsExactly(Map.entry("gossip.gives-list", "3600000"));
   }
 
   @Test
-  void waitEndsWhenRunningMembersHaveArrived() {
-    Member other = Members.startedAt(Members.serving("shop-1", "shop", 82), SELF.generation());
-    join(other);
-    view = Members.view(SELF, other, BOOKS);
+  void waitEndsWhenAMemberThatGivesItsListHasArrived() {
+    meet(BOOKS);
+    view = Members.view(SELF, BOOKS, LISTING);
     assertThat(status()).isEqualTo(503);
 
     now = now.plusSeconds(3);
-    assertThat(urls()).hasSize(2);
-  }
-
-  @Test
-  void afterAnOutageAnOlderMemberMayHaveBeenWaitingToo() {
-    now = now.plusSeconds(3600);
-    assertThat(status()).isEqualTo(503);
-    join(BOOKS);
-    assertThat(status()).isEqualTo(503);
-
-    now = now.plusSeconds(57);
-    assertThat(status()).isEqualTo(200);
+    assertThat(urls()).hasSize(1);
+    assertThat(announced).containsKey("gossip.gives-list");
   }
 
   @Test
@@ -239,8 +237,9 @@ class GossipTargetsEndpointTest {
     now = now.plusSeconds(3600);
     assertThat(urls()).isEmpty();
 
-    join(Members.startedAt(BOOKS, now.toEpochMilli()));
+    meet(BOOKS);
     assertThat(urls()).hasSize(1);
+    assertThat(announced).isEmpty();
   }
 
   @Test
@@ -250,6 +249,10 @@ class GossipTargetsEndpointTest {
   }
 
   private void join(Member... others) {
+    meet(ObjectUtils.addObjectToArray(others, LISTING));
+  }
+
+  private void meet(Member... others) {
     view = Members.view(SELF, others);
     phase = Phase.JOINED;
     Stream.of(others).forEach(each -> endpoint.onEvent(new MembershipEvent.Joined(each), view));
