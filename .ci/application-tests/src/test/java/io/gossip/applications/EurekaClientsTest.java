@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -40,9 +42,7 @@ class EurekaClientsTest {
 
   @BeforeAll
   static void start() throws IOException {
-    Application bare =
-        Application.compile("empty.Empty", Pom.of(Pom.STARTER))
-            .withJvmOptions("-Dspring.main.keep-alive=true");
+    Application bare = Application.compile("empty.Empty", Pom.of(Pom.STARTER));
     web =
         Application.compile(
             "empty.Empty",
@@ -72,9 +72,8 @@ class EurekaClientsTest {
   @CsvSource({"2.7.18, 2021.0.9, false", "3.5.16, 2025.0.3, false", "3.5.16, 2025.0.3, true"})
   void springCallsMembersAndFollowsAReplacement(String boot, String cloud, boolean triesToRegister)
       throws IOException {
-    Pom pom = Pom.of(Pom.boot("web"), Pom.cloud("netflix-eureka-client")).withSpring(boot, cloud);
     try (ApplicationProcess client =
-        Application.compile("outsider.Outsider", pom)
+        outsider(boot, cloud)
             .start(
                 "outsider",
                 settings(1),
@@ -93,6 +92,31 @@ class EurekaClientsTest {
       }
       client.awaitThat(() -> assertThat(client.get("/ports/stock")).isEqualTo("[]"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2.7.18, 2021.0.9", "3.5.16, 2025.0.3"})
+  void springGivesUpOnAMemberThatHangs(String boot, String cloud) throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        ApplicationProcess client =
+            outsider(boot, cloud)
+                .start(
+                    "outsider",
+                    settings(1),
+                    SET_PASSWORD,
+                    "--eureka.client.service-url.defaultZone=http://"
+                        + Ports.HOST
+                        + ":"
+                        + silent.getLocalPort()
+                        + "/eureka/")) {
+      client.awaitLine("Started Outsider");
+      assertThat(client.output()).contains("Read timed out");
+    }
+  }
+
+  private static Application outsider(String boot, String cloud) {
+    Pom pom = Pom.of(Pom.boot("web"), Pom.cloud("netflix-eureka-client")).withSpring(boot, cloud);
+    return Application.compile("outsider.Outsider", pom);
   }
 
   @Test

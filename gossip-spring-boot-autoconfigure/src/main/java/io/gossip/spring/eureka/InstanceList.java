@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ final class InstanceList {
   /** Returns the whole list. All clients share the array. */
   byte[] in(Format format) {
     return written.computeIfAbsent(
-        format, any -> format.write(out -> writeApps(out, hash(), byApp.values())));
+        format, any -> format.write(out -> writeApps(out, 1, hash(), byApp.values())));
   }
 
   /**
@@ -58,7 +59,10 @@ final class InstanceList {
    * changes would depend on the member that it has asked before.
    */
   static void writeDelta(DocumentWriter out) {
-    writeApps(out, "FETCH_ALL", List.of());
+    // Python's client skips a delta that equals the last one, also if the fetch after that has
+    // failed.
+    int version = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
+    writeApps(out, version, "FETCH_ALL", List.of());
   }
 
   /** Writes an application, which must have an instance. */
@@ -70,9 +74,9 @@ final class InstanceList {
   }
 
   private static void writeApps(
-      DocumentWriter out, String hash, Collection<List<ListedInstance>> apps) {
+      DocumentWriter out, int version, String hash, Collection<List<ListedInstance>> apps) {
     out.begin("applications");
-    out.text("versions__delta", "1");
+    out.text("versions__delta", Integer.toString(version));
     out.text("apps__hashcode", hash);
     out.list("application", () -> apps.forEach(each -> writeApp(out, each)));
     out.end();

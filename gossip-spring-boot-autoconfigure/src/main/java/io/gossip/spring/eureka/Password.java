@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
 
 /** Checks the name and password that a client sends as Basic authentication. */
 final class Password {
 
   private static final String SCHEME = "Basic ";
+  private static final Logger log = LoggerFactory.getLogger(Password.class);
 
   private final List<byte[]> accepted = new ArrayList<>();
 
@@ -48,6 +51,11 @@ final class Password {
     if (value.matches("\\$\\{[\\w.-]+}")) { // it would be a password that everyone can read
       throw new InvalidGossipPropertyException(
           "gossip.eureka." + name, value, "must not refer to a variable that is not set");
+    }
+    if (value.contains(":")) {
+      log.warn(
+          "gossip.eureka.{} has a colon, which Spring's Eureka clients cannot take from their URL. Choose one without it",
+          name);
     }
     return value;
   }

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
+import tools.jackson.databind.JsonNode;
 
 class EurekaAnswersTest {
 
@@ -57,6 +58,16 @@ class EurekaAnswersTest {
     assertThat(values("name")).containsOnlyOnce("BOOKS");
     assertThat(values("status")).containsExactly("DOWN", "OUT_OF_SERVICE", "UP");
     assertThat(values("apps__hashcode")).containsExactly("DOWN_1_OUT_OF_SERVICE_1_UP_1_");
+  }
+
+  @Test
+  void deltaIsEmptyAndUnlikeBothTheListAndTheLastDelta() {
+    member.join(ONE);
+    JsonNode delta = member.json("/apps/delta");
+
+    assertThat(delta.at("/applications/application")).hasToString("[]");
+    assertThat(delta.findValuesAsString("apps__hashcode")).isNotEqualTo(values("apps__hashcode"));
+    assertThat(member.json("/apps/delta").toString()).isNotEqualTo(delta.toString());
   }
 
   @Test
