@@ -56,13 +56,13 @@ public final class MemberInstances implements MembershipListener {
   @Override
   public void onEvent(MembershipEvent event, Membership after) {
     firstView.onEvent(event, after);
-    noteIsolation();
+    noteChange();
   }
 
   @Override
   public void onResync(Membership after, int dropped) {
     firstView.onResync(after, dropped);
-    noteIsolation();
+    noteChange();
   }
 
   /** Returns why clients should keep their lists, as a sentence; {@code null} if they need not. */
@@ -96,6 +96,16 @@ public final class MemberInstances implements MembershipListener {
               now);
     }
     return last.list;
+  }
+
+  /**
+   * Clients keep to one member, so another must say without their requests that it gives its list.
+   */
+  private void noteChange() {
+    noteIsolation();
+    if (phase.get() == Phase.JOINED) {
+      firstView.announceIfComplete(view.get());
+    }
   }
 
   private synchronized void noteIsolation() {

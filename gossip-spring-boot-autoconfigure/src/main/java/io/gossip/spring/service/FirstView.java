@@ -47,7 +47,7 @@ public final class FirstView implements MembershipListener {
   /**
    * Creates the check of a node that has not joined. It needs all events of that node.
    *
-   * @param announce puts an entry into the state of the node, once a whole list has been asked for
+   * @param announce puts an entry into the state of the node
    */
   public FirstView(InstantSource clock, BiConsumer<String, String> announce) {
     this.announce = announce;
@@ -89,11 +89,8 @@ public final class FirstView implements MembershipListener {
     if (why != null) {
       return why;
     }
-    if (isOver(joinedAt, FOUND_WITHIN) || isOver(metListingMemberAt, ARRIVAL)) {
-      tellOthers(view.self());
-      return null;
-    }
-    return hasWaited
+    announceIfComplete(view);
+    return hasWaited || knowsRunningMembers()
         ? null
         : "Running members may not have found this node yet. It answers a minute after its join at the latest";
   }
@@ -140,9 +137,15 @@ public final class FirstView implements MembershipListener {
     return generation != null && generation.equals(Long.toString(member.generation()));
   }
 
-  private void tellOthers(Member self) {
+  private boolean knowsRunningMembers() {
+    return isOver(joinedAt, FOUND_WITHIN) || isOver(metListingMemberAt, ARRIVAL);
+  }
+
+  /** Tells new members that they need not wait, if this node's own wait is over. */
+  public synchronized void announceIfComplete(Membership view) {
+    Member self = view.self();
     try {
-      if (!givesList(self)) {
+      if (knowsRunningMembers() && !givesList(self)) {
         announce.accept(GIVES_LIST, Long.toString(self.generation()));
       }
     } catch (IllegalArgumentException e) {

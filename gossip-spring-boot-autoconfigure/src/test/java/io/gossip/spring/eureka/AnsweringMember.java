@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
@@ -33,6 +34,7 @@ final class AnsweringMember implements AutoCloseable {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   final EurekaPort port;
+  final Map<String, String> announced = new ConcurrentHashMap<>();
   volatile RevocationList revoked = RevocationList.UNKNOWN;
   private final MemberInstances members;
   private volatile Membership view = Members.view(SELF);
@@ -52,7 +54,7 @@ final class AnsweringMember implements AutoCloseable {
         new MemberInstances(
             () -> view,
             () -> phase,
-            (key, value) -> {},
+            announced::put,
             new GossipServices(() -> view, () -> revoked, false),
             properties.openReading(),
             () -> now);

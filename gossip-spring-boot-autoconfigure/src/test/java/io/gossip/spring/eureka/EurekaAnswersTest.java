@@ -165,6 +165,15 @@ class EurekaAnswersTest {
   }
 
   @Test
+  void memberThatNoClientAsksStillShortensTheWaitOfANewOne() {
+    member.join(ONE);
+    assertThat(member.announced).isEmpty();
+
+    member.join(ONE, TWO);
+    assertThat(member.announced).containsKey("gossip.gives-list");
+  }
+
+  @Test
   void lastMemberGoesOnAnsweringWhenTheOthersHaveLeft() {
     member.join(ONE);
     member.see(Phase.JOINING, aloneAfter(MemberStatus.LEFT));
