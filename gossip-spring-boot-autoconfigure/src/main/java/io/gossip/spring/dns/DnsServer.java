@@ -3,6 +3,7 @@ package io.gossip.spring.dns;
 import io.gossip.membership.AddressText;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.gossip.spring.service.PauseWatch;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -68,9 +69,11 @@ public final class DnsServer implements SmartLifecycle {
     ExecutorService lookUps =
         Executors.newFixedThreadPool(
             LOOK_UP_THREADS, new DefaultThreadFactory("gossip-dns-hosts", /* daemon= */ true));
+    PauseWatch pauses = new PauseWatch(System::currentTimeMillis);
     ServiceDomain names =
-        new ServiceDomain(domain, services, new HostAddresses(InetAddress::getByName, lookUps));
-    DnsSockets sockets = new DnsSockets(new QueryHandler(names, counts, System::nanoTime));
+        new ServiceDomain(
+            domain, services, new HostAddresses(InetAddress::getByName, lookUps), pauses);
+    DnsSockets sockets = new DnsSockets(new QueryHandler(names, counts, System::nanoTime), pauses);
     try {
       run = new Run(sockets, lookUps, sockets.bind(address).getPort());
     } catch (IOException e) {

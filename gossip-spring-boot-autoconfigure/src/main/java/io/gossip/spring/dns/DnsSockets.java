@@ -1,5 +1,6 @@
 package io.gossip.spring.dns;
 
+import io.gossip.spring.service.PauseWatch;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -47,8 +48,9 @@ final class DnsSockets implements AutoCloseable {
   /** The oldest first. Only the loop uses them. */
   private final Set<Channel> connections = new LinkedHashSet<>();
 
-  DnsSockets(QueryHandler handler) {
+  DnsSockets(QueryHandler handler, PauseWatch pauses) {
     this.handler = handler;
+    pauses.runOn(loop);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.gossip.spring.dns;
 
 import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.PauseWatch;
 import io.gossip.spring.service.ServiceRecord;
 import io.netty.handler.codec.dns.DnsQuestion;
 import io.netty.handler.codec.dns.DnsRecord;
@@ -37,6 +38,7 @@ final class ServiceDomain {
   private final String domain;
   private final ListedServices services;
   private final HostAddresses hosts;
+  private final PauseWatch pauses;
   private final DnsRecord startOfAuthority;
 
   /**
@@ -44,10 +46,11 @@ final class ServiceDomain {
    *
    * @param domain in lower case, with a dot at the end
    */
-  ServiceDomain(String domain, ListedServices services, HostAddresses hosts) {
+  ServiceDomain(String domain, ListedServices services, HostAddresses hosts, PauseWatch pauses) {
     this.domain = domain;
     this.services = services;
     this.hosts = hosts;
+    this.pauses = pauses;
     this.startOfAuthority = Records.startOfAuthority(domain);
   }
 
@@ -67,7 +70,7 @@ final class ServiceDomain {
     if (target != null) {
       return existing(question, List.of(Records.target(question.name(), target)));
     }
-    return services.knowsCluster()
+    return services.knowsCluster() && !pauses.isCatchingUp()
         ? ofService(question, inner, now)
         : Answer.error(DnsResponseCode.SERVFAIL);
   }

@@ -3,6 +3,7 @@ package io.gossip.spring.eureka;
 import io.gossip.membership.AddressText;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.gossip.spring.service.PauseWatch;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +28,7 @@ public final class EurekaPort implements SmartLifecycle {
   private final @Nullable ServerTls tls;
   private final RequestGuard guard;
   private final Routes routes;
+  private final PauseWatch pauses = new PauseWatch(System::currentTimeMillis);
   private final Map<Outcome, Long> counts = new ConcurrentHashMap<>();
   private volatile @Nullable Run run;
 
@@ -47,7 +49,7 @@ public final class EurekaPort implements SmartLifecycle {
     this.address = address(properties, nodeHost);
     this.tls = ServerTls.of(properties.ssl(), bundles);
     this.guard = new RequestGuard(password, properties.openReading(), System::nanoTime);
-    this.routes = new Routes(members);
+    this.routes = new Routes(members, pauses);
     boolean isProtected = password != null || (tls != null && tls.checksClients());
     if (!isProtected && !address.getAddress().isLoopbackAddress()) {
       throw new InvalidGossipPropertyException(
@@ -75,7 +77,7 @@ public final class EurekaPort implements SmartLifecycle {
     if (run != null) {
       return;
     }
-    HttpSockets sockets = new HttpSockets(this::addHandlers);
+    HttpSockets sockets = new HttpSockets(this::addHandlers, pauses);
     try {
       run = new Run(sockets, sockets.bind(address));
     } catch (IOException e) {

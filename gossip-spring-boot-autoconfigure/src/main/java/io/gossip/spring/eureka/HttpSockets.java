@@ -1,5 +1,6 @@
 package io.gossip.spring.eureka;
 
+import io.gossip.spring.service.PauseWatch;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -40,8 +41,9 @@ final class HttpSockets implements AutoCloseable {
   /** The oldest first. Only the loop uses them. */
   private final Set<Channel> connections = new LinkedHashSet<>();
 
-  HttpSockets(Consumer<ChannelPipeline> handlers) {
+  HttpSockets(Consumer<ChannelPipeline> handlers, PauseWatch pauses) {
     this.handlers = handlers;
+    pauses.runOn(loop);
   }
 
   /** Listens at an address, and returns the port. */

@@ -1,5 +1,6 @@
 package io.gossip.spring.eureka;
 
+import io.gossip.spring.service.PauseWatch;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -19,9 +20,11 @@ final class Routes {
       Pattern.compile("/+eureka(?:/+v2)?/+(apps|s?vips|instances)(?:/+([^/]+)(?:/+([^/]+))?)?/*");
 
   private final MemberInstances members;
+  private final PauseWatch pauses;
 
-  Routes(MemberInstances members) {
+  Routes(MemberInstances members, PauseWatch pauses) {
     this.members = members;
+    this.pauses = pauses;
   }
 
   static boolean onlyReads(HttpRequest request) {
@@ -48,7 +51,10 @@ final class Routes {
     } catch (IllegalArgumentException e) {
       return Reply.refusal(Outcome.MALFORMED, "Write a % in the path as %25");
     }
-    String why = members.whyIncomplete();
+    String why =
+        pauses.isCatchingUp()
+            ? "This process was paused. Ask again in a few seconds"
+            : members.whyIncomplete();
     if (why != null) {
       return Reply.refusal(Outcome.UNAVAILABLE, why);
     }

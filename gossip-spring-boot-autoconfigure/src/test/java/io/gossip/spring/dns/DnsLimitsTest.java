@@ -3,6 +3,7 @@ package io.gossip.spring.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.dns.QueryCounts.Outcome;
+import io.gossip.spring.service.PauseWatch;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.DatagramPacket;
@@ -15,10 +16,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DnsLimitsTest {
 
@@ -32,7 +36,8 @@ class DnsLimitsTest {
               new ServiceDomain(
                   "gossip.internal.",
                   served.listed,
-                  new HostAddresses(name -> NetUtil.LOCALHOST4, Runnable::run)),
+                  new HostAddresses(name -> NetUtil.LOCALHOST4, Runnable::run),
+                  new PauseWatch(() -> now.get() / 1_000_000)),
               counts,
               now::get));
 
@@ -68,6 +73,20 @@ class DnsLimitsTest {
     assertThat(isAnswered(ServedView.query(), 2)).isTrue();
     now.addAndGet(1_000_000);
     assertThat(isAnswered(ServedView.query(), 1)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 0", "6, 3", "3600, 3", "-3600, 0"})
+  void memberGivesNoOldListAfterALongPause(int pausedSeconds, int failingSeconds) {
+    served.join(ServedView.books(2, 80));
+    now.addAndGet(TimeUnit.SECONDS.toNanos(pausedSeconds));
+    for (int second = 0; second < 10; second++) {
+      assertThat(isAnswered(ServedView.query(), 1)).isTrue();
+      now.addAndGet(TimeUnit.SECONDS.toNanos(1));
+    }
+
+    assertThat(counts.get(Outcome.SERVFAIL)).isEqualTo(failingSeconds);
+    assertThat(counts.get(Outcome.NOERROR)).isEqualTo(10 - failingSeconds);
   }
 
   @Test

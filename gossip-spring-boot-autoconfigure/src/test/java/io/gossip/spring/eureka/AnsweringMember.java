@@ -36,7 +36,7 @@ final class AnsweringMember implements AutoCloseable {
   final EurekaPort port;
   final Map<String, String> announced = new ConcurrentHashMap<>();
   volatile RevocationList revoked = RevocationList.UNKNOWN;
-  private final MemberInstances members;
+  final MemberInstances members;
   private volatile Membership view = Members.view(SELF);
   private volatile Phase phase = Phase.JOINING;
   private volatile Instant now = Instant.EPOCH;

@@ -3,6 +3,7 @@ package io.gossip.spring.eureka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.service.Members;
+import io.gossip.spring.service.PauseWatch;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,19 @@ class EurekaLimitsTest {
         .extracting(reply -> reply.outcome)
         .isEqualTo(Outcome.LIMITED);
     assertThat(guard.refusal(request, NetUtil.LOCALHOST6)).isNull();
+  }
+
+  @Test
+  void memberGivesNoOldListAfterALongPause() {
+    AtomicLong millis = new AtomicLong();
+    Routes routes = new Routes(member.members, new PauseWatch(millis::get));
+    HttpRequest request =
+        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/eureka/apps");
+    millis.set(60_000);
+    assertThat(routes.answer(request).outcome).isEqualTo(Outcome.UNAVAILABLE);
+
+    millis.set(63_000);
+    assertThat(routes.answer(request).outcome).isEqualTo(Outcome.OK);
   }
 
   private String exchange(String request) throws IOException {
