@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class InstanceList {
 
   /** Members at one address are a process and its successor, or stand behind one proxy. */
-  private static final Comparator<ListedInstance> BY_CLAIM_TO_A_PLACE =
+  private static final Comparator<ListedInstance> BY_CALLABLE_THEN_START =
       Comparator.comparing((ListedInstance each) -> each.instance().isRoutable())
           .thenComparingLong(each -> each.instance().member().generation());
 
@@ -27,7 +27,7 @@ final class InstanceList {
   InstanceList(List<ListedInstance> instances) {
     Map<String, ListedInstance> byPlace = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     instances.forEach(
-        each -> byPlace.merge(each.place(), each, BinaryOperator.maxBy(BY_CLAIM_TO_A_PLACE)));
+        each -> byPlace.merge(each.place(), each, BinaryOperator.maxBy(BY_CALLABLE_THEN_START)));
     byPlace
         .values()
         .forEach(each -> byApp.computeIfAbsent(each.app(), app -> new ArrayList<>()).add(each));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The instances of the members, and whether a client may replace its list by them. Thread-safe. */
 public final class MemberInstances implements MembershipListener {
 
-  /** While the view changes all the time, not each client causes a new document. */
+  /** Limits how often the list is rebuilt while the view keeps changing. */
   private static final Duration LEAST_LIFETIME = Duration.ofMillis(500);
 
   private record Reading(List<ListedInstance> instances, InstanceList list, Instant at) {}
@@ -98,9 +98,7 @@ public final class MemberInstances implements MembershipListener {
     return last.list;
   }
 
-  /**
-   * Clients keep to one member, so another must say without their requests that it gives its list.
-   */
+  /** A standby member gets no requests, so events must trigger its announcement. */
   private void noteChange() {
     noteIsolation();
     if (phase.get() == Phase.JOINED) {

@@ -30,7 +30,7 @@ public final class PauseWatch {
 
   /** Looks at the clock once a second on the thread of the server, until that ends. */
   @SuppressWarnings("FutureReturnValueIgnored") // the task cannot fail
-  public void runOn(ScheduledExecutorService thread) {
+  void runOn(ScheduledExecutorService thread) {
     thread.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
   }
 
