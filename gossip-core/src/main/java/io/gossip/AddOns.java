@@ -2,6 +2,9 @@ package io.gossip;
 
 import io.gossip.addon.messages.MessageExchange;
 import io.gossip.addon.numbers.NumberStore;
+import io.gossip.addon.registry.LeaseStore;
+import io.gossip.addon.registry.RegistryTrust;
+import io.gossip.addon.registry.StatusExchange;
 import io.gossip.addon.revocation.RevocationStore;
 import io.gossip.addon.seeds.SourceCalls;
 import io.gossip.addon.settings.SettingStore;
@@ -26,6 +29,8 @@ final class AddOns {
   final SettingStore settings;
   final RevocationStore revocations;
   final NumberStore numbers;
+  final LeaseStore leases;
+  final StatusExchange statuses;
 
   AddOns(
       GossipNodeBuilder builder,
@@ -58,6 +63,9 @@ final class AddOns {
                 builder.authorities.get(TableName.REVOCATIONS),
                 Clock.systemUTC()));
     numbers = add(new NumberStore(dispatcher));
+    RegistryTrust trust = new RegistryTrust(protection, builder.registryAuthority);
+    leases = add(new LeaseStore(dispatcher, trust, state::change));
+    statuses = add(new StatusExchange(dispatcher, trust));
     builder.seedSources.forEach(source -> add(new SourceCalls(source, false)));
     if (builder.laterSeeds != null) {
       add(new SourceCalls(builder.laterSeeds, true));

@@ -271,6 +271,16 @@ public final class GossipNode implements AutoCloseable {
     return new NodeNumbers(addOns.numbers, this);
   }
 
+  /** Returns the processes that have registered without being members. */
+  public Leases leases() {
+    return new Leases(addOns.leases);
+  }
+
+  /** Returns the way to set the status of another member. */
+  public StatusRequests statusRequests() {
+    return new StatusRequests(addOns.statuses);
+  }
+
   /** Returns the members and certificates that must not serve. */
   public Revocations revocations() {
     return new NodeRevocations(addOns.revocations, state);

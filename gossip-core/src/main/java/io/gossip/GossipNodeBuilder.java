@@ -52,6 +52,7 @@ public final class GossipNodeBuilder {
   @Nullable Tls tls;
   @Nullable Signing signing;
   @Nullable MemberFilter filter;
+  @Nullable Authority registryAuthority;
   final Map<TableName, Authority> authorities = new EnumMap<>(TableName.class);
 
   GossipNodeBuilder() {
@@ -254,6 +255,15 @@ public final class GossipNodeBuilder {
    */
   public GossipNodeBuilder revocationAuthority(@Nullable Authority authority) {
     authorities.compute(TableName.REVOCATIONS, (name, old) -> authority);
+    return this;
+  }
+
+  /**
+   * Takes only leases and requests for a status that this authority has signed; {@code null}, the
+   * default, lets each member write.
+   */
+  public GossipNodeBuilder registryAuthority(@Nullable Authority authority) {
+    this.registryAuthority = authority;
     return this;
   }
 

@@ -6,7 +6,11 @@ import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.wire.EntryUse;
+import io.gossip.wire.Fields;
 import io.gossip.wire.JournalEntry;
+import io.gossip.wire.LeaseEntry;
+import io.gossip.wire.LeaseRenewals;
+import io.gossip.wire.LeaseSums;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
@@ -15,6 +19,8 @@ import io.gossip.wire.Payload;
 import io.gossip.wire.Proof;
 import io.gossip.wire.RangeStatus;
 import io.gossip.wire.RefusalReason;
+import io.gossip.wire.StatusAnswer;
+import io.gossip.wire.StatusRequest;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import io.gossip.wire.Update;
@@ -166,6 +172,21 @@ final class PlausibleMessages {
       case TABLE_QUESTION ->
           new Message.TableQuestion(
               choices.of(TableName.values()), nonce(choices), choices.nextLong());
+      case LEASE_ENTRY ->
+          new LeaseEntry(
+              choices.of(NAMES),
+              choices.nextLong() & Limits.MAX_STAMP,
+              choices.nextLong() & 3,
+              (int) choices.nextLong() & 3,
+              Fields.of(Map.of("a", choices.of(NAMES))),
+              null);
+      case LEASE_SUMS ->
+          new LeaseSums((int) choices.nextLong() & Integer.MAX_VALUE, List.of(choices.nextLong()));
+      case LEASE_RENEWALS -> new LeaseRenewals(List.of(LeaseEntry.hashOfKey(choices.of(NAMES))));
+      case STATUS_REQUEST ->
+          new StatusRequest(
+              nonce(choices), anyHandle(choices), nonce(choices), "UP", choices.of(NAMES), null);
+      case STATUS_ANSWER -> new StatusAnswer(nonce(choices), nonce(choices), false);
       case TABLE_ANSWER ->
           new Message.TableAnswer(
               choices.of(TableName.values()),

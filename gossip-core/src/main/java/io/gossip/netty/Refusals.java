@@ -97,8 +97,8 @@ public final class Refusals {
     /** A setting or a revocation that the authority has not signed. */
     AUTHORITY(
         "contain an entry that the authority has not signed",
-        "Give all members the same public keys in gossip.settings.authority and"
-            + " gossip.revocation.authority, and write the entry again");
+        "Give all members the same public keys in gossip.settings.authority,"
+            + " gossip.revocation.authority and gossip.registry.authority, and write the entry again");
 
     private final String sentence;
     private final String advice;

@@ -83,5 +83,23 @@ public final class Limits {
   /** The numbers of one member. */
   public static final int NUMBERS = 4;
 
+  /** Bytes of UTF-8 in the key of a {@link LeaseEntry}. */
+  public static final int LEASE_KEY_BYTES = 1024;
+
+  /** Bytes of its encoded {@link Fields}. */
+  public static final int FIELDS_BYTES = 32 * 1024;
+
+  /** The same for a note, so that it fits into one frame with its lease. */
+  public static final int NOTE_BYTES = 1024;
+
+  /** The longest duration of a lease: a year. */
+  public static final int LEASE_SECONDS = 365 * 24 * 3600;
+
+  /** The sums in {@link LeaseSums}. */
+  public static final int LEASE_BUCKETS = 2048;
+
+  /** Bytes of UTF-8 in the origin of a {@link StatusRequest}. */
+  public static final int ORIGIN_BYTES = 600;
+
   private Limits() {}
 }

@@ -43,7 +43,12 @@ public sealed interface Message
         Message.TablePage,
         Message.TableQuestion,
         Message.TableAnswer,
-        NumberList {
+        NumberList,
+        LeaseEntry,
+        LeaseSums,
+        LeaseRenewals,
+        StatusRequest,
+        StatusAnswer {
 
   // Failure detection, SWIM §3 and Lifeguard
 

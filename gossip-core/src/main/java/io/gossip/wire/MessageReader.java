@@ -139,6 +139,11 @@ final class MessageReader {
       case TABLE_QUESTION ->
           ofTable(in, table -> new Message.TableQuestion(table, in.int64(), in.int64()));
       case TABLE_ANSWER -> ofTable(in, table -> TableFormat.readAnswer(table, in));
+      case LEASE_ENTRY -> LeaseEntry.read(in);
+      case LEASE_SUMS -> new LeaseSums((int) in.varint(Integer.MAX_VALUE), sums(in));
+      case LEASE_RENEWALS -> new LeaseRenewals(sums(in));
+      case STATUS_REQUEST -> StatusRequest.read(in);
+      case STATUS_ANSWER -> new StatusAnswer(in.int64(), in.int64(), (in.int8() & 1) != 0);
     };
   }
 

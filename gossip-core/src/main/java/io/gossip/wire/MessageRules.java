@@ -61,6 +61,10 @@ final class MessageRules {
       case JOURNAL_ROOT -> JournalRules.violation((Message.JournalRoot) message);
       case JOURNAL_ENTRY -> JournalRules.violation((JournalEntry) message);
       case JOURNAL_DIGEST -> JournalRules.violation((Message.JournalDigest) message);
+      case LEASE_ENTRY -> ((LeaseEntry) message).violation();
+      case LEASE_SUMS -> ((LeaseSums) message).violation();
+      case STATUS_REQUEST -> ((StatusRequest) message).violation();
+      case LEASE_RENEWALS, STATUS_ANSWER -> null;
       case NUMBER_LIST -> ((NumberList) message).violation();
       case TABLE_ENTRY -> TableFormat.violation((TableEntry) message);
       case TABLE_REQUEST -> TableFormat.violation((Message.TableRequest) message);

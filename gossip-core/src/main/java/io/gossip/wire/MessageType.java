@@ -40,7 +40,12 @@ public enum MessageType {
   TABLE_REQUEST(82),
   TABLE_PAGE(83),
   TABLE_QUESTION(84),
-  TABLE_ANSWER(85);
+  TABLE_ANSWER(85),
+  LEASE_ENTRY(88),
+  LEASE_SUMS(89),
+  LEASE_RENEWALS(90),
+  STATUS_REQUEST(96),
+  STATUS_ANSWER(97);
 
   private static final @Nullable MessageType[] BY_CODE = new @Nullable MessageType[256];
 
@@ -135,6 +140,16 @@ public enum MessageType {
       return TABLE_QUESTION;
     } else if (message instanceof Message.TableAnswer) {
       return TABLE_ANSWER;
+    } else if (message instanceof LeaseEntry) {
+      return LEASE_ENTRY;
+    } else if (message instanceof LeaseSums) {
+      return LEASE_SUMS;
+    } else if (message instanceof LeaseRenewals) {
+      return LEASE_RENEWALS;
+    } else if (message instanceof StatusRequest) {
+      return STATUS_REQUEST;
+    } else if (message instanceof StatusAnswer) {
+      return STATUS_ANSWER;
     }
     throw new AssertionError(message);
   }

@@ -139,6 +139,11 @@ final class MessageWriter {
       case JOURNAL_ROOT -> ((Message.JournalRoot) message).sums().forEach(to::int64);
       case JOURNAL_ENTRY -> journalEntry((JournalEntry) message, to);
       case JOURNAL_DIGEST -> journalDigest((Message.JournalDigest) message, to);
+      case LEASE_ENTRY -> ((LeaseEntry) message).write(to);
+      case LEASE_SUMS -> ((LeaseSums) message).write(to);
+      case LEASE_RENEWALS -> ((LeaseRenewals) message).write(to);
+      case STATUS_REQUEST -> ((StatusRequest) message).write(to);
+      case STATUS_ANSWER -> ((StatusAnswer) message).write(to);
       case NUMBER_LIST -> ((NumberList) message).write(to);
       case TABLE_ROOT -> TableFormat.write((Message.TableRoot) message, to);
       case TABLE_ENTRY -> TableFormat.write((TableEntry) message, to);

@@ -20,8 +20,11 @@ public final class Protocol {
   /** The version that has moved messages from journals to streams. */
   private static final int WITH_MESSAGE_STREAMS = 4;
 
+  /** The version that has added leases, and requests for a status. */
+  private static final int WITH_REGISTRY = 5;
+
   /** The versions that can be read. */
-  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_MESSAGE_STREAMS);
+  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_REGISTRY);
 
   /** The versions of a member without broadcasts and journals. */
   public static final ProtocolRange FIRST = new ProtocolRange(VERSION, VERSION);
@@ -41,6 +44,11 @@ public final class Protocol {
   /** Returns whether a member sends and receives messages over streams. */
   public static boolean hasMessageStreams(ProtocolRange versions) {
     return versions.max() >= WITH_MESSAGE_STREAMS;
+  }
+
+  /** Returns whether a member holds leases, and takes requests for a status. */
+  public static boolean hasRegistry(ProtocolRange versions) {
+    return versions.max() >= WITH_REGISTRY;
   }
 
   /** Returns the same object for the usual ranges, which all records share. */

@@ -111,6 +111,16 @@ public final class SignedBytes {
         "gossip-table-v1", cluster, sink -> TableFormat.write(entry.withSignature(null), sink));
   }
 
+  /** Returns the statement of an authority that it has written this entry. */
+  public static byte[] leaseEntry(long cluster, LeaseEntry entry) {
+    return bytes("gossip-lease-v1", cluster, entry.withSignature(null)::write);
+  }
+
+  /** Returns the statement of an authority that it makes this request. */
+  public static byte[] statusRequest(long cluster, StatusRequest request) {
+    return bytes("gossip-status-v1", cluster, request.withSignature(null)::write);
+  }
+
   /** The part of a statement that follows its text and the cluster. */
   private interface Content {
     void write(ByteSink to);

@@ -17,6 +17,9 @@ final class Hunt {
     for (long seed = 1; seed <= seeds; seed++) {
       try {
         StreamSwarm.play(seed);
+        if (seed <= LeaseSwarm.SEEDS_TO_HUNT) {
+          LeaseSwarm.play(seed);
+        }
         Swarm.play(Schedule.draw(seed));
         if (seed <= PausedAccusers.SEEDS) {
           PausedAccusers.play(seed);

@@ -4,6 +4,10 @@ import io.gossip.addon.messages.protocol.journal.MessageOutput;
 import io.gossip.addon.messages.protocol.journal.Messaging;
 import io.gossip.addon.numbers.protocol.NumberOutput;
 import io.gossip.addon.numbers.protocol.NumberRounds;
+import io.gossip.addon.registry.protocol.LeaseOutput;
+import io.gossip.addon.registry.protocol.LeaseProtocol;
+import io.gossip.addon.registry.protocol.LeaseRow;
+import io.gossip.addon.registry.protocol.StatusProtocol;
 import io.gossip.addon.table.protocol.TableOutput;
 import io.gossip.addon.table.protocol.Tables;
 import io.gossip.membership.Member;
@@ -16,9 +20,11 @@ import io.gossip.wire.NumberList;
 import io.gossip.wire.TableEntry;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The extensions of a real node, for an application that trusts everything and uses nothing. */
-public final class QuietExtensions implements MessageOutput, TableOutput, NumberOutput {
+public final class QuietExtensions
+    implements MessageOutput, TableOutput, NumberOutput, LeaseOutput {
 
   private QuietExtensions() {}
 
@@ -28,7 +34,18 @@ public final class QuietExtensions implements MessageOutput, TableOutput, Number
     engine.extend(host -> new Messaging(host, output));
     engine.extend(host -> new Tables(host, name -> output));
     engine.extend(host -> new NumberRounds(host, output));
+    engine.extend(host -> new LeaseProtocol(host, output, new SimTrust()));
+    engine.extend(host -> new StatusProtocol(host, request -> true, new SimTrust()));
   }
+
+  @Override
+  public void changed(String key, @Nullable LeaseRow lease) {}
+
+  @Override
+  public void heldFor(int seconds) {}
+
+  @Override
+  public void doubted(List<LeaseRow> leases) {}
 
   @Override
   public List<Double> own() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * delta debugging, then processes, then time.
  */
 final class Shrinker {
-  private static final Pattern RULE = Pattern.compile("\\b[SBL]\\d+\\b");
+  private static final Pattern RULE = Pattern.compile("\\b[SBLK]\\d+\\b");
 
   private final Function<Schedule, @Nullable String> failure;
   private int triesLeft;

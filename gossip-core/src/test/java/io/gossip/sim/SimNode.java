@@ -51,6 +51,7 @@ public final class SimNode {
   private final SimTable settings;
   private final SimTable revocations;
   private final SimNumbers numbers;
+  private final SimRegistry registry;
   private final @Nullable SimCipher cipher;
   private final List<Published> events = new ArrayList<>();
   private final Set<InetSocketAddress> misconductSources = new LinkedHashSet<>();
@@ -89,6 +90,7 @@ public final class SimNode {
         swim.extend(
             host -> new Tables(host, name -> name == TableName.SETTINGS ? settings : revocations));
     swim.extend(host -> new NumberRounds(host, numbers));
+    registry = new SimRegistry(world, this, swim);
     SimDirectory directory = world.directories.get(spec.environment());
     if (directory != null) {
       directory.connect(this, swim);
@@ -283,6 +285,11 @@ public final class SimNode {
   /** Returns its revocations. */
   public SimTable revocations() {
     return revocations;
+  }
+
+  /** Returns its leases and statuses. */
+  public SimRegistry registry() {
+    return registry;
   }
 
   /** Returns its numbers. */

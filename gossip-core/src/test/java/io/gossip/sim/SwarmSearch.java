@@ -33,6 +33,7 @@ final class SwarmSearch {
             seed -> {
               Swarm.play(Schedule.draw(seed));
               StreamSwarm.play(seed);
+              LeaseSwarm.play(seed);
             },
             System.out::println);
     List<Long> failed =
@@ -46,6 +47,7 @@ final class SwarmSearch {
           "mvn -pl gossip-core test -Dtest='SwarmTest#rulesHold*' -Dsim.seed=" + failed.get(0));
       System.out.println(
           "or, for rules M7 to M10, with -Dtest=MessageStreamsTest -Dsim.seeds=1 -Dsim.start=…");
+      System.out.println("or, for rules K1 to K3, with -Dtest=LeaseSwarmTest -Dsim.seed=…");
       System.exit(1);
     }
   }

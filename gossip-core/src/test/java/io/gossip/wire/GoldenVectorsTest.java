@@ -29,6 +29,8 @@ class GoldenVectorsTest {
           "CHARGE_STATEMENT",
           "ENTRY_STATEMENT",
           "TABLE_STATEMENT",
+          "LEASE_STATEMENT",
+          "STATUS_STATEMENT",
           "STORED_PROOF");
 
   private static final Map<String, String> VECTORS = vectors();
@@ -79,6 +81,8 @@ class GoldenVectorsTest {
             Samples.CLUSTER, Samples.BOB, 3, Samples.ALICE, Evidence.REFUSED));
     statements.put("ENTRY_STATEMENT", SignedBytes.entry(Samples.CLUSTER, Samples.ENTRY));
     statements.put("TABLE_STATEMENT", SignedBytes.tableEntry(Samples.CLUSTER, Samples.SETTING));
+    statements.put("LEASE_STATEMENT", SignedBytes.leaseEntry(Samples.CLUSTER, Samples.LEASE));
+    statements.put("STATUS_STATEMENT", SignedBytes.statusRequest(Samples.CLUSTER, Samples.STATUS));
     statements.put("STORED_PROOF", EntryProof.of(Samples.SETTING));
     statements.forEach(
         (name, bytes) ->

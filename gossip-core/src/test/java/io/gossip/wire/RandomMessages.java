@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +111,27 @@ public final class RandomMessages {
               random.longs(random.nextInt(Limits.TABLE_HASHES + 1)).boxed().toList());
       case TABLE_QUESTION ->
           new Message.TableQuestion(table(), random.nextLong(), random.nextLong());
+      case LEASE_ENTRY ->
+          new LeaseEntry(
+              text(1, 64),
+              random.nextLong(Limits.MAX_STAMP),
+              random.nextInt(300),
+              random.nextInt(300),
+              Fields.of(Map.of(text(0, 64), text(0, 256))),
+              signature());
+      case LEASE_SUMS ->
+          new LeaseSums(rangeNumber(), random.longs(random.nextInt(64)).boxed().toList());
+      case LEASE_RENEWALS -> new LeaseRenewals(random.longs(random.nextInt(64)).boxed().toList());
+      case STATUS_REQUEST ->
+          new StatusRequest(
+              random.nextLong(),
+              handle(),
+              random.nextLong(),
+              text(0, Limits.KEY_BYTES),
+              text(0, Limits.ORIGIN_BYTES),
+              signature());
+      case STATUS_ANSWER ->
+          new StatusAnswer(random.nextLong(), random.nextLong(), random.nextBoolean());
       case TABLE_ANSWER ->
           new Message.TableAnswer(
               table(),

@@ -40,6 +40,10 @@ final class Samples {
   static final JournalEntry ENTRY =
       new JournalEntry(BOB, 5, 200, "price", new Payload(ascending(3)), null);
 
+  static final LeaseEntry LEASE =
+      new LeaseEntry("A/1", 200, 2, 90, Fields.of(Map.of("port", "80")), null);
+  static final StatusRequest STATUS = new StatusRequest(2, BOB, 1, "UP", "ops", null);
+
   private Samples() {}
 
   /** One of each type, in the order of the types. */
@@ -101,7 +105,12 @@ final class Samples {
         new Message.TableRequest(TableName.SETTINGS, 1, 0, -1, List.of(9L)),
         new Message.TablePage(TableName.REVOCATIONS, 1, -1, 9, true),
         new Message.TableQuestion(TableName.SETTINGS, 1, 9),
-        new Message.TableAnswer(TableName.SETTINGS, 1, EntryUse.REFUSED, "no"));
+        new Message.TableAnswer(TableName.SETTINGS, 1, EntryUse.REFUSED, "no"),
+        LEASE,
+        new LeaseSums(60, List.of(LEASE.hash())),
+        new LeaseRenewals(List.of(LeaseEntry.hashOfKey("A/1"))),
+        STATUS,
+        new StatusAnswer(2, 1, true));
   }
 
   static final TableEntry SETTING =

@@ -1,0 +1,197 @@
+package io.gossip.addon.registry.protocol;
+
+import io.gossip.registry.WriteResult;
+import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.extension.Extension;
+import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.Peer;
+import io.gossip.wire.LeaseEntry;
+import io.gossip.wire.LeaseRenewals;
+import io.gossip.wire.LeaseSums;
+import io.gossip.wire.Message;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leases of processes that are no members (ADR 51). While there are none, it has no timer and
+ * sends nothing.
+ */
+public final class LeaseProtocol implements Extension {
+  private static final long SECOND = 1_000_000_000L;
+  private static final long TURN_NANOS = 1_000_000L;
+  private static final long CHOICE_NANOS = 20_000_000L;
+
+  private final ExtensionHost host;
+  private final EngineContext context;
+  private final LeaseOutput output;
+  private final Trust trust;
+  private final LeaseTable table = new LeaseTable();
+  private final LeaseLinks links;
+  private final LeaseReceiver receiver;
+  private final LeaseWriter writer;
+  private @Nullable LeaseTimes times; // only at a keeper
+  private boolean isTicking;
+  private boolean isTurnSet;
+  private boolean isChoiceSet;
+  private long chosenFor;
+
+  public LeaseProtocol(ExtensionHost host, LeaseOutput output, Trust trust) {
+    this.host = host;
+    this.context = host.context();
+    this.output = output;
+    this.trust = trust;
+    this.links = new LeaseLinks(host, table, trust);
+    this.receiver = new LeaseReceiver(host, table, links, trust);
+    this.writer = new LeaseWriter(host, table, links, trust);
+  }
+
+  /**
+   * Writes or deletes a lease or a note, which gets its stamp here. The output has shown it before
+   * the result comes.
+   */
+  public void write(long now, LeaseEntry wanted, Consumer<WriteResult> result) {
+    writer.add(
+        wanted,
+        outcome -> {
+          show(now);
+          result.accept(outcome);
+        });
+    proceed(now);
+  }
+
+  /** Handles a renewal, at a keeper. */
+  public void renew(long now, String key) {
+    asKeeper(now, keeper -> keeper.renewedHere(now, key));
+  }
+
+  /** Extends a lease whose process was looked for, and runs. */
+  public void foundAlive(long now, String key) {
+    asKeeper(now, keeper -> keeper.foundAlive(now, LeaseEntry.hashOfKey(key)));
+  }
+
+  @Override
+  public boolean handles(Message message) {
+    return message instanceof LeaseEntry
+        || message instanceof LeaseSums
+        || message instanceof LeaseRenewals;
+  }
+
+  @Override
+  public void packet(long now, Peer sender, List<Message> messages) {
+    if (messages.get(0) instanceof LeaseRenewals renewals && trust.trusts(sender.member)) {
+      asKeeper(now, keeper -> renewals.keys().forEach(key -> keeper.renewed(now, key)));
+    } else {
+      context.stats().drop(Drop.UNEXPECTED);
+    }
+  }
+
+  @Override
+  public boolean frame(long now, long stream, long senderHandle, List<Message> messages) {
+    Peer sender = context.list().find(senderHandle);
+    if (sender == null
+        || !trust.trusts(sender.member)
+        || messages.size() > 2 * LeaseFrame.MOST_ROWS + 1
+        || !(messages.get(messages.size() - 1) instanceof LeaseSums end)) {
+      return false;
+    }
+    List<LeaseEntry> entries =
+        messages.stream().filter(LeaseEntry.class::isInstance).map(LeaseEntry.class::cast).toList();
+    boolean isSound = receiver.take(now, sender, entries);
+    LeaseLink link = links.to(sender);
+    if (isSound && stream < 0) {
+      table.isWholeSince(end.heldSeconds());
+      receiver.answer(stream, entries, end);
+    } else if (link != null && link.awaitsAnswerOn(stream)) {
+      writer.confirm(link.answered(now, end));
+    } else {
+      isSound = false;
+    }
+    proceed(now);
+    return isSound;
+  }
+
+  @Override
+  public void start(long now) {
+    stateChanged(now);
+  }
+
+  @Override
+  public void stateChanged(long now) {
+    if (!Keepers.isKeeper(context.list().self())) {
+      times = null;
+    } else if (times == null) {
+      times = new LeaseTimes(host, table, writer);
+    }
+  }
+
+  @Override
+  public void settle(long now) {
+    if (isTicking && !isChoiceSet && chosenFor != context.list().viewHash()) {
+      isChoiceSet = true;
+      context.timers().whileMember(now + CHOICE_NANOS, this::followView);
+    }
+  }
+
+  @Override
+  public boolean delaysLeave(long now) {
+    return writer.hasOpenWrites();
+  }
+
+  private void asKeeper(long now, Consumer<LeaseTimes> task) {
+    if (times != null) {
+      task.accept(times);
+      proceed(now);
+    }
+  }
+
+  private void followView(long now) {
+    isChoiceSet = false;
+    chosenFor = context.list().viewHash();
+    links.choose();
+    proceed(now);
+  }
+
+  private void writeSome(long now) {
+    isTurnSet = false;
+    writer.proceed(now);
+    proceed(now);
+  }
+
+  private void tick(long now) {
+    isTicking = false;
+    table.tick();
+    show(now);
+    List<LeaseRow> doubted = times == null ? List.of() : times.tick(now);
+    if (!doubted.isEmpty()) {
+      output.doubted(doubted);
+    }
+    writer.giveUpLate(now);
+    links.choose();
+    proceed(now);
+  }
+
+  private void proceed(long now) {
+    show(now);
+    links.proceed(now);
+    if (!isTurnSet && writer.hasWork()) {
+      isTurnSet = true;
+      context.timers().whileMember(now + TURN_NANOS, this::writeSome);
+    }
+    if (!isTicking && !table.isEmpty()) {
+      isTicking = true;
+      context.timers().whileMember(now + SECOND, this::tick);
+    }
+  }
+
+  private void show(long now) {
+    for (String key : table.takeChanged()) {
+      output.changed(key, table.listed(key));
+      if (times != null) {
+        times.changed(now, key, table.listed(key));
+      }
+    }
+    output.heldFor(table.heldSeconds());
+  }
+}

@@ -1,0 +1,74 @@
+package io.gossip.addon.registry.protocol;
+
+import io.gossip.registry.Lease;
+import io.gossip.wire.Fields;
+import io.gossip.wire.LeaseEntry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The winning write of a lease, and that of its note. Immutable. */
+public final class LeaseRow implements Lease {
+  /** What a row takes in memory beside its texts. */
+  private static final int OVERHEAD = 256;
+
+  final LeaseEntry entry;
+  final @Nullable LeaseEntry noteEntry;
+
+  /** Ended leases have 0, because each member forgets them at a time of its own. */
+  final long hash;
+
+  LeaseRow(LeaseEntry entry, @Nullable LeaseEntry noteEntry) {
+    this.entry = entry;
+    this.noteEntry = noteEntry;
+    this.hash = entry.isInForce() ? entries().stream().mapToLong(LeaseEntry::hash).sum() : 0;
+  }
+
+  static int bytesOf(LeaseEntry entry) {
+    return OVERHEAD + entry.key().length() + entry.fields().size();
+  }
+
+  /** They travel together, so that no member lists a lease without its note. */
+  List<LeaseEntry> entries() {
+    return noteEntry == null ? List.of(entry) : List.of(entry, noteEntry);
+  }
+
+  boolean hasNote() {
+    return noteEntry != null && noteEntry.isInForce();
+  }
+
+  int bucket(int buckets) {
+    return (int) Long.remainderUnsigned(hash, buckets);
+  }
+
+  @Override
+  public String key() {
+    return entry.key();
+  }
+
+  @Override
+  public Map<String, String> fields() {
+    return entry.fields().toMap();
+  }
+
+  @Override
+  public Map<String, String> note() {
+    return (noteEntry == null ? Fields.NONE : noteEntry.fields()).toMap();
+  }
+
+  @Override
+  public Duration duration() {
+    return Duration.ofSeconds(entry.seconds());
+  }
+
+  @Override
+  public long writtenAt() {
+    return entry.stamp();
+  }
+
+  @Override
+  public String toString() {
+    return entries().toString();
+  }
+}

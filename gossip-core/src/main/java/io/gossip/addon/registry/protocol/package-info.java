@@ -1,0 +1,5 @@
+/** The state machines of leases (ADR 51) and of requests for a status. */
+@NullMarked
+package io.gossip.addon.registry.protocol;
+
+import org.jspecify.annotations.NullMarked;
