@@ -169,11 +169,29 @@ public final class NodeStart implements DisposableBean {
   void start() {
     synchronized (startLock) {
       if (keptEvents == null || !node.isRunning()) {
-        startNode();
-        known = null; // the next look-up waits for this run of the node
+        startRun();
       }
       startsOnLookUp = false;
       forgetEvents();
+    }
+  }
+
+  /**
+   * A listener may look a service up before the start returns, and must wait for the new run too.
+   */
+  private void startRun() {
+    CompletableFuture<Void> meanwhile = new CompletableFuture<>();
+    boolean isRestart = known != null && !startsOnLookUp;
+    if (isRestart) {
+      known = Timeouts.completeAfter(timeout, meanwhile, null);
+    }
+    try {
+      startNode();
+    } finally {
+      known = null;
+      if (isRestart) {
+        lookUp().whenComplete((none, failure) -> meanwhile.complete(null));
+      }
     }
   }
 

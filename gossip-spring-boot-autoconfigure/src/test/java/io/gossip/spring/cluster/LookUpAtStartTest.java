@@ -19,6 +19,7 @@ import io.gossip.spring.autoconfigure.GossipRevocationAutoConfiguration;
 import io.gossip.spring.event.MemberJoinedEvent;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
+import io.gossip.spring.service.ViewWatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -127,6 +128,29 @@ class LookUpAtStartTest {
     } finally {
       loop.dispose();
     }
+  }
+
+  /** The resolver of a gRPC channel is such a listener. */
+  @Test
+  void listenerThatLooksUpDuringARestartWaitsForTheNewRun() {
+    shop()
+        .run(
+            context -> {
+              GossipServices services = context.getBean(GossipServices.class);
+              assertThat(services.instances("stock")).hasSize(1);
+              try (ViewWatch watch =
+                  new ViewWatch(
+                      context.getBean(GossipNode.class),
+                      () -> found.add(services.instances("stock").size()))) {
+                for (int i = 0; i < 5; i++) {
+                  context.stop();
+                  int before = found.size();
+                  context.start();
+                  await().until(() -> found.size() > before);
+                }
+              }
+              assertThat(found).containsOnly(1);
+            });
   }
 
   @Test
