@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -16,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
 
 /** Seeds from a table, with {@code gossip.seed-table.enabled}. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
@@ -26,6 +28,11 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 @EnableConfigurationProperties(GossipSeedTableProperties.class)
 @ImportRuntimeHints(GossipSeedTableAutoConfiguration.Hints.class)
 public final class GossipSeedTableAutoConfiguration {
+
+  @Bean
+  static BeanFactoryPostProcessor gossipSeedDataSourceCheck(Environment environment) {
+    return beans -> ApplicationDatabase.refuseDisplacedDataSource(beans, environment);
+  }
 
   @Bean
   ApplicationDatabase gossipSeedDatabase(GossipSeedTableProperties table, BeanFactory beans) {

@@ -4,11 +4,15 @@ import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -32,6 +36,23 @@ public final class ApplicationDatabase implements SeedTable.Access, SmartInitial
   public ApplicationDatabase(GossipSeedTableProperties properties, BeanFactory beans) {
     this.properties = properties;
     this.beans = beans;
+  }
+
+  /** Fails before any bean can write the application's data to the database of the seeds. */
+  public static void refuseDisplacedDataSource(
+      ConfigurableListableBeanFactory beans, Environment environment) {
+    if (environment.containsProperty("spring.datasource.url")
+        && List.of(beans.getBeanNamesForType(DataSource.class, true, false))
+            .equals(List.of(OWN_BEAN))
+        && beans.containsBeanDefinition(OWN_BEAN)
+        && beans.getBeanDefinition(OWN_BEAN) instanceof AbstractBeanDefinition own
+        && own.isDefaultCandidate()
+        && own.isAutowireCandidate()) {
+      throw new IllegalStateException(
+          "The bean "
+              + OWN_BEAN
+              + " takes the place of the DataSource for spring.datasource.url. Declare it with @Bean(defaultCandidate = false), or rename it if it is the application's own");
+    }
   }
 
   @Override

@@ -19,6 +19,7 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -121,6 +122,27 @@ class SeedSourceBeansTest {
               assertThat(new SeedTable(pool::getConnection, "shop.gossip_seeds", "default").list())
                   .hasSize(1);
             });
+  }
+
+  @Test
+  void beanForTheTableMustNotTakeThePlaceOfTheApplicationsDatabase() {
+    JdbcDataSource seeds = new JdbcDataSource();
+    seeds.setURL(url);
+    ApplicationContextRunner shop =
+        withTable.withPropertyValues("spring.datasource.url=jdbc:h2:mem:shop");
+
+    shop.withBean("gossipDataSource", DataSource.class, () -> seeds)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasMessageContaining("@Bean(defaultCandidate = false)"));
+    shop.withBean(
+            "gossipDataSource",
+            DataSource.class,
+            () -> seeds,
+            bean -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false))
+        .run(context -> assertThat(context).hasNotFailed());
   }
 
   @Test
