@@ -22,6 +22,9 @@ import io.gossip.spring.explain.NotCalled;
 import io.gossip.spring.keys.MemberKeys;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.OutsideDirectory;
+import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceDirectory;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
@@ -34,6 +37,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -78,7 +82,7 @@ final class DescriptorFactory {
   GossipDescriptor describe(
       NodeReport report,
       LocalService local,
-      ServiceDirectory services,
+      GossipServices services,
       MemberQuery query,
       @Nullable List<TrailEntry> trail) {
     Membership view = report.view();
@@ -86,10 +90,13 @@ final class DescriptorFactory {
         report.swim().members().stream().filter(member -> query.selects(member.member())).toList();
     int shown = Math.min(query.limit(), selected.size());
     List<GossipDescriptor.Zone> zones = zones(view);
+    ServiceDirectory members = services.peek();
+    OutsideDirectory outside = services.outside();
+    Set<String> names = outside.servicesWith(members);
     Map<String, Integer> counts = new TreeMap<>();
-    services.services().stream()
+    names.stream()
         .limit(GossipDescriptor.MAX_GROUPS)
-        .forEach(id -> counts.put(id, services.instances(id).size()));
+        .forEach(id -> counts.put(id, members.instances(id).size() + outside.instances(id).size()));
     // Dead members are listed for an hour, and must not use up the room for the others.
     List<NotCalled> notCalled =
         explanations.reasons().all(report.swim()).stream()
@@ -128,13 +135,19 @@ final class DescriptorFactory {
         new GossipDescriptor.Omitted(
             selected.size() - shown,
             Math.max(0, zones.size() - GossipDescriptor.MAX_GROUPS),
-            services.services().size() - counts.size(),
+            names.size() - counts.size(),
             Math.max(0, notCalled.size() - GossipDescriptor.MAX_GROUPS),
-            Math.max(0, calls.size() - GossipDescriptor.MAX_GROUPS)),
+            Math.max(0, calls.size() - GossipDescriptor.MAX_GROUPS),
+            Math.max(0, outside.all().size() - GossipDescriptor.MAX_GROUPS)),
         convergence(report.swim().convergence()),
         lastMinute(report.swim().lastMinute()),
         explanations.messages().get(),
-        calls.stream().limit(GossipDescriptor.MAX_GROUPS).toList());
+        calls.stream().limit(GossipDescriptor.MAX_GROUPS).toList(),
+        outside.all().stream()
+            .sorted(Comparator.comparing(OutsideInstance::isRoutable))
+            .limit(GossipDescriptor.MAX_GROUPS)
+            .map(InstanceDescriptor::of)
+            .toList());
   }
 
   private GossipDescriptor.Convergence convergence(SwimReport.Convergence convergence) {

@@ -34,6 +34,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param lastMinute what was counted within the last minute
  * @param messages what this application has done with messages
  * @param calls instances that this application has called lately, at most {@value #MAX_GROUPS}
+ * @param outside instances that are no members and have registered at one, at most {@value
+ *     #MAX_GROUPS}; first those that cannot be called
  */
 public record GossipDescriptor(
     String cluster,
@@ -56,7 +58,8 @@ public record GossipDescriptor(
     Convergence convergence,
     LastMinute lastMinute,
     MessageCounts messages,
-    List<CalledInstance> calls)
+    List<CalledInstance> calls,
+    List<InstanceDescriptor> outside)
     implements OperationResponseBody {
 
   /**
@@ -263,8 +266,10 @@ public record GossipDescriptor(
    * @param services services
    * @param notCalled instances that are not called
    * @param calls instances that were called
+   * @param outside instances that have registered from outside
    */
-  public record Omitted(int members, int zones, int services, int notCalled, int calls) {}
+  public record Omitted(
+      int members, int zones, int services, int notCalled, int calls, int outside) {}
 
   /**
    * A member.

@@ -88,7 +88,7 @@ public final class GossipEndpoint {
         ? new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND)
         : new WebEndpointResponse<>(
             descriptorFactory(account)
-                .describe(account.report(), local, services.peek(), query, trail(member)));
+                .describe(account.report(), local, services, query, trail(member)));
   }
 
   private @Nullable List<TrailEntry> trail(@Nullable String member) {

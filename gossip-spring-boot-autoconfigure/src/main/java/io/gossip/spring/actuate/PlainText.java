@@ -24,6 +24,11 @@ public final class PlainText {
     return new WebEndpointResponse<>(why, WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, PLAIN);
   }
 
+  /** Answers with any status and this text. */
+  static WebEndpointResponse<String> of(int status, String text) {
+    return new WebEndpointResponse<>(OneLine.of(text), status, PLAIN);
+  }
+
   /** Answers with 200 and this text. */
   static WebEndpointResponse<String> answer(String text) {
     return new WebEndpointResponse<>(text, WebEndpointResponse.STATUS_OK, PLAIN);

@@ -44,11 +44,13 @@ import io.gossip.spring.lifecycle.WebServerListener;
 import io.gossip.spring.registry.RegistrySettings;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.status.GossipRegistryProperties;
 import io.gossip.swim.SwimConfig;
 import jakarta.servlet.ServletContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.crac.Resource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -92,6 +94,7 @@ import org.springframework.web.context.WebApplicationContext;
 @EnableConfigurationProperties({
   GossipProperties.class,
   GossipInstanceProperties.class,
+  GossipRegistryProperties.class,
   GossipSwimProperties.class
 })
 public final class GossipAutoConfiguration {
@@ -139,6 +142,7 @@ public final class GossipAutoConfiguration {
       GossipConnectionDetails connection,
       ObjectProvider<SslBundles> bundles,
       ObjectProvider<MemberFilter> filter,
+      GossipRegistryProperties registry,
       GeneratedIdentity identity,
       ObjectProvider<GossipNodeCustomizer> customizers) {
     Environment environment = context.getEnvironment();
@@ -154,6 +158,10 @@ public final class GossipAutoConfiguration {
     if (SiblingContexts.of(context).addNode(context)) {
       factory.besideSibling();
     }
+    GossipNodeCustomizer authority =
+        builder ->
+            builder.registryAuthority(
+                AuthorityFactory.of("gossip.registry.authority", registry.authority(), available));
     GossipNode node =
         factory.create(
             swim,
@@ -161,7 +169,7 @@ public final class GossipAutoConfiguration {
             tls,
             signing,
             filter.getIfAvailable(),
-            customizers.orderedStream());
+            Stream.concat(Stream.of(authority), customizers.orderedStream()));
     identity.set(factory.generatedId(), signing);
     return node;
   }
@@ -201,7 +209,8 @@ public final class GossipAutoConfiguration {
         node::members,
         node.revocations()::list,
         properties.discovery().includeSelf(),
-        start::lookUp);
+        start::lookUp,
+        node.leases()::all);
   }
 
   @Bean
@@ -363,13 +372,17 @@ public final class GossipAutoConfiguration {
   @Bean
   @ConditionalOnBooleanProperty(name = "gossip.events.enabled", matchIfMissing = true)
   GossipEventPublisher gossipEventPublisher(
-      GossipNode node, ApplicationContext context, GossipProperties properties) {
+      GossipNode node,
+      GossipServices services,
+      ApplicationContext context,
+      GossipProperties properties) {
     GossipProperties.Batch batch = properties.events().batch();
     PropertyRules.notNegative("gossip.events.batch.debounce", batch.debounce());
     PropertyRules.notNegative("gossip.events.batch.max-delay", batch.maxDelay());
     PropertyRules.between("gossip.events.batch.max-size", batch.maxSize(), 1, Integer.MAX_VALUE);
     return new GossipEventPublisher(
-        node, context, properties.events(), properties.discovery().includeSelf());
+            node, context, properties.events(), properties.discovery().includeSelf())
+        .withOutsideInstances(services);
   }
 
   /** For applications with a web server. */

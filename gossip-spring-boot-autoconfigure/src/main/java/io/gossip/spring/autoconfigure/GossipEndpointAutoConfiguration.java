@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.spring.actuate.Explanations;
 import io.gossip.spring.actuate.GossipEndpoint;
 import io.gossip.spring.actuate.GossipEventsEndpoint;
+import io.gossip.spring.actuate.GossipInstancesEndpoint;
 import io.gossip.spring.actuate.GossipKeysEndpoint;
 import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.actuate.Reports;
@@ -29,7 +30,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 
-/** The endpoints {@code gossip}, {@code gossipevents} and {@code gossipkeys}. */
+/**
+ * The endpoints {@code gossip}, {@code gossipevents}, {@code gossipinstances} and {@code
+ * gossipkeys}.
+ */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
 @ConditionalOnBean(GossipNode.class)
@@ -82,6 +86,13 @@ public final class GossipEndpointAutoConfiguration {
   @ConditionalOnBean(GossipKeys.class)
   GossipKeysEndpoint gossipKeysEndpoint(GossipNode node, ObjectProvider<GossipKeys> keys) {
     return new GossipKeysEndpoint(node, keys.getIfAvailable());
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  @ConditionalOnAvailableEndpoint
+  GossipInstancesEndpoint gossipInstancesEndpoint(GossipNode node, GossipServices services) {
+    return new GossipInstancesEndpoint(node, services);
   }
 
   /** Hides encryption keys in all endpoints, even if these show the values of other properties. */

@@ -3,10 +3,10 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.eureka.ClusterInstances;
 import io.gossip.spring.eureka.EurekaMeters;
 import io.gossip.spring.eureka.EurekaPort;
 import io.gossip.spring.eureka.GossipEurekaProperties;
-import io.gossip.spring.eureka.MemberInstances;
 import io.gossip.spring.service.GossipServices;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.InstantSource;
@@ -35,16 +35,17 @@ public final class GossipEurekaPortAutoConfiguration {
   private static final String PORT = "gossip.eureka.port";
 
   @Bean
-  MemberInstances gossipEurekaInstances(
+  ClusterInstances gossipEurekaInstances(
       GossipNode node,
       Environment environment,
       GossipServices services,
       GossipEurekaProperties properties) {
-    return new MemberInstances(
+    return new ClusterInstances(
         node::members,
         PhaseForOutsiders.of(node, environment),
         node::put,
         services,
+        node.leases(),
         /* hidesSecrets= */ properties.openReading(),
         InstantSource.system());
   }
@@ -53,9 +54,10 @@ public final class GossipEurekaPortAutoConfiguration {
   @Bean
   @Nullable EurekaPort gossipEurekaPort(
       GossipEurekaProperties properties,
-      GossipProperties node,
+      GossipProperties common,
+      GossipNode node,
       ObjectProvider<SslBundles> bundles,
-      MemberInstances members) {
+      ClusterInstances instances) {
     Integer port = properties.port();
     if (port == null) {
       return null;
@@ -69,9 +71,10 @@ public final class GossipEurekaPortAutoConfiguration {
     }
     return new EurekaPort(
         properties,
-        node.bind().host(),
+        common.bind().host(),
         bundles.getIfAvailable(DefaultSslBundleRegistry::new),
-        members);
+        instances,
+        node);
   }
 
   /** For applications with meters. */

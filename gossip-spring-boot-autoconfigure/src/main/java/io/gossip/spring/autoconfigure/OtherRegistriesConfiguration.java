@@ -16,6 +16,7 @@ import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.external.OtherRegistries;
 import io.gossip.spring.external.RegistryFilter;
 import io.gossip.spring.registry.RegistrySettings;
+import io.gossip.spring.service.GossipServices;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -41,12 +42,14 @@ class OtherRegistriesConfiguration {
   @Bean
   OtherInstances gossipOtherInstances(
       GossipNode node,
+      GossipServices services,
       OtherRegistries registries,
       ClosedAddresses closed,
       ObjectProvider<RegistrySettings> settings) {
     RegistrySettings inherited = settings.getIfAvailable();
     return new OtherInstances(
-        new MemberAddresses(node::members, node.revocations()::list),
+        new MemberAddresses(
+            node::members, node.revocations()::list, () -> services.outside().all()),
         registries,
         closed,
         inherited == null

@@ -14,6 +14,7 @@ import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.seeds.GossipSeedRegistryProperties;
 import io.gossip.spring.seeds.GossipSeedTableProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
+import io.gossip.spring.status.GossipRegistryProperties;
 import java.util.Map;
 
 /**
@@ -31,6 +32,7 @@ final class PropertyRecords {
           Map.entry("gossip.eureka", GossipEurekaProperties.class),
           Map.entry("gossip.messages", GossipMessagesProperties.class),
           Map.entry("gossip.owners", GossipOwnersProperties.class),
+          Map.entry("gossip.registry", GossipRegistryProperties.class),
           Map.entry("gossip.revocation", GossipRevocationProperties.class),
           Map.entry("gossip.seed-registry", GossipSeedRegistryProperties.class),
           Map.entry("gossip.seed-table", GossipSeedTableProperties.class),

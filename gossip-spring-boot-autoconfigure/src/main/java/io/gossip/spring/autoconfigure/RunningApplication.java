@@ -1,7 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.service.GossipServices;
 import java.util.List;
 import java.util.Objects;
@@ -85,11 +85,8 @@ final class RunningApplication implements InitializingBean, DisposableBean {
     }
     DiscoveryClient client = discovery.getIfUnique();
     List<ServiceInstance> found = client == null ? List.of() : client.getInstances(serviceId);
-    return found.isEmpty()
-        ? services.instances(serviceId).stream()
-            .<ServiceInstance>map(GossipServiceInstance::new)
-            .toList()
-        : found;
+    services.awaitCluster();
+    return found.isEmpty() ? new ServiceInstances(services).all(serviceId) : found;
   }
 
   @Override

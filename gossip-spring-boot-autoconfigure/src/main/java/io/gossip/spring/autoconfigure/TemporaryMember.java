@@ -1,17 +1,19 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.revocation.RevocationList;
 import io.gossip.seed.SeedSource;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
-import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.service.GossipServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -87,11 +89,17 @@ final class TemporaryMember implements AutoCloseable {
               + wait.toSeconds()
               + " s");
     }
-    GossipServices services = new GossipServices(started::members, false);
-    await(() -> !services.instances(serviceId).isEmpty(), VIEW_TIMEOUT);
-    return services.instances(serviceId).stream()
-        .<ServiceInstance>map(GossipServiceInstance::new)
-        .toList();
+    ServiceInstances instances =
+        new ServiceInstances(
+            new GossipServices(
+                started::members,
+                () -> RevocationList.UNKNOWN,
+                false,
+                () -> CompletableFuture.completedFuture(null),
+                started.leases()::all));
+    await(() -> !instances.all(serviceId).isEmpty(), VIEW_TIMEOUT);
+    await(() -> !instances.all(serviceId).isEmpty() || !started.leases().isAwaited(), wait);
+    return instances.all(serviceId);
   }
 
   private static boolean await(BooleanSupplier condition, Duration longest) {

@@ -46,7 +46,9 @@ final class GatewayPaths {
           LOCATOR + "lower-case-service-id");
     }
     return members.stream()
-        .<ServiceInstance>map(each -> ((GossipServiceInstance) each).withServiceId(former))
+        .map(
+            each ->
+                each instanceof GossipServiceInstance member ? member.withServiceId(former) : each)
         .toList();
   }
 

@@ -2,6 +2,7 @@ package io.gossip.spring.discovery;
 
 import io.gossip.GossipNode;
 import io.gossip.MembershipListener;
+import io.gossip.Subscription;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.spring.batch.Background;
@@ -45,6 +46,7 @@ public final class HeartbeatPublisher
   private final DiscoveryClient client;
   private final ApplicationContext context;
   private final Debouncer debouncer;
+  private final Subscription registrations;
 
   private Map<String, List<Object>> published = Map.of();
   private long count;
@@ -68,6 +70,7 @@ public final class HeartbeatPublisher
     this.client = client;
     this.context = context;
     this.debouncer = new Debouncer("gossip-heartbeat", debounce, maxDelay, this::publishIfChanged);
+    this.registrations = node.leases().subscribe(this::changed);
   }
 
   @Override
@@ -155,6 +158,7 @@ public final class HeartbeatPublisher
 
   private void close() {
     open = false;
+    registrations.close();
     debouncer.close();
   }
 

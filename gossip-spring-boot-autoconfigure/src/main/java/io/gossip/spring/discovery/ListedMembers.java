@@ -1,6 +1,7 @@
 package io.gossip.spring.discovery;
 
 import io.gossip.spring.external.ListedInstances;
+import io.gossip.spring.external.WebAddress;
 import java.util.List;
 import java.util.function.Predicate;
 import org.springframework.cloud.client.ServiceInstance;
@@ -36,8 +37,14 @@ final class ListedMembers {
             each ->
                 each instanceof GossipServiceInstance member
                     ? replace(member, entries, asks)
-                    : each)
+                    : asListed(each, entries))
         .toList();
+  }
+
+  private static ServiceInstance asListed(ServiceInstance instance, ListedInstances entries) {
+    ServiceInstance entry =
+        instance instanceof OutsideServiceInstance ? entries.find(instance) : null;
+    return entry != null && WebAddress.of(entry).equals(WebAddress.of(instance)) ? entry : instance;
   }
 
   private static ServiceInstance replace(

@@ -7,6 +7,7 @@ import io.gossip.spring.external.WebAddress;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.OutsideInstance;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -29,8 +30,12 @@ public final class ServiceInstances {
    * directory returns the same list object.
    */
   private record InstanceLists(
-      List<GossipInstance> from, List<ServiceInstance> all, List<ServiceInstance> unsuspected) {
-    static final InstanceLists NOTHING = new InstanceLists(List.of(), List.of(), List.of());
+      List<GossipInstance> from,
+      List<OutsideInstance> outside,
+      List<ServiceInstance> all,
+      List<ServiceInstance> unsuspected) {
+    static final InstanceLists NOTHING =
+        new InstanceLists(List.of(), List.of(), List.of(), List.of());
   }
 
   private final GossipServices services;
@@ -65,7 +70,7 @@ public final class ServiceInstances {
 
   /**
    * Returns all instances of a service that the cluster has and that can be called, ordered by
-   * instance id.
+   * instance id, the members first.
    */
   public List<ServiceInstance> all(String serviceId) {
     return of(serviceId).all;
@@ -121,12 +126,14 @@ public final class ServiceInstances {
     return false;
   }
 
-  /** Returns whether another registry lists the address that this id stands for. */
+  /** Returns whether a registration or another registry has the address that this id stands for. */
   public boolean isListedElsewhere(NodeId id) {
-    return others != null
-        && others.listed().values().stream()
-            .flatMap(List::stream)
-            .anyMatch(each -> identity(each).id().equals(id));
+    return services.outside().all().stream()
+            .anyMatch(each -> WebAddress.of(each.service()).identity().id().equals(id))
+        || (others != null
+            && others.listed().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(each -> identity(each).id().equals(id)));
   }
 
   /**
@@ -180,33 +187,45 @@ public final class ServiceInstances {
 
   /** Returns the names of the services that have an instance, ordered. */
   public List<String> names() {
-    return List.copyOf(services.peek().services());
+    return List.copyOf(services.outside().servicesWith(services.peek()));
   }
 
   private InstanceLists of(String name) {
     String serviceId = name.toLowerCase(Locale.ROOT);
     List<GossipInstance> now = services.peek().instances(serviceId);
+    List<OutsideInstance> outside = services.outside().instances(serviceId);
     InstanceLists former = made.get(serviceId);
-    if (former != null && former.from == now) {
+    if (former != null && former.from == now && former.outside == outside) {
       return former;
     }
-    if (now.isEmpty()) {
+    if (now.isEmpty() && outside.isEmpty()) {
       made.remove(serviceId); // a caller may ask for any name, so nothing is kept for it
       return InstanceLists.NOTHING;
     }
     if (former == null) { // a new service: forget those that are gone
-      made.keySet().removeIf(id -> services.peek().instances(id).isEmpty());
+      made.keySet()
+          .removeIf(
+              id ->
+                  services.peek().instances(id).isEmpty()
+                      && services.outside().instances(id).isEmpty());
       callable.keySet().retainAll(made.keySet());
     }
-    InstanceLists latest = make(now, former);
+    InstanceLists latest = make(now, outside, former);
     made.put(serviceId, latest);
     return latest;
   }
 
-  private static InstanceLists make(List<GossipInstance> from, @Nullable InstanceLists former) {
-    IdentityHashMap<GossipInstance, ServiceInstance> known = new IdentityHashMap<>();
+  private static InstanceLists make(
+      List<GossipInstance> from, List<OutsideInstance> outside, @Nullable InstanceLists former) {
+    IdentityHashMap<Object, ServiceInstance> known = new IdentityHashMap<>();
     if (former != null) {
-      former.all.forEach(each -> known.put(((GossipServiceInstance) each).instance(), each));
+      former.all.forEach(
+          each ->
+              known.put(
+                  each instanceof OutsideServiceInstance other
+                      ? other.instance
+                      : ((GossipServiceInstance) each).instance(),
+                  each));
     }
     List<ServiceInstance> all = new ArrayList<>(from.size());
     List<ServiceInstance> unsuspected = new ArrayList<>(from.size());
@@ -219,7 +238,18 @@ public final class ServiceInstances {
       }
     }
 
-    return new InstanceLists(from, List.copyOf(all), List.copyOf(unsuspected));
+    for (OutsideInstance instance : outside) {
+      ServiceInstance made =
+          known.computeIfAbsent(instance, any -> new OutsideServiceInstance(instance));
+      all.add(made);
+      unsuspected.add(made);
+    }
+    return new InstanceLists(from, outside, List.copyOf(all), List.copyOf(unsuspected));
+  }
+
+  /** Returns whether an instance is a member, or has registered at one. */
+  public static boolean isOfCluster(ServiceInstance instance) {
+    return instance instanceof OutsideServiceInstance || GossipServiceInstance.of(instance) != null;
   }
 
   /**

@@ -8,6 +8,7 @@ import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.FirstView;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.Suspects;
 import io.gossip.swim.SwimReport.Phase;
@@ -15,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The instances that this member would call, and whether a proxy can rely on them. Thread-safe. */
 public final class ListedServices implements MembershipListener {
@@ -54,10 +56,28 @@ public final class ListedServices implements MembershipListener {
   }
 
   Set<String> names() {
-    return services.peek().services();
+    return services.outside().servicesWith(services.peek());
   }
 
-  List<GossipInstance> instances(String service) {
+  List<ServiceRecord> instances(String service) {
+    List<OutsideInstance> outside = services.outside().instances(service);
+    List<ServiceRecord> called =
+        outside.stream()
+            .filter(each -> !choice.avoids(each))
+            .map(OutsideInstance::service)
+            .toList();
+    List<GossipInstance> members =
+        called.isEmpty()
+            ? members(service)
+            : services.peek().instances(service).stream().filter(this::isSound).toList();
+    return Stream.concat(members.stream().map(GossipInstance::service), called.stream()).toList();
+  }
+
+  private boolean isSound(GossipInstance member) {
+    return choice.whyAvoided(member) == null && (choice.includesSuspects() || !member.isSuspect());
+  }
+
+  private List<GossipInstance> members(String service) {
     List<GossipInstance> all = services.peek().instances(service);
     List<GossipInstance> called =
         all.stream().filter(each -> choice.whyAvoided(each) == null).toList();

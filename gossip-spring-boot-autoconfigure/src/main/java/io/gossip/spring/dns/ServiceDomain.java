@@ -1,6 +1,5 @@
 package io.gossip.spring.dns;
 
-import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.PauseWatch;
 import io.gossip.spring.service.ServiceRecord;
 import io.netty.handler.codec.dns.DnsQuestion;
@@ -81,9 +80,9 @@ final class ServiceDomain {
       return negative(DnsResponseCode.NXDOMAIN);
     }
     String port = parts.group("port");
-    List<GossipInstance> instances =
+    List<ServiceRecord> instances =
         services.instances(parts.group("service")).stream()
-            .filter(each -> port(each.service(), port) > 0)
+            .filter(each -> port(each, port) > 0)
             .toList();
     if (instances.isEmpty()) {
       return services.mayRunElsewhere(parts.group("service"))
@@ -118,15 +117,14 @@ final class ServiceDomain {
   }
 
   private Map<InetSocketAddress, Integer> weights(
-      List<GossipInstance> instances, @Nullable String port, long now) {
+      List<ServiceRecord> instances, @Nullable String port, long now) {
     Map<String, InetAddress> addresses =
-        hosts.of(instances.stream().map(each -> each.service().host()).toList(), now);
+        hosts.of(instances.stream().map(ServiceRecord::host).toList(), now);
     Map<InetSocketAddress, Integer> weights = new LinkedHashMap<>();
-    for (GossipInstance each : instances) {
-      InetAddress address = addresses.get(each.service().host());
+    for (ServiceRecord each : instances) {
+      InetAddress address = addresses.get(each.host());
       if (address != null) {
-        weights.put(
-            new InetSocketAddress(address, port(each.service(), port)), each.service().weight());
+        weights.put(new InetSocketAddress(address, port(each, port)), each.weight());
       }
     }
     return weights;

@@ -1,6 +1,8 @@
 package io.gossip.spring.eureka;
 
+import io.gossip.GossipNode;
 import io.gossip.membership.AddressText;
+import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.service.PauseWatch;
@@ -10,7 +12,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.SmartLifecycle;
 
 /** Answers Eureka's clients for as long as the node runs. It can be started again. */
-public final class EurekaPort implements SmartLifecycle {
+public final class EurekaPort implements SmartLifecycle, AddOnHealth {
 
   private static final Logger log = LoggerFactory.getLogger(EurekaPort.class);
 
@@ -29,7 +30,10 @@ public final class EurekaPort implements SmartLifecycle {
   private final RequestGuard guard;
   private final Routes routes;
   private final PauseWatch pauses = new PauseWatch(System::currentTimeMillis);
-  private final Map<Outcome, Long> counts = new ConcurrentHashMap<>();
+  private final RequestLog requests = new RequestLog();
+  private final UnsentBodies unsent = new UnsentBodies();
+  private final ClusterInstances cluster;
+  private final LeaseKeeper keeper;
   private volatile @Nullable Run run;
 
   /**
@@ -44,12 +48,16 @@ public final class EurekaPort implements SmartLifecycle {
       GossipEurekaProperties properties,
       @Nullable InetAddress nodeHost,
       SslBundles bundles,
-      MemberInstances members) {
+      ClusterInstances cluster,
+      GossipNode node) {
     Password password = Password.of(properties);
     this.address = address(properties, nodeHost);
     this.tls = ServerTls.of(properties.ssl(), bundles);
     this.guard = new RequestGuard(password, properties.openReading(), System::nanoTime);
-    this.routes = new Routes(members, pauses);
+    this.cluster = cluster;
+    this.keeper = new LeaseKeeper(node);
+    this.routes =
+        new Routes(new ReadRoutes(cluster, pauses), new WriteRoutes(cluster, keeper, node));
     boolean isProtected = password != null || (tls != null && tls.checksClients());
     if (!isProtected && !address.getAddress().isLoopbackAddress()) {
       throw new InvalidGossipPropertyException(
@@ -78,10 +86,12 @@ public final class EurekaPort implements SmartLifecycle {
       return;
     }
     HttpSockets sockets = new HttpSockets(this::addHandlers, pauses);
+    keeper.check();
     try {
       run = new Run(sockets, sockets.bind(address));
     } catch (IOException e) {
       sockets.close();
+      keeper.stop();
       throw new InvalidGossipPropertyException(
           "gossip.eureka.port",
           address.getPort(),
@@ -91,6 +101,8 @@ public final class EurekaPort implements SmartLifecycle {
               + e.getMessage()
               + ")");
     }
+    sockets.eachSecond(keeper::check);
+    sockets.eachSecond(cluster::noteChange);
     log.info("Answering Eureka's clients at {}", url());
   }
 
@@ -98,7 +110,7 @@ public final class EurekaPort implements SmartLifecycle {
     if (tls != null) {
       pipeline.addLast(tls.newHandler());
     }
-    new Exchange(guard, routes, outcome -> counts.merge(outcome, 1L, Long::sum)).addTo(pipeline);
+    new Exchange(guard, routes, requests, unsent).addTo(pipeline);
   }
 
   @Override
@@ -107,6 +119,7 @@ public final class EurekaPort implements SmartLifecycle {
     run = null;
     if (ending != null) {
       ending.sockets.close();
+      keeper.stop();
     }
   }
 
@@ -120,6 +133,11 @@ public final class EurekaPort implements SmartLifecycle {
     return GossipLifecycle.PHASE + 2; // when the revocations are known
   }
 
+  @Override
+  public Map<String, ?> healthDetails() {
+    return isRunning() ? keeper.problems() : Map.of();
+  }
+
   String url() {
     int port = Objects.requireNonNull(run, "the server does not run").port;
     return (tls == null ? "http://" : "https://")
@@ -127,7 +145,11 @@ public final class EurekaPort implements SmartLifecycle {
         + "/eureka";
   }
 
+  int registrations() {
+    return cluster.leases.all().size();
+  }
+
   long count(Outcome outcome) {
-    return counts.getOrDefault(outcome, 0L);
+    return requests.count(outcome);
   }
 }

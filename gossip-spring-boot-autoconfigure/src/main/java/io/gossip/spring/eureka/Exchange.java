@@ -1,20 +1,29 @@
 package io.gossip.spring.eureka;
 
 import io.gossip.membership.OneLine;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.stream.ChunkedWriteHandler;
+import io.netty.util.NetUtil;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,22 +37,31 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
   private static final int MAX_LINE_SIZE = 4096;
   private static final int MAX_HEADERS_SIZE = 16_384;
+  private static final int MAX_BODY_SIZE = 65_536;
+  private static final Reply TOO_LARGE =
+      Reply.refusal(Outcome.TOO_LARGE, "A body may have " + MAX_BODY_SIZE + " bytes");
   private static final Logger log = LoggerFactory.getLogger(Exchange.class);
 
   private final RequestGuard guard;
   private final Routes routes;
-  private final Consumer<Outcome> counter;
+  private final RequestLog requests;
+  private final UnsentBodies unsent;
+  private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+  private String client = "";
+  private @Nullable Reply refusal;
   private @Nullable HttpRequest request;
   private boolean isOver;
 
-  Exchange(RequestGuard guard, Routes routes, Consumer<Outcome> counter) {
+  Exchange(RequestGuard guard, Routes routes, RequestLog requests, UnsentBodies unsent) {
     super(HttpObject.class);
     this.guard = guard;
     this.routes = routes;
-    this.counter = counter;
+    this.requests = requests;
+    this.unsent = unsent;
   }
 
   void addTo(ChannelPipeline pipeline) {
+    pipeline.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     pipeline.addLast(
         new HttpServerCodec(
             new HttpDecoderConfig()
@@ -75,29 +93,75 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
       return;
     }
     if (part instanceof HttpRequest head) {
-      request = head;
+      begin(context, head);
     }
-    // A body is read and dropped, because a close with unread bytes can destroy the response.
-    if (request != null
-        && (part instanceof LastHttpContent || HttpUtil.is100ContinueExpected(request))) {
-      InetSocketAddress client = (InetSocketAddress) context.channel().remoteAddress();
-      Reply refusal = guard.refusal(request, client.getAddress());
-      send(context, refusal != null ? refusal : routes.answer(request));
+    // A refused body is read too, because a close with unread bytes can destroy the response.
+    if (part instanceof HttpContent piece && refusal == null) {
+      if (body.size() + piece.content().readableBytes() > MAX_BODY_SIZE) {
+        refusal = TOO_LARGE;
+      } else {
+        body.writeBytes(ByteBufUtil.getBytes(piece.content()));
+      }
+    }
+    if (part instanceof LastHttpContent && request != null) {
+      answer(context, request);
+    }
+  }
+
+  private void begin(ChannelHandlerContext context, HttpRequest head) {
+    InetAddress address = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
+    request = head;
+    client = NetUtil.toAddressString(address);
+    refusal = guard.refusal(head, address);
+    if (refusal == null && HttpUtil.getContentLength(head, 0L) > MAX_BODY_SIZE) {
+      refusal = TOO_LARGE;
+    }
+    if (HttpUtil.is100ContinueExpected(head)) {
+      if (refusal != null) {
+        send(context, refusal);
+      } else {
+        context.writeAndFlush(
+            new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+      }
+    }
+  }
+
+  private void answer(ChannelHandlerContext context, HttpRequest head) {
+    isOver = true;
+    try {
+      (refusal != null ? refusal.now() : routes.answer(head, body.toByteArray(), client))
+          .thenAcceptAsync(reply -> send(context, reply), context.executor());
+    } catch (RuntimeException e) {
+      requests.failed(e);
+      send(context, Reply.refusal(Outcome.FAILED, "This member has failed. Its log says why"));
     }
   }
 
   private void send(ChannelHandlerContext context, Reply reply) {
     isOver = true;
-    counter.accept(reply.outcome);
+    if (request == null) {
+      requests.add(reply.outcome);
+    } else {
+      requests.add(request, client, reply);
+    }
+    unsent.add(reply.body, context.channel());
     context.write(reply.head());
     context.writeAndFlush(reply.bodyInPieces()).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  /** A client may close its half of the connection while it waits for the answer. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof ChannelInputShutdownEvent && !isOver) {
+      context.close();
+    }
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     log.debug("A request at the Eureka port is not answered", OneLine.trace(cause));
     if (!isOver && !(cause instanceof IOException)) {
-      counter.accept(Outcome.MALFORMED);
+      requests.add(Outcome.MALFORMED);
     }
     isOver = true;
     context.close();

@@ -32,6 +32,10 @@ final class HttpSockets implements AutoCloseable {
     return ((InetSocketAddress) thread.listen(address, this::accept).localAddress()).getPort();
   }
 
+  void eachSecond(Runnable task) {
+    thread.eachSecond(task);
+  }
+
   private void accept(Channel channel) {
     Future<?> deadline =
         channel

@@ -2,42 +2,24 @@ package io.gossip.spring.eureka;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The instances of one moment, and the documents that list them. Not thread-safe. */
 final class InstanceList {
 
-  /** Members at one address are a process and its successor, or stand behind one proxy. */
-  private static final Comparator<ListedInstance> BY_CALLABLE_THEN_START =
-      Comparator.comparing((ListedInstance each) -> each.instance().isRoutable())
-          .thenComparingLong(each -> each.instance().member().generation());
-
   private final Map<String, List<ListedInstance>> byApp =
       new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private final Map<Format, byte[]> written = new HashMap<>();
 
   InstanceList(List<ListedInstance> instances) {
-    Map<String, ListedInstance> byPlace = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     instances.forEach(
-        each -> byPlace.merge(each.place(), each, BinaryOperator.maxBy(BY_CALLABLE_THEN_START)));
-    byPlace
-        .values()
-        .forEach(each -> byApp.computeIfAbsent(each.app(), app -> new ArrayList<>()).add(each));
-    byApp.values().forEach(InstanceList::tellApart);
-  }
-
-  /** A client would keep only one of the instances that have the same id. */
-  private static void tellApart(List<ListedInstance> instances) {
-    Map<String, Long> uses = count(instances.stream().map(ListedInstance::id));
-    instances.replaceAll(each -> uses.getOrDefault(each.id(), 0L) > 1 ? each.namedByPlace() : each);
+        each -> byApp.computeIfAbsent(each.app(), app -> new ArrayList<>()).add(each));
   }
 
   Stream<ListedInstance> all() {
@@ -85,12 +67,9 @@ final class InstanceList {
   /** Returns a text such as {@code DOWN_1_UP_7_}. */
   private String hash() {
     StringBuilder hash = new StringBuilder();
-    count(all().map(ListedInstance::status))
+    all()
+        .collect(Collectors.groupingBy(ListedInstance::status, TreeMap::new, Collectors.counting()))
         .forEach((status, count) -> hash.append(status).append('_').append(count).append('_'));
     return hash.toString();
-  }
-
-  private static Map<String, Long> count(Stream<String> texts) {
-    return texts.collect(Collectors.groupingBy(text -> text, TreeMap::new, Collectors.counting()));
   }
 }

@@ -10,6 +10,8 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** The response to one request. */
 final class Reply {
@@ -17,6 +19,10 @@ final class Reply {
   /** It has no text, because Spring's clients would try to read that as an instance. */
   static final Reply NOT_FOUND = new Reply(Outcome.NOT_FOUND, new byte[0], Map.of());
 
+  static final Reply OK = new Reply(Outcome.OK, new byte[0], Map.of());
+  static final Reply REGISTERED = new Reply(Outcome.REGISTERED, new byte[0], Map.of());
+  static final Reply UNSUPPORTED =
+      refusal(Outcome.UNSUPPORTED, "Eureka's protocol has no such request");
   static final Reply UNAUTHORIZED =
       new Reply(
           Outcome.UNAUTHORIZED,
@@ -26,7 +32,7 @@ final class Reply {
   private static final int PIECE_SIZE = 16 << 10;
 
   final Outcome outcome;
-  private final byte[] body;
+  final byte[] body;
   private final Map<String, String> headers;
 
   private Reply(Outcome outcome, byte[] body, Map<String, String> headers) {
@@ -46,7 +52,22 @@ final class Reply {
 
   static Reply refusal(Outcome outcome, String reason) {
     return new Reply(
-        outcome, reason.getBytes(StandardCharsets.UTF_8), Map.of("Content-Type", "text/plain"));
+        outcome,
+        reason.getBytes(StandardCharsets.UTF_8),
+        Map.of("Content-Type", "text/plain;charset=UTF-8"));
+  }
+
+  /** Returns a response with the reason, where clients allow one. */
+  static Reply of(Outcome outcome, String reason) {
+    return switch (outcome) {
+      case OK -> OK;
+      case NOT_FOUND -> NOT_FOUND;
+      default -> refusal(outcome, reason);
+    };
+  }
+
+  CompletionStage<Reply> now() {
+    return CompletableFuture.completedStage(this);
   }
 
   HttpResponse head() {

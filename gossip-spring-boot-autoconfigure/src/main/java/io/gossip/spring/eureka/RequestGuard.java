@@ -11,7 +11,7 @@ import org.springframework.util.ConcurrentLruCache;
 /** Refuses the requests that come too fast or without the password. Not thread-safe. */
 final class RequestGuard {
 
-  /** Behind a proxy, all clients have one address. Each asks twice in half a minute. */
+  /** Behind a proxy, all clients have one address. Each asks three times in half a minute. */
   private static final int PER_SECOND = 2_000;
 
   private static final int MAX_ADDRESSES = 1024;
@@ -36,9 +36,13 @@ final class RequestGuard {
       return Reply.refusal(
           Outcome.LIMITED, "One address may send " + PER_SECOND + " requests a second");
     }
+    if (!EurekaRequest.onlyReads(request) && request.headers().contains(HttpHeaderNames.ORIGIN)) {
+      // Any page in a developer's browser could otherwise register at a port on loopback.
+      return Reply.refusal(Outcome.FORBIDDEN, "A web page may not write. Send no header Origin");
+    }
     boolean isAllowed =
         password == null
-            || (isReadingOpen && Routes.onlyReads(request))
+            || (isReadingOpen && EurekaRequest.onlyReads(request))
             || password.isIn(request.headers().get(HttpHeaderNames.AUTHORIZATION));
     return isAllowed ? null : Reply.UNAUTHORIZED;
   }

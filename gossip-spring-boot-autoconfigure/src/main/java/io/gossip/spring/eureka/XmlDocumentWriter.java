@@ -1,7 +1,6 @@
 package io.gossip.spring.eureka;
 
 import java.io.Writer;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -59,7 +58,7 @@ final class XmlDocumentWriter implements DocumentWriter {
 
   @Override
   public void entry(String key, String value) {
-    element(elementName(key), value);
+    element(XmlNames.escape(key), value);
   }
 
   @Override
@@ -76,26 +75,6 @@ final class XmlDocumentWriter implements DocumentWriter {
     begin(name);
     write(() -> out.writeCharacters(NOT_IN_A_TEXT.matcher(value).replaceAll("\ufffd")));
     end();
-  }
-
-  /** Uses the escapes of Eureka's server, and also for characters on which parsers disagree. */
-  private static String elementName(String key) {
-    StringBuilder name = new StringBuilder();
-    for (int i = 0; i < key.length(); i++) {
-      char each = key.charAt(i);
-      boolean mayFollow = Character.isDigit(each) || each == '.' || each == '-';
-      if (each < 128 && (Character.isLetter(each) || (i > 0 && mayFollow))) {
-        name.append(each);
-      } else {
-        name.append(
-            switch (each) {
-              case '_' -> "__";
-              case '$' -> "_-";
-              default -> "_." + HexFormat.of().toHexDigits(each);
-            });
-      }
-    }
-    return name.toString();
   }
 
   private static void write(Step step) {

@@ -10,6 +10,8 @@ import io.gossip.netty.ListenerWatch;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.batch.Debouncer;
 import io.gossip.spring.batch.MemberChange;
+import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.RevocationObserver;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -61,6 +63,8 @@ public final class GossipEventPublisher
 
   private final ListenerWatch batchWatch = new ListenerWatch(GossipEventPublisher.class);
   private volatile boolean closed;
+  private volatile @Nullable GossipServices services;
+  private List<OutsideInstance> publishedOutside = List.of();
 
   /**
    * Creates a publisher that publishes nothing before the context is ready.
@@ -81,6 +85,15 @@ public final class GossipEventPublisher
     this.debouncer =
         new Debouncer(
             "gossip-batches", batching.debounce(), batching.maxDelay(), this::publishPending);
+  }
+
+  /**
+   * Publishes the changes of the instances that have registered from outside too, with the batches.
+   */
+  public GossipEventPublisher withOutsideInstances(GossipServices of) {
+    services = of;
+    node.leases().subscribe(debouncer::trigger);
+    return this;
   }
 
   @Override
@@ -126,6 +139,7 @@ public final class GossipEventPublisher
       batchWatch.begin();
       try {
         runLocked(this::publishBatch);
+        runLocked(this::publishOutside);
       } finally {
         batchWatch.end();
       }
@@ -151,7 +165,20 @@ public final class GossipEventPublisher
     }
   }
 
+  private void publishOutside() {
+    GossipServices known = services;
+    List<OutsideInstance> before = publishedOutside;
+    publishedOutside =
+        known == null || node.leases().all().isEmpty() ? List.of() : known.outside().all();
+    if (!before.equals(publishedOutside)) {
+      publish(new OutsideInstancesChangedEvent(node, before, publishedOutside));
+    }
+  }
+
   private void publish(List<GossipEvent> events) {
+    if (!node.leases().all().isEmpty()) {
+      debouncer.trigger(); // a member or a revocation may hide a registration
+    }
     for (GossipEvent event : events) {
       if (event instanceof ServiceInstancesChangedEvent changed) {
         publish(changed);

@@ -213,7 +213,7 @@ public final class CallReasons {
           case DEPARTED -> "its member has left or failed, though another registry still lists it";
           case QUARANTINED -> failedCall(other.identity());
           case FLAPPING -> flapping(other.identity().id());
-          default -> "it accepts no connections, though another registry lists it";
+          default -> "it accepts no connections, though it is still registered";
         };
     return new NotCalled(
         other.service(),

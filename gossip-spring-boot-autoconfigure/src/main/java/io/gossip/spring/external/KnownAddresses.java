@@ -5,6 +5,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.revocation.RevocationList;
+import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ import org.springframework.cloud.client.ServiceInstance;
 /**
  * The addresses at which members of one view offer a service, whatever its status, and those of
  * members that departed recently. For these addresses the cluster knows more than another registry.
- * Immutable.
+ * So it does for instances that have registered at a member. Immutable.
  *
  * <p>Several instances may register one address, that of a proxy. So a member that is not called
  * does not hide an entry whose id shows that it belongs to an instance outside the cluster.
@@ -44,7 +45,7 @@ final class KnownAddresses {
   /** The member of each address and instance id; a present one goes before a departed one. */
   private final Map<String, Member> owners = new HashMap<>();
 
-  KnownAddresses(Membership view, RevocationList revocations) {
+  KnownAddresses(Membership view, RevocationList revocations, List<OutsideInstance> outside) {
     this.revocations = revocations;
     for (Member member : view.departed()) {
       addresses(member).forEach(address -> departed.put(address, member));
@@ -64,6 +65,13 @@ final class KnownAddresses {
         }
         presentIds.add(id(service, ServiceRecord.instanceId(member)));
       }
+    }
+    for (OutsideInstance each : outside) {
+      ServiceRecord service = each.service();
+      Offer offer = new Offer(service.serviceId().toLowerCase(Locale.ROOT), WebAddress.of(service));
+      offers.add(offer);
+      forAnyId.add(offer);
+      presentIds.add(id(service.serviceId(), service.instanceId()));
     }
     if (!revocations.entries().isEmpty()) {
       view.departed().forEach(this::addOwner);

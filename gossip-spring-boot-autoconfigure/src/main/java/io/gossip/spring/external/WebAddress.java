@@ -3,6 +3,7 @@ package io.gossip.spring.external;
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
+import io.gossip.spring.service.ServiceRecord;
 import io.netty.util.NetUtil;
 import java.util.List;
 import java.util.Locale;
@@ -36,6 +37,11 @@ public record WebAddress(String host, int port) {
       port = instance.isSecure() || "https".equalsIgnoreCase(instance.getScheme()) ? 443 : 80;
     }
     return new WebAddress(instance.getHost(), port);
+  }
+
+  /** Returns the address of a service. */
+  public static WebAddress of(ServiceRecord service) {
+    return new WebAddress(service.host(), service.port());
   }
 
   /**

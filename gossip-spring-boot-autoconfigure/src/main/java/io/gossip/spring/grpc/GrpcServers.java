@@ -2,6 +2,7 @@ package io.gossip.spring.grpc;
 
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.Suspects;
 import java.net.InetSocketAddress;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -52,8 +54,12 @@ public final class GrpcServers {
   /** Returns the addresses to call. It blocks while it resolves the names of hosts. */
   Set<InetSocketAddress> of(String service) {
     List<GossipInstance> all = services.obtain().peek().instances(service);
-    return (avoidsSuspects ? Suspects.avoid(all) : all)
-        .stream().map(each -> address(each.service())).collect(Collectors.toSet());
+    List<GossipInstance> members = avoidsSuspects ? Suspects.avoid(all) : all;
+    return Stream.concat(
+            members.stream().map(GossipInstance::service),
+            services.obtain().outside().instances(service).stream().map(OutsideInstance::service))
+        .map(GrpcServers::address)
+        .collect(Collectors.toSet());
   }
 
   /** A server in a servlet container has no port of its own. */

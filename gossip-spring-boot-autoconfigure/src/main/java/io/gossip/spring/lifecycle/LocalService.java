@@ -7,8 +7,6 @@ import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
 import io.gossip.spring.service.StatusCause;
 import io.gossip.wire.Limits;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,6 +85,7 @@ public final class LocalService {
     this.definition = definition;
     this.settings = settings;
     this.isOffered = settings.register() && ServiceRecord.isServiceId(definition.serviceId());
+    node.statusRequests().subscribe(OVERRIDES, this::overrideFromElsewhere);
   }
 
   /**
@@ -330,12 +329,15 @@ public final class LocalService {
           override = wanted;
           overriddenThrough = through;
           overrideCause =
-              "set by an operator through "
-                  + through
-                  + " at "
-                  + Instant.now().truncatedTo(ChronoUnit.SECONDS)
+              StatusCause.byOperator(through)
                   + "; to end this, post the status CANCEL_OVERRIDE there";
         });
+  }
+
+  private void overrideFromElsewhere(String status, String origin) {
+    String through = StatusCause.plain(origin);
+    log.info("An operator has set {} for this instance through {}", status, through);
+    override(status, through);
   }
 
   /** Returns whether the operator's status that is in force was set in this way. */
@@ -374,7 +376,8 @@ public final class LocalService {
     return OVERRIDES.contains(plain(status));
   }
 
-  private static String plain(String status) {
+  /** Returns a status in its usual spelling. */
+  public static String plain(String status) {
     return status.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 

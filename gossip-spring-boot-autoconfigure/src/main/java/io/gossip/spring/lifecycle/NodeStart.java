@@ -145,12 +145,15 @@ public final class NodeStart implements DisposableBean {
       seen = node.members();
       Thread.sleep(QUIET.toMillis());
     }
+    while (isWorthWaiting()) { // only the whole view shows whether there are registrations
+      Thread.sleep(CHECK_MILLIS);
+    }
   }
 
   private boolean isWorthWaiting() {
     return node.isRunning()
         && node.phase() != Phase.CONFLICT
-        && !joinWait.isEnough(node, node.members())
+        && (!joinWait.isEnough(node, node.members()) || node.leases().isAwaited())
         && System.nanoTime() - startedAt < timeout.toNanos();
   }
 

@@ -1,6 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.discovery.ServiceInstances;
 import java.util.Collection;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +89,7 @@ record CacheBypass(LoadBalancerCacheManager manager) implements LoadBalancerCach
               .anyMatch(
                   each ->
                       each instanceof ServiceInstance instance
-                          && GossipServiceInstance.of(instance) != null);
+                          && ServiceInstances.isOfCluster(instance));
     }
   }
 }

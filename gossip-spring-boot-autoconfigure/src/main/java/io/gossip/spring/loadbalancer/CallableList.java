@@ -1,7 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.discovery.CallableInstances;
-import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.discovery.LookUpThreads;
 import io.gossip.spring.discovery.ReactiveLookUp;
 import io.gossip.spring.discovery.ServiceInstances;
@@ -66,6 +65,6 @@ record CallableList(
 
   /** Removes instances of the cluster, which a cache may have kept after they were gone. */
   private static List<ServiceInstance> withoutClusterInstances(List<ServiceInstance> found) {
-    return found.stream().filter(each -> GossipServiceInstance.of(each) == null).toList();
+    return found.stream().filter(each -> !ServiceInstances.isOfCluster(each)).toList();
   }
 }

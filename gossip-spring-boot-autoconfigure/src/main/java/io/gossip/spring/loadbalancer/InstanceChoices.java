@@ -8,12 +8,15 @@ import io.gossip.spring.calls.ServiceCalls;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.discovery.ServiceInstances;
+import io.gossip.spring.external.WebAddress;
 import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.AvoidedMembers;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.OutsideInstance;
+import io.gossip.spring.service.ServiceRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -88,7 +91,23 @@ public final class InstanceChoices implements CallerChoice {
         }
       }
     }
+    for (OutsideInstance each : services.outside().all()) {
+      Avoidance reason = each.isRoutable() ? whyAvoided(each.service()) : null;
+      if (reason != null) {
+        avoided.add(
+            new OtherInstance(
+                each.service().serviceId(),
+                WebAddress.of(each.service()).identity(),
+                each.service().uri(),
+                reason));
+      }
+    }
     return avoided;
+  }
+
+  @Override
+  public boolean avoids(OutsideInstance instance) {
+    return whyAvoided(instance.service()) != null;
   }
 
   @Override
@@ -131,6 +150,12 @@ public final class InstanceChoices implements CallerChoice {
         scores == null ? NO_DAMPING : scores.damped(),
         avoidSuspects && all.hasSuspects(),
         withGuesses);
+  }
+
+  private @Nullable Avoidance whyAvoided(ServiceRecord outside) {
+    return table.find(outside.serviceId()) == null
+        ? null
+        : whyAvoided(outside.serviceId(), WebAddress.of(outside).identity());
   }
 
   private @Nullable Avoidance whyAvoided(String service, Identity instance) {

@@ -8,11 +8,13 @@ import io.gossip.spring.actuate.PlainText;
 import io.gossip.spring.service.FirstView;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.OutsideInstance;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,15 +100,32 @@ public final class GossipTargetsEndpoint implements MembershipListener {
         StringUtils.tokenizeToStringArray(StringUtils.arrayToCommaDelimitedString(service), ","));
     RevocationList revoked = services.revocations();
     Groups groups = new Groups();
-    instances()
-        .forEach(
-            (url, instance) -> {
-              if ((wanted.isEmpty() || wanted.contains(instance.service().serviceId()))
-                  && revoked.find(instance.member()).isEmpty()) {
-                groups.add(group(instance, url));
-              }
-            });
+    Map<MetricsUrl, GossipInstance> members = instances();
+    Set<MetricsUrl> outside = new HashSet<>();
+    for (OutsideInstance each : services.outside().all()) {
+      MetricsUrl url = MetricsUrl.of(each.service());
+      if (url != null
+          && (wanted.isEmpty() || wanted.contains(each.service().serviceId()))
+          && takePlace(url, members, outside)) {
+        groups.add(Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(each, url)));
+      }
+    }
+    members.forEach(
+        (url, instance) -> {
+          if ((wanted.isEmpty() || wanted.contains(instance.service().serviceId()))
+              && revoked.find(instance.member()).isEmpty()) {
+            groups.add(group(instance, url));
+          }
+        });
     return new WebEndpointResponse<>(groups);
+  }
+
+  /** An outside instance replaces a failed member at its address, but nothing else. */
+  private static boolean takePlace(
+      MetricsUrl url, Map<MetricsUrl, GossipInstance> members, Set<MetricsUrl> outside) {
+    members.computeIfPresent(
+        url, (same, there) -> there.member().status().isActive() ? there : null);
+    return !members.containsKey(url) && outside.add(url);
   }
 
   private synchronized Map<String, Object> group(GossipInstance instance, MetricsUrl url) {

@@ -2,6 +2,7 @@ package io.gossip.spring.prometheus;
 
 import io.gossip.spring.actuate.MetadataSecrets;
 import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,19 +21,30 @@ final class TargetLabels {
   private TargetLabels() {}
 
   static Map<String, String> of(GossipInstance instance, MetricsUrl url) {
-    ServiceRecord service = instance.service();
+    Map<String, String> labels = of(instance.service(), instance.zone(), url);
+    labels.put(META + "member", instance.member().id().value());
+    if (!instance.member().status().isActive()) {
+      labels.put(META + "status", "FAILED");
+    }
+    return labels;
+  }
+
+  static Map<String, String> of(OutsideInstance instance, MetricsUrl url) {
+    Map<String, String> labels = of(instance.service(), instance.zone(), url);
+    labels.put(META + "outside", "true");
+    return labels;
+  }
+
+  private static Map<String, String> of(ServiceRecord service, String zone, MetricsUrl url) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("__scheme__", url.scheme());
     labels.put("__metrics_path__", url.path());
     labels.put(META + "service", service.serviceId());
     labels.put(META + "instance", service.instanceId());
-    labels.put(META + "member", instance.member().id().value());
-    labels.put(META + "zone", instance.zone());
+    labels.put(META + "zone", zone);
     labels.put(META + "region", Objects.requireNonNullElse(service.region(), ""));
     labels.put(META + "version", Objects.requireNonNullElse(service.version(), ""));
-    labels.put(
-        META + "status",
-        instance.member().status().isActive() ? service.status().name() : "FAILED");
+    labels.put(META + "status", service.status().name());
     service.ports().forEach((name, port) -> add(labels, "port_" + name, port.toString()));
     MetadataSecrets.hide(service.metadata())
         .forEach((key, value) -> add(labels, "metadata_" + key, value));

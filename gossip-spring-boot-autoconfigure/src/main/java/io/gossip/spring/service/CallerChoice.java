@@ -19,6 +19,11 @@ public interface CallerChoice {
   /** Returns why the instance of a member is not called; {@code null} if it is. */
   @Nullable Avoidance whyAvoided(GossipInstance instance);
 
+  /** Returns whether calls keep away from an outside instance that is UP. */
+  default boolean avoids(OutsideInstance instance) {
+    return false;
+  }
+
   /** Returns whether suspected instances are called like any other. */
   default boolean includesSuspects() {
     return false;

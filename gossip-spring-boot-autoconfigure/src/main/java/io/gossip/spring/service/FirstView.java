@@ -36,6 +36,7 @@ public final class FirstView implements MembershipListener {
 
   private static final Logger log = LoggerFactory.getLogger(FirstView.class);
 
+  private final String key;
   private final InstantSource clock;
   private final BiConsumer<String, String> announce;
   private @Nullable Instant joinedAt;
@@ -50,6 +51,12 @@ public final class FirstView implements MembershipListener {
    * @param announce puts an entry into the state of the node
    */
   public FirstView(InstantSource clock, BiConsumer<String, String> announce) {
+    this(GIVES_LIST, clock, announce);
+  }
+
+  /** Creates a check that trusts only the members that announce this key. */
+  public FirstView(String key, InstantSource clock, BiConsumer<String, String> announce) {
+    this.key = key;
     this.announce = announce;
     this.clock = clock;
   }
@@ -69,6 +76,13 @@ public final class FirstView implements MembershipListener {
       hasWaited = false;
     }
     noteMembers(view);
+  }
+
+  /** Notes another proof that this node has found the running members. */
+  public synchronized void noteRunningMembers() {
+    if (metListingMemberAt == null) {
+      metListingMemberAt = clock.instant();
+    }
   }
 
   /** Returns whether the instances in the view can be given out, though others may be missing. */
@@ -127,13 +141,13 @@ public final class FirstView implements MembershipListener {
     }
     if (metListingMemberAt == null
         && !isOver(joinedAt, FOUND_WITHIN)
-        && view.members().stream().anyMatch(FirstView::givesList)) {
+        && view.members().stream().anyMatch(this::givesList)) {
       metListingMemberAt = clock.instant();
     }
   }
 
-  private static boolean givesList(Member member) {
-    String generation = member.state().get(GIVES_LIST);
+  private boolean givesList(Member member) {
+    String generation = member.state().get(key);
     return generation != null && generation.equals(Long.toString(member.generation()));
   }
 
@@ -146,11 +160,10 @@ public final class FirstView implements MembershipListener {
     Member self = view.self();
     try {
       if (knowsRunningMembers() && !givesList(self)) {
-        announce.accept(GIVES_LIST, Long.toString(self.generation()));
+        announce.accept(key, Long.toString(self.generation()));
       }
     } catch (IllegalArgumentException e) {
-      log.debug(
-          "The state of this node has no room for {}, so new members wait longer", GIVES_LIST, e);
+      log.debug("The state of this node has no room for {}, so new members wait longer", key, e);
     }
   }
 

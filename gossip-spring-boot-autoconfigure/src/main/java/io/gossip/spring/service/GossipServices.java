@@ -1,6 +1,7 @@
 package io.gossip.spring.service;
 
 import io.gossip.membership.Membership;
+import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,7 @@ public final class GossipServices {
   private final Supplier<RevocationList> revocations;
   private final boolean includeSelf;
   private final Supplier<CompletableFuture<Void>> start;
+  private final OutsideReader outside;
   private volatile @Nullable Reading last;
 
   /**
@@ -63,6 +65,17 @@ public final class GossipServices {
       Supplier<RevocationList> revocations,
       boolean includeSelf,
       Supplier<CompletableFuture<Void>> start) {
+    this(view, revocations, includeSelf, start, List::of);
+  }
+
+  /** Creates the same with the instances that have registered from outside. */
+  public GossipServices(
+      Supplier<Membership> view,
+      Supplier<RevocationList> revocations,
+      boolean includeSelf,
+      Supplier<CompletableFuture<Void>> start,
+      Supplier<List<Lease>> leases) {
+    this.outside = new OutsideReader(leases, this::peek, revocations);
     this.start = start;
     this.view = view;
     this.revocations = revocations;
@@ -137,6 +150,14 @@ public final class GossipServices {
   /** Returns the names of the services that have an instance that can be called. */
   public Set<String> names() {
     return current().services();
+  }
+
+  /**
+   * Returns the instances that are no members, and have registered at one. The other methods list
+   * only members. Like {@link #peek}, it does not wait.
+   */
+  public OutsideDirectory outside() {
+    return outside.current();
   }
 
   /** Returns the revocations that are in force. */

@@ -59,6 +59,12 @@ public final class ServerThread implements AutoCloseable {
     return bind(server, address);
   }
 
+  /** Runs a task on this thread once a second. */
+  @SuppressWarnings("FutureReturnValueIgnored") // it ends with the thread
+  public void eachSecond(Runnable task) {
+    loop.scheduleWithFixedDelay(task, 1, 1, TimeUnit.SECONDS);
+  }
+
   /** Opens any socket on this thread. */
   public Channel bind(AbstractBootstrap<?, ?> socket, SocketAddress address) throws IOException {
     ChannelFuture bind = socket.group(loop).bind(address);

@@ -8,8 +8,9 @@ import io.gossip.membership.MembershipEvent;
 import java.util.List;
 
 /**
- * Runs a task whenever {@link GossipServices} may have changed: after events, lost events and
- * revocations. The task may run on two threads at once, but never on the node's I/O thread.
+ * Runs a task whenever {@link GossipServices} may have changed: after events, lost events,
+ * revocations and registrations. The task may run on two threads at once, but never on the node's
+ * I/O thread.
  */
 public final class ViewWatch implements AutoCloseable {
 
@@ -31,7 +32,10 @@ public final class ViewWatch implements AutoCloseable {
   /** Watches from now on. */
   public ViewWatch(GossipNode node, Runnable task) {
     subscriptions =
-        List.of(node.subscribe(new AnyChange(task)), node.revocations().subscribe(task));
+        List.of(
+            node.subscribe(new AnyChange(task)),
+            node.revocations().subscribe(task),
+            node.leases().subscribe(task));
   }
 
   @Override

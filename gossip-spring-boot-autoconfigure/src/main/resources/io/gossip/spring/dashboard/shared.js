@@ -1,4 +1,4 @@
-// Calls, numbers, settings and revocations. Each part is hidden while it is not used.
+// Outside instances, calls, numbers, settings and revocations. Each part is hidden while it is not used.
 
 import { isOpen, Problem, readPart } from "./api.js";
 import { byId, el, keyed, setHidden, setText } from "./dom.js";
@@ -62,6 +62,7 @@ class Part {
   }
 }
 
+const outside = new Part("outside", "Registered from outside", ["service", "instance", "address", "status"]);
 const calls = new Part("calls", "Calls from this application", ["service", "instance", "calls", "share", "failed", "under way", "answer time", "phi"]);
 const numbers = new Part("numbers", "Numbers", ["name", "sum", "average", "min", "max", "highest at", "members", "oldest"]);
 const settings = new Part("settings", "Settings and flags", ["key", "value", "used here", "written by", "at"]);
@@ -69,10 +70,19 @@ const revocations = new Part("revocations", "Revocations", ["kind", "subject", "
 
 /** Shows the calls and reads the other parts. It does not wait, so a slow endpoint does not delay the members. */
 export function showShared(cluster) {
+  outside.show(describeOutside(cluster.outside ?? [], cluster.omitted.outside));
   calls.show(describeCalls(cluster.calls ?? [], cluster.omitted.calls));
   numbers.read(describeNumbers);
   settings.read(describeSettings);
   revocations.read(describeRevocations);
+}
+
+function describeOutside(instances, omitted) {
+  return {
+    summary: instances.length === 0 ? "" : "These instances are no members. They have registered with Eureka's protocol.",
+    notes: [omitted > 0 && `Further instances, not listed: ${omitted}.`],
+    rows: instances.map((each) => [each.service, each.instance, each.uri, each.statusCause == null ? each.status : `${each.status}, ${each.statusCause}`]),
+  };
 }
 
 function describeCalls(instances, omitted) {

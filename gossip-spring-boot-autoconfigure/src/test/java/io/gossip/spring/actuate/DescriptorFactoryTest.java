@@ -112,7 +112,7 @@ class DescriptorFactoryTest {
         .describe(
             report(),
             local(),
-            new GossipServices(() -> view, true).current(),
+            new GossipServices(() -> view, true),
             MemberQuery.of(zone, state, null, limit),
             null);
   }

@@ -2,6 +2,7 @@ package io.gossip.spring.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.actuate.InstanceDescriptor;
 import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.number.GossipNumbersDescriptor;
 import io.gossip.spring.number.GossipNumbersDescriptor.Summary;
@@ -13,6 +14,7 @@ import io.gossip.spring.settings.SettingsDescriptor.Conflict;
 import io.gossip.spring.settings.SettingsDescriptor.Write;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the parts of the page for calls, numbers, settings and revocations. */
@@ -36,6 +38,7 @@ class DashboardSharedTest {
   void eachPartShowsItsEndpointAsTextUntilTheUserMayNotReadIt(Browser browser, Stub stub) {
     fill(stub);
     browser.open(stub.page());
+    awaitText(browser, "outside", "old <b>1</b> http://10.0.0.9:80 DOWN, set by ops");
     awaitText(browser, "calls", "stock-1 97 97 % 0 1 12 ms 0.3 stock stock-2 3 3 % 1 2 – –");
     awaitText(
         browser, "numbers", "queue 412 206 12 400 stock-2 2 of 3 1.4 s jobs – – – – – 0 of 1");
@@ -56,6 +59,17 @@ class DashboardSharedTest {
   }
 
   private static void fill(Stub stub) {
+    stub.outside =
+        List.of(
+            new InstanceDescriptor(
+                "old",
+                "<b>1</b>",
+                null,
+                true,
+                "http://10.0.0.9:80",
+                "DOWN",
+                "set by ops",
+                Map.of()));
     stub.calls(
         new CalledInstance("stock", "stock-1", 97, 0, 0, 1, 12d, 0.3),
         new CalledInstance("stock", "stock-2", 3, 1, 0, 2, null, null));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.gossip.spring.actuate.GossipDescriptor;
+import io.gossip.spring.actuate.InstanceDescriptor;
 import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.calls.CalledInstance;
 import io.gossip.spring.explain.NotCalled;
@@ -80,6 +81,7 @@ final class Stub implements AutoCloseable {
   private List<String> cut = List.of();
   private List<GossipDescriptor.Problem> problems = List.of();
   private List<NotCalled> notCalled = List.of();
+  volatile List<InstanceDescriptor> outside = List.of();
   private List<CalledInstance> calls = List.of();
   private int omittedNotCalled;
   private long viewVersion;
@@ -389,7 +391,7 @@ final class Stub implements AutoCloseable {
         all,
         Map.of(),
         notCalled.stream().collect(Collectors.groupingBy(NotCalled::service)),
-        new GossipDescriptor.Omitted(omitted, 0, 0, omittedNotCalled, 0),
+        new GossipDescriptor.Omitted(omitted, 0, 0, omittedNotCalled, 0, 0),
         new GossipDescriptor.Convergence(
             all.size(),
             all.size() - (wave > 0.5 ? 1 : 0),
@@ -405,7 +407,8 @@ final class Stub implements AutoCloseable {
             4),
         new GossipDescriptor.LastMinute(60, 130 + 30 * wave, 120 + 40 * wave, 2, 2, 1, 3, 0, 2, 0),
         new MessageCounts(12, 40, 1, 2, 3, 0, 0, 0, 0, 7),
-        calls);
+        calls,
+        outside);
   }
 
   private static int count(List<GossipDescriptor.Member> members, String state) {

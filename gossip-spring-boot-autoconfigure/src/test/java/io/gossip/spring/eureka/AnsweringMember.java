@@ -2,6 +2,7 @@ package io.gossip.spring.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.revocation.RevocationList;
@@ -16,8 +17,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
@@ -33,10 +36,15 @@ final class AnsweringMember implements AutoCloseable {
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
+  /** It only holds the leases, and runs if a test starts it. */
+  final GossipNode node =
+      GossipNode.builder().id("self").bindHost(NetUtil.LOCALHOST4).bindPort(0).build();
+
+  final GossipServices services;
   final EurekaPort port;
   final Map<String, String> announced = new ConcurrentHashMap<>();
   volatile RevocationList revoked = RevocationList.UNKNOWN;
-  final MemberInstances members;
+  final ClusterInstances members;
   private volatile Membership view = Members.view(SELF);
   private volatile Phase phase = Phase.JOINING;
   private volatile Instant now = Instant.EPOCH;
@@ -50,15 +58,23 @@ final class AnsweringMember implements AutoCloseable {
     source.put("port", "0");
     GossipEurekaProperties properties =
         new Binder(source).bindOrCreate("", GossipEurekaProperties.class);
+    services =
+        new GossipServices(
+            () -> view,
+            () -> revoked,
+            false,
+            () -> CompletableFuture.completedFuture(null),
+            node.leases()::all);
     members =
-        new MemberInstances(
+        new ClusterInstances(
             () -> view,
             () -> phase,
             announced::put,
-            new GossipServices(() -> view, () -> revoked, false),
+            services,
+            node.leases(),
             properties.openReading(),
             () -> now);
-    port = new EurekaPort(properties, NetUtil.LOCALHOST4, bundles, members);
+    port = new EurekaPort(properties, NetUtil.LOCALHOST4, bundles, members, node);
     port.start();
   }
 
@@ -82,6 +98,14 @@ final class AnsweringMember implements AutoCloseable {
     return HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
   }
 
+  /** Returns the status and the text of the answer, and lets a minute pass. */
+  String write(String method, String path, String body) {
+    HttpResponse<byte[]> answer =
+        send(request(path).method(method, HttpRequest.BodyPublishers.ofString(body)));
+    see(phase, view);
+    return (answer.statusCode() + " " + new String(answer.body(), StandardCharsets.UTF_8)).strip();
+  }
+
   int status(String path) {
     return send(request(path)).statusCode();
   }
@@ -101,5 +125,6 @@ final class AnsweringMember implements AutoCloseable {
   @Override
   public void close() {
     port.stop();
+    node.stop();
   }
 }

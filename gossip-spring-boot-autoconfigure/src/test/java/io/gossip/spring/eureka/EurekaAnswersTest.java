@@ -170,7 +170,7 @@ class EurekaAnswersTest {
     assertThat(member.announced).isEmpty();
 
     member.join(ONE, TWO);
-    assertThat(member.announced).containsKey("gossip.gives-list");
+    assertThat(member.announced).containsKey("gossip.gives-eureka-list");
   }
 
   @Test

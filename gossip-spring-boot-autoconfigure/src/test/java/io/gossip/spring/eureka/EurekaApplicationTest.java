@@ -19,7 +19,7 @@ class EurekaApplicationTest {
 
   @Test
   void onlyAMemberWithThePropertyAnswersAlsoAfterARestartAndCountsThat() {
-    assertThat(cluster.plain("books").getBeanNamesForType(MemberInstances.class)).isEmpty();
+    assertThat(cluster.plain("books").getBeanNamesForType(ClusterInstances.class)).isEmpty();
     ConfigurableApplicationContext seed =
         cluster.plain(
             "seed", "gossip.eureka.port=0", "gossip.eureka.username=a", "gossip.eureka.password=b");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.service.Members;
 import io.gossip.spring.service.PauseWatch;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -15,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,12 +44,39 @@ class EurekaLimitsTest {
   }
 
   @Test
-  void registrationIsRefusedWithARemedy() throws IOException {
+  void largeBodyIsRefusedWithTheLimit() throws IOException {
     String head = "POST /eureka/apps/A HTTP/1.1\r\nContent-Length: 500000\r\n";
 
-    assertThat(exchange(head + "\r\n" + " ".repeat(500_000)))
-        .contains("501", "register-with-eureka");
-    assertThat(exchange(head + "Expect: 100-continue\r\n\r\n")).startsWith("HTTP/1.1 501");
+    assertThat(exchange(head + "\r\n" + " ".repeat(500_000))).contains("413", "65536 bytes");
+    assertThat(exchange(head + "Expect: 100-continue\r\n\r\n")).startsWith("HTTP/1.1 413");
+    assertThat(
+            exchange(
+                "POST /eureka/apps/A HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n20000\r\n"
+                    + " ".repeat(0x20000)
+                    + "\r\n0\r\n\r\n"))
+        .startsWith("HTTP/1.1 413");
+  }
+
+  @Test
+  void clientThatAsksBeforeItSendsItsBodyIsToldToGoOn() throws IOException {
+    assertThat(
+            exchange(
+                "POST /eureka/apps/A HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n{}"))
+        .containsSubsequence("100 Continue", "400", "instance.app");
+  }
+
+  @Test
+  void slowReaderOfTheOldestListMakesRoomForNewerLists() {
+    UnsentBodies unsent = new UnsentBodies();
+    List<EmbeddedChannel> readers =
+        Stream.generate(() -> new EmbeddedChannel(new ChannelInboundHandlerAdapter()))
+            .limit(6)
+            .toList();
+    readers.forEach(each -> unsent.add(new byte[3 << 20], each));
+
+    assertThat(readers)
+        .extracting(EmbeddedChannel::isOpen)
+        .containsExactly(false, true, true, true, true, true);
   }
 
   @Test
@@ -88,9 +119,13 @@ class EurekaLimitsTest {
   @Test
   void memberGivesNoOldListAfterALongPause() {
     AtomicLong millis = new AtomicLong();
-    Routes routes = new Routes(member.members, new PauseWatch(millis::get));
-    HttpRequest request =
-        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/eureka/apps");
+    ReadRoutes routes = new ReadRoutes(member.members, new PauseWatch(millis::get));
+    EurekaRequest request =
+        Objects.requireNonNull(
+            EurekaRequest.of(
+                new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/eureka/apps"),
+                new byte[0],
+                ""));
     millis.set(60_000);
     assertThat(routes.answer(request).outcome).isEqualTo(Outcome.UNAVAILABLE);
 
@@ -101,6 +136,7 @@ class EurekaLimitsTest {
   private String exchange(String request) throws IOException {
     try (Socket socket = member.connect()) {
       socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      socket.shutdownOutput();
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
   }

@@ -1,56 +1,61 @@
 package io.gossip.spring.eureka;
 
+import io.gossip.Leases;
 import io.gossip.MembershipListener;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
-import io.gossip.revocation.RevocationList;
 import io.gossip.spring.service.FirstView;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The instances of the members, and whether a client may replace its list by them. Thread-safe. */
-public final class MemberInstances implements MembershipListener {
+/** The instances of the cluster, and whether a client may replace its list by them. Thread-safe. */
+public final class ClusterInstances implements MembershipListener {
 
-  /** Limits how often the list is rebuilt while the view keeps changing. */
-  private static final Duration LEAST_LIFETIME = Duration.ofMillis(500);
+  /**
+   * Not the key of other lists: a member that gives one of those may never have heard from the
+   * clients.
+   */
+  private static final String GIVES_LIST = "gossip.gives-eureka-list";
 
-  private record Reading(List<ListedInstance> instances, InstanceList list, Instant at) {}
+  /** Running clients register again within two of their heartbeats. */
+  private static final Duration REGISTERED_WITHIN = Duration.ofMinutes(1);
+
+  /** Only the thread of the server uses it. */
+  final CurrentList list;
+
+  final Leases leases;
 
   private final Supplier<Membership> view;
   private final Supplier<Phase> phase;
   private final GossipServices services;
-  private final boolean hidesSecrets;
-  private final InstantSource clock;
   private final FirstView firstView;
-  private @Nullable Reading last;
 
   /** It stays true when the dead are forgotten. */
   private boolean hasLostServiceInIsolation;
 
   /** Lists what a node with this view and phase knows. It needs all events of that node. */
-  public MemberInstances(
+  public ClusterInstances(
       Supplier<Membership> view,
       Supplier<Phase> phase,
       BiConsumer<String, String> announce,
       GossipServices services,
+      Leases leases,
       boolean hidesSecrets,
       InstantSource clock) {
     this.view = view;
     this.phase = phase;
     this.services = services;
-    this.hidesSecrets = hidesSecrets;
-    this.clock = clock;
-    this.firstView = new FirstView(clock, announce);
+    this.leases = leases;
+    this.list = new CurrentList(services, hidesSecrets, clock);
+    this.firstView = new FirstView(GIVES_LIST, clock, announce);
   }
 
   @Override
@@ -67,39 +72,37 @@ public final class MemberInstances implements MembershipListener {
 
   /** Returns why clients should keep their lists, as a sentence; {@code null} if they need not. */
   synchronized @Nullable String whyIncomplete() {
-    noteIsolation();
-    String why =
-        hasLostServiceInIsolation
-            ? "This node is isolated, and has lost all instances of a service. Ask another member"
-            : firstView.whyIncomplete(view.get(), phase.get());
-    if (why != null) {
-      last = null;
+    noteChange();
+    if (hasLostServiceInIsolation) {
+      return "This node is isolated, and has lost all instances of a service. Ask another member";
     }
-    return why;
+    String why = firstView.whyIncomplete(view.get(), phase.get());
+    return why != null ? why : whyAwaited();
   }
 
-  synchronized InstanceList list() {
-    Instant now = clock.instant();
-    if (last == null || Duration.between(last.at, now).abs().compareTo(LEAST_LIFETIME) >= 0) {
-      RevocationList revoked = services.revocations();
-      List<ListedInstance> instances =
-          services.peek().all().stream()
-              .filter(each -> each.service().port() > 0 && revoked.find(each.member()).isEmpty())
-              .map(each -> ListedInstance.of(each, hidesSecrets))
-              .toList();
-      last =
-          new Reading(
-              instances,
-              last != null && last.instances.equals(instances)
-                  ? last.list
-                  : new InstanceList(instances),
-              now);
-    }
-    return last.list;
+  /** Returns why clients should write at another member; {@code null} if they need not. */
+  @Nullable String whyNoWrites() {
+    return switch (phase.get()) {
+      case JOINED, ALONE, ISOLATED -> whyAwaited();
+      case JOINING ->
+          firstView.isUsable(view.get(), Phase.JOINING)
+              ? null
+              : "This node has not joined the cluster yet. Ask another member";
+      default -> "This node takes no part in the cluster. Ask another member";
+    };
   }
 
-  /** A standby member gets no requests, so events must trigger its announcement. */
-  private void noteChange() {
+  private @Nullable String whyAwaited() {
+    return leases.isAwaited()
+        ? "The registrations have not reached this node yet. Ask again in a moment"
+        : null;
+  }
+
+  /** A standby member gets no requests, so events and a timer must trigger its announcement. */
+  void noteChange() {
+    if (leases.heldFor().compareTo(REGISTERED_WITHIN) >= 0) {
+      firstView.noteRunningMembers();
+    }
     noteIsolation();
     if (phase.get() == Phase.JOINED) {
       firstView.announceIfComplete(view.get());

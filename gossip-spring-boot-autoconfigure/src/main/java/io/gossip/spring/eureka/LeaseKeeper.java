@@ -1,0 +1,146 @@
+package io.gossip.spring.eureka;
+
+import io.gossip.GossipNode;
+import io.gossip.Subscription;
+import io.gossip.membership.Member;
+import io.gossip.registry.Lease;
+import io.gossip.spring.calls.Callee;
+import io.gossip.spring.external.WebAddress;
+import io.gossip.spring.portcheck.PortProbe;
+import io.gossip.spring.service.OutsideRegistration;
+import io.gossip.wire.Protocol;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the node a keeper of leases while its port is open, and tells operators what keeps them
+ * from working. Thread-safe.
+ */
+final class LeaseKeeper {
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
+  /** An overdue instance is looked for once in each of its leases. */
+  private static final Duration WARNING_LASTS = Duration.ofMinutes(2);
+
+  private static final Logger log = LoggerFactory.getLogger(LeaseKeeper.class);
+
+  private final GossipNode node;
+  private @Nullable Subscription keeping;
+  private volatile Instant keptOverdueUntil = Instant.MIN;
+  private Set<String> logged = Set.of();
+
+  LeaseKeeper(GossipNode node) {
+    this.node = node;
+  }
+
+  /**
+   * Begins or ends to keep leases, because a revocation can change whether the node may. Logs new
+   * problems.
+   */
+  synchronized void check() {
+    if (node.leases().whyReadOnly().isPresent()) {
+      stop();
+    } else if (keeping == null) {
+      begin();
+    }
+    Map<String, String> problems = problems();
+    problems.forEach(
+        (name, text) -> {
+          if (!logged.contains(name)) {
+            log.warn("{}", text);
+          }
+        });
+    logged = problems.keySet();
+  }
+
+  synchronized void stop() {
+    if (keeping != null) {
+      keeping.close();
+      keeping = null;
+    }
+  }
+
+  synchronized @Nullable String whyReadOnly() {
+    return node.leases()
+        .whyReadOnly()
+        .or(
+            () ->
+                Optional.ofNullable(
+                    keeping == null
+                        ? "the state of this node is full: remove some gossip.instance.metadata"
+                        : null))
+        .map(why -> "The Eureka port takes no registrations, because " + why)
+        .orElse(null);
+  }
+
+  /** Returns sentences by the name of their health detail. */
+  Map<String, String> problems() {
+    Map<String, String> problems = new TreeMap<>();
+    Optional.ofNullable(whyReadOnly()).ifPresent(why -> problems.put("eurekaReadOnly", why));
+    List<Member> older =
+        node.leases().all().isEmpty()
+            ? List.of()
+            : node.members().members().stream()
+                .filter(each -> !Protocol.hasRegistry(each.protocol()))
+                .toList();
+    if (!older.isEmpty()) {
+      problems.put(
+          "eurekaOlderMembers",
+          "Members with an older starter do not see the instances that have registered from outside. Upgrade "
+              + older.get(0).id()
+              + (older.size() > 1 ? " and " + (older.size() - 1) + " more" : ""));
+    }
+    if (Instant.now().isBefore(keptOverdueUntil)) {
+      problems.put(
+          "eurekaHeartbeatsMissing",
+          "Instances that accept connections send no heartbeats, and stay listed for up to 15 minutes. Check the URLs and the password of Eureka's clients, and the network between the answering members");
+    }
+    return problems;
+  }
+
+  private void begin() {
+    try {
+      keeping = node.leases().keep(this::findAlive);
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      log.debug("This node cannot keep leases yet", e);
+    }
+  }
+
+  private List<Lease> findAlive(List<Lease> overdue) {
+    Map<Callee, List<Lease>> byAddress = new HashMap<>();
+    for (Lease lease : overdue) {
+      OutsideRegistration read = OutsideRegistration.of(lease);
+      String host = read.calledHost();
+      if (host != null && read.calledPort() > 0) {
+        Callee address =
+            new Callee(
+                new WebAddress(host, read.calledPort()).identity(),
+                read.app(),
+                host,
+                read.calledPort());
+        byAddress.computeIfAbsent(address, any -> new ArrayList<>()).add(lease);
+      }
+    }
+    PortProbe.check(byAddress.keySet(), PROBE_TIMEOUT)
+        .forEach(
+            (address, result) -> {
+              if (result.isClosed()) {
+                byAddress.remove(address);
+              }
+            });
+    if (!byAddress.isEmpty()) {
+      keptOverdueUntil = Instant.now().plus(WARNING_LASTS);
+    }
+    return byAddress.values().stream().flatMap(List::stream).toList();
+  }
+}

@@ -1,0 +1,113 @@
+package io.gossip.spring.eureka;
+
+import io.gossip.spring.service.OutsideRegistration;
+import io.gossip.wire.Limits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a registration, and keeps the fields that clients know. A broken rule throws an {@link
+ * IllegalArgumentException} with a sentence for the client.
+ */
+final class RegistrationRules {
+  private static final int MAX_NAME = 255;
+  private static final int MAX_VIRTUAL_HOSTS = 16;
+  private static final int DEFAULT_SECONDS = 90;
+  private static final Pattern HOST = Pattern.compile("[\\p{L}\\p{N}._:%\\[\\]-]+");
+  private static final Set<String> KEPT =
+      Set.of(
+          "instanceId",
+          "hostName",
+          "ipAddr",
+          "status",
+          "port",
+          "port.@enabled",
+          "securePort",
+          "securePort.@enabled",
+          OutsideEntry.RENEWAL,
+          OutsideEntry.DIRTY);
+
+  private RegistrationRules() {}
+
+  static OutsideRegistration check(String app, Map<String, String> sent) {
+    if (!name("app", sent.get("app")).equalsIgnoreCase(app) || app.contains("/")) {
+      throw new IllegalArgumentException(
+          "instance.app must be the name in the path, and have no slash");
+    }
+    boolean isOfAmazon =
+        name("dataCenterInfo.name", sent.get("dataCenterInfo.name")).equalsIgnoreCase("Amazon");
+    Map<String, String> fields = new TreeMap<>();
+    sent.forEach(
+        (name, text) -> {
+          if (name.startsWith(OutsideRegistration.METADATA)) {
+            putMetadata(fields, name.substring(OutsideRegistration.METADATA.length()), text);
+          } else if (!text.isBlank()
+              && (KEPT.contains(name)
+                  || OutsideEntry.TEXTS.contains(name)
+                  || (isOfAmazon && name.startsWith(OutsideEntry.AMAZON)))) {
+            fields.put(name, text.strip());
+          }
+        });
+    OutsideRegistration registration = new OutsideRegistration(fields, Map.of());
+    checkAddresses(registration);
+    String fallback =
+        fields.getOrDefault(OutsideEntry.AMAZON + "instance-id", registration.text("hostName"));
+    fields.put("instanceId", name("instanceId", fields.getOrDefault("instanceId", fallback)));
+    fields.put("app", app.toUpperCase(Locale.ROOT));
+    fields.put("status", fields.getOrDefault("status", "UP").toUpperCase(Locale.ROOT));
+    return registration;
+  }
+
+  static Duration duration(Map<String, String> sent) {
+    long seconds =
+        new OutsideRegistration(sent, Map.of()).number("leaseInfo.durationInSecs", Long.MAX_VALUE);
+    return Duration.ofSeconds(
+        seconds == 0 ? DEFAULT_SECONDS : Math.min(seconds, Limits.LEASE_SECONDS));
+  }
+
+  static void putMetadata(Map<String, String> fields, String key, String value) {
+    if (!key.isBlank() && !key.equals("@class")) {
+      fields.put(OutsideRegistration.METADATA + name("metadata's keys", key), value);
+    }
+  }
+
+  private static void checkAddresses(OutsideRegistration registration) {
+    for (String field : List.of("hostName", "ipAddr")) {
+      if (!HOST.matcher(name(field, registration.text(field))).matches()) {
+        throw new IllegalArgumentException(
+            "instance."
+                + field
+                + " must be a host name or an IP address, but was '"
+                + registration.text(field)
+                + "'");
+      }
+    }
+    for (String field : List.of("port", "securePort")) {
+      if (registration.port(field) == 0
+          && !Set.of("", "0", "-1").contains(registration.text(field))) {
+        throw new IllegalArgumentException("instance." + field + " must be a number up to 65535");
+      }
+    }
+    if (registration.names("vipAddress").size() > MAX_VIRTUAL_HOSTS) {
+      throw new IllegalArgumentException(
+          "instance.vipAddress may have " + MAX_VIRTUAL_HOSTS + " names");
+    }
+  }
+
+  private static String name(String field, @Nullable String text) {
+    if (text == null
+        || text.isBlank()
+        || text.length() > MAX_NAME
+        || text.chars().anyMatch(Character::isISOControl)) {
+      throw new IllegalArgumentException(
+          "instance." + field + " must have 1 to " + MAX_NAME + " printable characters");
+    }
+    return text;
+  }
+}

@@ -1,0 +1,56 @@
+package io.gossip.spring.eureka;
+
+import io.gossip.membership.OneLine;
+import io.gossip.spring.service.StatusCause;
+import io.gossip.swim.TokenBucket;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the outcomes of requests, and logs refused registrations: most clients show only the
+ * status.
+ */
+final class RequestLog {
+  private static final Logger log = LoggerFactory.getLogger(RequestLog.class);
+
+  private final Map<Outcome, Long> counts = new ConcurrentHashMap<>();
+  private final long startedAt = System.nanoTime();
+  private final TokenBucket lines = new TokenBucket(10, 1.0 / 60);
+
+  void add(Outcome outcome) {
+    counts.merge(outcome, 1L, Long::sum);
+  }
+
+  void add(HttpRequest request, String client, Reply reply) {
+    add(reply.outcome);
+    boolean isRefused =
+        EnumSet.of(Outcome.MALFORMED, Outcome.CONFLICT, Outcome.TOO_LARGE).contains(reply.outcome);
+    if (isRefused && request.method().equals(HttpMethod.POST) && mayLog()) {
+      log.warn(
+          "The registration of {} at {} is refused. {}",
+          client,
+          StatusCause.plain(request.uri()),
+          StatusCause.plain(new String(reply.body, StandardCharsets.UTF_8)));
+    }
+  }
+
+  void failed(RuntimeException bug) {
+    if (mayLog()) {
+      log.error("A request at the Eureka port has failed. Please report this", OneLine.trace(bug));
+    }
+  }
+
+  long count(Outcome outcome) {
+    return counts.getOrDefault(outcome, 0L);
+  }
+
+  private boolean mayLog() {
+    return lines.take(System.nanoTime() - startedAt, 1);
+  }
+}

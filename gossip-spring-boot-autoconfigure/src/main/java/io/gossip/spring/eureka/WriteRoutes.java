@@ -1,0 +1,119 @@
+package io.gossip.spring.eureka;
+
+import io.gossip.GossipNode;
+import io.gossip.membership.Member;
+import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.service.OutsideRegistration;
+import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.status.StatusChanges;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Answers the requests that change an instance. A member may still run Eureka's client. Its
+ * requests succeed and store nothing, because the cluster knows it better. Not thread-safe.
+ */
+final class WriteRoutes {
+  private final ClusterInstances cluster;
+  private final LeaseKeeper keeper;
+  private final Registrations registrations;
+  private final StatusChanges statuses;
+
+  WriteRoutes(ClusterInstances cluster, LeaseKeeper keeper, GossipNode node) {
+    this.cluster = cluster;
+    this.keeper = keeper;
+    this.registrations = new Registrations(node.leases());
+    this.statuses = new StatusChanges(node);
+  }
+
+  CompletionStage<Reply> answer(EurekaRequest request) {
+    String method = request.head().method().name();
+    boolean isRegistration =
+        method.equals("POST") && !request.name().isEmpty() && request.id().isEmpty();
+    if (!request.resource().equals("apps") || (!isRegistration && request.id().isEmpty())) {
+      return Reply.UNSUPPORTED.now();
+    }
+    String readOnly = keeper.whyReadOnly();
+    if (readOnly != null) {
+      return Reply.refusal(Outcome.FORBIDDEN, readOnly).now();
+    }
+    String notNow = cluster.whyNoWrites();
+    if (notNow != null) {
+      return Reply.refusal(Outcome.UNAVAILABLE, notNow).now();
+    }
+    return isRegistration
+        ? register(request)
+        : change((method + " " + request.part()).strip(), request);
+  }
+
+  private CompletionStage<Reply> register(EurekaRequest request) {
+    Map<String, String> sent = RegistrationBody.read(request.body().array());
+    OutsideRegistration registration = RegistrationRules.check(request.name(), sent);
+    List<Member> members = cluster.list.members().find(registration.app(), registration.id());
+    if (members.isEmpty()) {
+      return registrations.register(registration, RegistrationRules.duration(sent));
+    }
+    boolean isOwnClient =
+        members.stream()
+            .flatMap(each -> ServiceRecord.addresses(each).stream())
+            .anyMatch(
+                address -> registration.addresses().stream().anyMatch(address::equalsIgnoreCase));
+    return (isOwnClient
+            ? Reply.REGISTERED
+            : Reply.refusal(
+                Outcome.CONFLICT,
+                "The member "
+                    + members.get(0).id()
+                    + " has this id at another address. Choose another eureka.instance.instance-id"))
+        .now();
+  }
+
+  private CompletionStage<Reply> change(String what, EurekaRequest request) {
+    String key = request.leaseKey();
+    List<Member> members = cluster.list.members().find(request.name(), request.id());
+    if (!members.isEmpty() && (what.equals("PUT") || what.equals("DELETE"))) {
+      return registrations
+          .cancel(key)
+          .thenApply(any -> Reply.OK); // it may have registered before it joined
+    }
+    return switch (what) {
+      case "PUT" -> registrations.renew(key, request.parameter(OutsideEntry.DIRTY)).now();
+      case "DELETE" -> registrations.cancel(key);
+      case "PUT status" ->
+          setStatus(request, members, request.parameter("value").toUpperCase(Locale.ROOT));
+      case "DELETE status" -> setStatus(request, members, LocalService.CANCEL_OVERRIDE);
+      case "PUT metadata" ->
+          members.isEmpty()
+              ? registrations.addMetadata(key, request.query())
+              : Reply.refusal(
+                      Outcome.CONFLICT,
+                      "This instance is a member. Change its gossip.instance.metadata")
+                  .now();
+      default -> Reply.UNSUPPORTED.now();
+    };
+  }
+
+  private CompletionStage<Reply> setStatus(
+      EurekaRequest request, List<Member> members, String value) {
+    if (!OutsideRegistration.STATUSES.contains(value)
+        && !value.equals(LocalService.CANCEL_OVERRIDE)) {
+      throw new IllegalArgumentException(
+          "The parameter value must be one of " + OutsideRegistration.STATUSES);
+    }
+    if (members.size() > 1) {
+      return Reply.refusal(
+              Outcome.CONFLICT, "Several members have this id. Name one by its node id")
+          .now();
+    }
+    // Scripts put an instance back with UP. A member would then ignore its readiness and health.
+    boolean endsOverride = value.equals("UNKNOWN") || (value.equals("UP") && !members.isEmpty());
+    String status = endsOverride ? LocalService.CANCEL_OVERRIDE : value;
+    String through = "the Eureka port (client " + request.client() + ")";
+    return (members.isEmpty()
+            ? statuses.ofOutside(request.leaseKey(), status, through)
+            : statuses.ofMember(members.get(0), status, through))
+        .thenApply(answer -> Reply.of(Outcome.of(answer.code()), answer.reason()));
+  }
+}

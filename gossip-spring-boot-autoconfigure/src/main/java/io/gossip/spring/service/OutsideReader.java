@@ -1,0 +1,125 @@
+package io.gossip.spring.service;
+
+import io.gossip.membership.NodeId;
+import io.gossip.registry.Lease;
+import io.gossip.revocation.RevocationList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the {@link OutsideDirectory} of the present leases and members. It reads each lease once.
+ * Thread-safe.
+ */
+final class OutsideReader {
+  /** A claim is the name of a service with an id or address. */
+  private record Read(
+      boolean isRegistration, String id, List<OutsideInstance> instances, List<String> claims) {}
+
+  private record Reading(
+      List<Lease> leases,
+      ServiceDirectory members,
+      RevocationList revoked,
+      Map<Lease, Read> read,
+      OutsideDirectory directory) {
+    @SuppressWarnings("ReferenceEquality") // each change creates new objects
+    boolean isOf(List<Lease> leasesNow, ServiceDirectory membersNow, RevocationList revokedNow) {
+      return leases == leasesNow && members == membersNow && revoked == revokedNow;
+    }
+  }
+
+  private final Supplier<List<Lease>> leases;
+  private final Supplier<ServiceDirectory> members;
+  private final Supplier<RevocationList> revocations;
+  private volatile Reading last =
+      new Reading(
+          List.of(),
+          ServiceDirectory.EMPTY,
+          RevocationList.UNKNOWN,
+          Map.of(),
+          OutsideDirectory.EMPTY);
+
+  OutsideReader(
+      Supplier<List<Lease>> leases,
+      Supplier<ServiceDirectory> members,
+      Supplier<RevocationList> revocations) {
+    this.leases = leases;
+    this.members = members;
+    this.revocations = revocations;
+  }
+
+  OutsideDirectory current() {
+    Reading known = last;
+    List<Lease> now = leases.get();
+    boolean isSame =
+        (now.isEmpty() && known.leases.isEmpty())
+            || known.isOf(now, members.get(), revocations.get());
+    return isSame ? known.directory : readAll();
+  }
+
+  private synchronized OutsideDirectory readAll() {
+    Reading former = last;
+    List<Lease> now = leases.get();
+    ServiceDirectory present = members.get();
+    RevocationList revoked = revocations.get();
+    if (former.isOf(now, present, revoked)) {
+      return former.directory;
+    }
+    Set<String> taken = claimsOf(present);
+    Map<Lease, Read> read = new HashMap<>();
+    List<Lease> listed = new ArrayList<>();
+    List<OutsideInstance> instances = new ArrayList<>();
+    for (Lease lease : now) {
+      Read each = Objects.requireNonNullElseGet(former.read.get(lease), () -> read(lease));
+      read.put(lease, each);
+      if (each.isRegistration
+          && Collections.disjoint(taken, each.claims)
+          && !isRevoked(each.id, revoked)) {
+        listed.add(lease);
+        instances.addAll(each.instances);
+      }
+    }
+    OutsideDirectory directory =
+        listed.equals(former.directory.leases())
+            ? former.directory
+            : new OutsideDirectory(List.copyOf(listed), instances, former.directory);
+    last = new Reading(now, present, revoked, read, directory);
+    return directory;
+  }
+
+  /** An application may have leases of its own beside registrations. */
+  private static Read read(Lease lease) {
+    OutsideRegistration registration = OutsideRegistration.of(lease);
+    List<OutsideInstance> instances = registration.instances();
+    List<String> claims =
+        instances.stream()
+            .flatMap(each -> claims(each.service(), registration.addresses()))
+            .toList();
+    return new Read(registration.key().equals(lease.key()), registration.id(), instances, claims);
+  }
+
+  private static Set<String> claimsOf(ServiceDirectory members) {
+    return members.all().stream()
+        .flatMap(each -> claims(each.service(), ServiceRecord.addresses(each.member())))
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<String> claims(ServiceRecord service, List<String> addresses) {
+    return Stream.concat(Stream.of(service.instanceId()), addresses.stream())
+        .map(each -> (service.serviceId() + "/" + each).toLowerCase(Locale.ROOT));
+  }
+
+  private static boolean isRevoked(String id, RevocationList revoked) {
+    return !revoked.entries().isEmpty()
+        && NodeId.isValid(id)
+        && revoked.find(new NodeId(id)).isPresent();
+  }
+}
