@@ -56,6 +56,17 @@ class RegistryTest {
   }
 
   @Test
+  void newMemberDoesNotWaitForLeasesThatAreExpiring() {
+    GossipNode a = nodes.start("a");
+    a.leases().keep(doubted -> List.of());
+    assertResult(a.leases().put("k", FIELDS, Duration.ofSeconds(1)), WriteResult.DONE);
+    until(() -> "1".equals(a.state().get("gossip.leases")));
+
+    until(() -> "0".equals(a.state().get("gossip.leases")));
+    assertThat(a.leases().all()).hasSize(1);
+  }
+
+  @Test
   void onlyTheAuthorityRegistersAndSetsAStatus() {
     AuthorityKey key = AuthorityKey.generate();
     GossipNode holder = nodes.start("holder", builder -> builder.registryAuthority(key.holder()));

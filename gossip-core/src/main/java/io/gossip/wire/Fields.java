@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Named texts. They stay encoded, because each member holds thousands of them. Immutable. */
 public final class Fields {
-  public static final Fields NONE = new Fields(new byte[0]);
+  public static final Fields NONE = new Fields(new byte[0], 0);
 
   private final byte[] bytes;
+  private final int count;
 
-  private Fields(byte[] bytes) {
+  private Fields(byte[] bytes, int count) {
+    this.count = count;
     this.bytes = bytes;
   }
 
@@ -36,24 +38,27 @@ public final class Fields {
     }
     byte[] bytes = new byte[counter.count()];
     encode(ordered, ByteSink.into(ByteBuffer.wrap(bytes)));
-    return new Fields(bytes);
+    return new Fields(bytes, ordered.size());
   }
 
   static Fields read(ByteSource in) throws MalformedPacketException {
-    Fields fields = new Fields(in.bytes((int) in.varint(Limits.FIELDS_BYTES)));
-    fields.decode((name, text) -> {});
-    return fields;
+    byte[] bytes = in.bytes((int) in.varint(Limits.FIELDS_BYTES));
+    return new Fields(bytes, decode(bytes, (name, text) -> {}));
   }
 
   /** Returns a new map, ordered by name. */
   public Map<String, String> toMap() {
     Map<String, String> texts = new TreeMap<>();
     try {
-      decode(texts::put);
+      decode(bytes, texts::put);
     } catch (MalformedPacketException e) {
       throw new IllegalStateException("the fields were checked when they were read", e);
     }
     return texts;
+  }
+
+  public int count() {
+    return count;
   }
 
   public int size() {
@@ -77,11 +82,15 @@ public final class Fields {
         });
   }
 
-  private void decode(BiConsumer<String, String> each) throws MalformedPacketException {
+  /** Returns the number of fields. */
+  private static int decode(byte[] bytes, BiConsumer<String, String> each)
+      throws MalformedPacketException {
     ByteSource in = new ByteSource(ByteBuffer.wrap(bytes));
-    while (in.remaining() > 0) {
+    int count = 0;
+    for (; in.remaining() > 0; count++) {
       each.accept(in.text(Limits.FIELDS_BYTES), in.text(Limits.FIELDS_BYTES));
     }
+    return count;
   }
 
   @Override

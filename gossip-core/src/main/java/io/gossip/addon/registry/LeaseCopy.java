@@ -1,5 +1,6 @@
 package io.gossip.addon.registry;
 
+import io.gossip.addon.registry.protocol.LeaseRow;
 import io.gossip.internal.delivery.CallQueue;
 import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.registry.Lease;
@@ -21,7 +22,7 @@ public final class LeaseCopy {
   private record Snapshot(long version, List<Lease> leases) {}
 
   private final EventDispatcher dispatcher;
-  private final Map<String, Lease> leases = new ConcurrentHashMap<>();
+  private final Map<String, LeaseRow> leases = new ConcurrentHashMap<>();
   private final Set<String> ofLastRun = ConcurrentHashMap.newKeySet();
   private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
   private final AtomicLong version = new AtomicLong();
@@ -57,8 +58,10 @@ public final class LeaseCopy {
     };
   }
 
-  boolean hasAnyInThisRun() {
-    return leases.size() > ofLastRun.size();
+  /** Returns whether a new member would get any. */
+  boolean hasAnyToGive() {
+    return leases.values().stream()
+        .anyMatch(each -> !each.isExpired() && !ofLastRun.contains(each.key()));
   }
 
   void endRun() {
@@ -73,7 +76,7 @@ public final class LeaseCopy {
     }
   }
 
-  void put(String key, @Nullable Lease lease) {
+  void put(String key, @Nullable LeaseRow lease) {
     Lease before = lease == null ? leases.remove(key) : leases.put(key, lease);
     ofLastRun.remove(key);
     if (before != null || lease != null) {

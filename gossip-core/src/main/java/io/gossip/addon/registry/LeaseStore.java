@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects the application with the leases of each run. Thread-safe. */
 public final class LeaseStore implements AddOn, LeaseOutput {
+  /** The first results must not wait for thousands of others. */
+  private static final int LOOKED_FOR_AT_ONCE = 256;
+
   private record Keeper(UnaryOperator<List<Lease>> findAlive, CallQueue calls) {}
 
   public final LeaseCopy copy;
@@ -145,11 +148,12 @@ public final class LeaseStore implements AddOn, LeaseOutput {
 
   private void lookForDoubted() {
     Keeper own = keeper;
-    List<Lease> leases = List.copyOf(doubted.values());
+    List<Lease> leases = doubted.values().stream().limit(LOOKED_FOR_AT_ONCE).toList();
     leases.forEach(each -> doubted.remove(each.key()));
     if (own != null && !leases.isEmpty()) {
       List<Lease> alive = own.findAlive.apply(leases);
       writes.post(now -> alive.forEach(each -> protocol().foundAlive(now, each.key())));
+      own.calls.addOnce(lookForDoubted);
     }
   }
 
@@ -162,7 +166,7 @@ public final class LeaseStore implements AddOn, LeaseOutput {
   }
 
   private synchronized void announce() {
-    String value = copy.hasAnyInThisRun() ? Keepers.SOME : Keepers.NONE;
+    String value = copy.hasAnyToGive() ? Keepers.SOME : Keepers.NONE;
     String wanted = keeper == null ? null : value;
     if (!Objects.equals(wanted, announced)) {
       state.accept(Collections.singletonMap(Keepers.KEY, wanted));

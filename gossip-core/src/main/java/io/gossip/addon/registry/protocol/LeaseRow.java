@@ -13,6 +13,9 @@ public final class LeaseRow implements Lease {
   /** What a row takes in memory beside its texts. */
   private static final int OVERHEAD = 256;
 
+  /** The same for a field that the application has decoded. */
+  private static final int FIELD_OVERHEAD = 64;
+
   final LeaseEntry entry;
   final @Nullable LeaseEntry noteEntry;
 
@@ -26,7 +29,10 @@ public final class LeaseRow implements Lease {
   }
 
   static int bytesOf(LeaseEntry entry) {
-    return OVERHEAD + entry.key().length() + entry.fields().size();
+    return OVERHEAD
+        + entry.key().length()
+        + entry.fields().size()
+        + entry.fields().count() * FIELD_OVERHEAD;
   }
 
   /** They travel together, so that no member lists a lease without its note. */
@@ -36,6 +42,11 @@ public final class LeaseRow implements Lease {
 
   boolean hasNote() {
     return noteEntry != null && noteEntry.isInForce();
+  }
+
+  /** Returns whether it is listed only until its expiry is refuted or final. */
+  public boolean isExpired() {
+    return entry.isExpired();
   }
 
   int bucket(int buckets) {

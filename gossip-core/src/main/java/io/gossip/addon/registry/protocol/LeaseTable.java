@@ -21,7 +21,7 @@ public final class LeaseTable {
    */
   public static final int MOST_LEASES = 10_000;
 
-  public static final int MOST_BYTES = 24 << 20;
+  public static final int MOST_BYTES = 32 << 20;
 
   private static final int LEAST_GRACE_SECONDS = 5;
   private static final int ENDED_SECONDS = 3_600;
@@ -52,9 +52,7 @@ public final class LeaseTable {
     if (!entry.isNote()) {
       return row == null || entry.winsAgainst(row.entry);
     }
-    return row != null
-        && entry.winsAgainst(row.noteEntry)
-        && (listed.containsKey(entry.key()) || !entry.isInForce());
+    return row != null && entry.winsAgainst(row.noteEntry);
   }
 
   /** Returns whether the table would stay within so many times its limits, or not grow. */
@@ -164,7 +162,7 @@ public final class LeaseTable {
       listed.put(row.key(), row);
       listedBytes += LeaseRow.bytesOf(row.entry);
     } else {
-      ended.put(row.key(), new Ended(row.hasNote() ? new LeaseRow(row.entry, null) : row, second));
+      ended.put(row.key(), new Ended(row, second));
       endedBytes += LeaseRow.bytesOf(row.entry);
       forgetOldest();
     }

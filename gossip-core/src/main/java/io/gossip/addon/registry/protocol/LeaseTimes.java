@@ -39,6 +39,7 @@ final class LeaseTimes {
     long extendedAt;
 
     long nextLookAt;
+    boolean wasRenewed;
 
     /** In the time of the engine, because it must also pass while this process stands still. */
     long refutesUntil = Long.MIN_VALUE;
@@ -95,6 +96,7 @@ final class LeaseTimes {
     Times times = byKey.get(key);
     if (times != null) {
       times.renewedAt = table.second();
+      times.wasRenewed = true;
       foundAlive(now, key);
     }
   }
@@ -134,7 +136,9 @@ final class LeaseTimes {
       if (overdue >= 0
           && second >= each.nextLookAt
           && second - each.renewedAt < entry.seconds() + DOUBT_SECONDS
-          && (areMostLate || keepers.hasLostOneSince(each.renewedAt))) {
+          && (areMostLate
+              || isUnheardSinceStart(each)
+              || keepers.hasLostOneSince(each.renewedAt))) {
         doubted.add(each.row);
         each.nextLookAt = second + LOOK_AGAIN_SECONDS;
       }
@@ -143,6 +147,11 @@ final class LeaseTimes {
       }
     }
     return doubted;
+  }
+
+  /** A keeper that starts during a cut has never seen those beyond it. */
+  private boolean isUnheardSinceStart(Times times) {
+    return !times.wasRenewed && times.row.entry.stamp() < list.self().member.generation();
   }
 
   /** Then the way to the keepers is more likely to be broken than the processes are. */

@@ -117,8 +117,10 @@ final class LeaseWriter {
       next.result.accept(WriteResult.FULL);
       return;
     }
-    if (row != null && row.hasNote() && !entry.isNote() && !entry.isInForce()) {
-      // A member that hears only of the next registration must lose the note too.
+    LeaseRow former = table.find(entry.key());
+    boolean beginsOrEnds = !entry.isNote() && (row == null || !entry.isInForce());
+    if (beginsOrEnds && former != null && former.hasNote()) {
+      // An expiry leaves the note, because it may be refuted.
       publish(stamped(now, new LeaseEntry(entry.key(), 0, 0, 0, Fields.NONE, null)));
     }
     publish(entry);

@@ -108,10 +108,7 @@ class LeaseProtocolTest {
     register(0, 1, 12);
     at(1).keep(key -> false);
     sim.faults().bridge(List.of(sim.node(0)), List.of(sim.node(1)));
-    for (int i = 0; i < 30; i++) {
-      at(0).renew("0");
-      sim.run(ofSeconds(4));
-    }
+    renewForAMinute();
     assertAllList(1);
     assertThat(sim.nodes()).allMatch(each -> each.registry().dropped.isEmpty());
   }
@@ -131,6 +128,32 @@ class LeaseProtocolTest {
         .flatExtracting(each -> each.registry().listed.values())
         .hasSize(4)
         .allMatch(each -> each.note().isEmpty());
+  }
+
+  @Test
+  void noteFromBeyondACutOutlastsTheExpiryThere() {
+    start(4);
+    register(0, 1, 12);
+    at(1).keep(key -> false);
+    cutAndRenewAtTheFirst(() -> at(1).note("0", FIELDS));
+    assertThat(at(1).listed).isEmpty();
+
+    sim.heal();
+    renewForAMinute();
+    assertThat(sim.nodes())
+        .flatExtracting(each -> each.registry().listed.values())
+        .hasSize(4)
+        .allMatch(each -> each.note().equals(FIELDS));
+  }
+
+  @Test
+  void keeperThatStartsDuringACutLooksForTheProcessesBeyondIt() {
+    start(4);
+    register(0, 1, 12);
+    cutAndRenewAtTheFirst(() -> sim.crash(sim.node(1)));
+    sim.restart(sim.node(1)).registry().keep(key -> true);
+    renewForAMinute();
+    assertAllList(1);
   }
 
   @Test
@@ -208,6 +231,19 @@ class LeaseProtocolTest {
   private void register(int from, int to, int seconds) {
     IntStream.range(from, to).forEach(i -> at(0).put(Integer.toString(i), seconds, FIELDS));
     sim.run(ofSeconds(1));
+  }
+
+  private void cutAndRenewAtTheFirst(Runnable afterTheCut) {
+    sim.partition(List.of(sim.node(0), sim.node(2)), List.of(sim.node(1), sim.node(3)));
+    afterTheCut.run();
+    renewForAMinute();
+  }
+
+  private void renewForAMinute() {
+    for (int i = 0; i < 15; i++) {
+      at(0).renew("0");
+      sim.run(ofSeconds(4));
+    }
   }
 
   private SimRegistry at(int index) {
