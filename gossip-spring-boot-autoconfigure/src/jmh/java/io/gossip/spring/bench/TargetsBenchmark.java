@@ -54,6 +54,7 @@ public class TargetsBenchmark {
             () -> Phase.JOINED,
             (key, value) -> {},
             new GossipServices(() -> view, true),
+            () -> false,
             Duration.ZERO,
             () -> Instant.ofEpochSecond(seconds.get()));
     endpoint.onResync(view, 0);

@@ -39,6 +39,7 @@ public final class GossipTargetsAutoConfiguration {
         PhaseForOutsiders.of(node, environment),
         node::put,
         services,
+        node.leases()::isAwaited,
         properties.keepFailed(),
         InstantSource.system());
   }

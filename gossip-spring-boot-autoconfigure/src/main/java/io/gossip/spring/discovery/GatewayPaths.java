@@ -46,9 +46,11 @@ final class GatewayPaths {
           LOCATOR + "lower-case-service-id");
     }
     return members.stream()
-        .map(
+        .<ServiceInstance>map(
             each ->
-                each instanceof GossipServiceInstance member ? member.withServiceId(former) : each)
+                each instanceof GossipServiceInstance member
+                    ? member.withServiceId(former)
+                    : new OutsideServiceInstance(((OutsideServiceInstance) each).instance, former))
         .toList();
   }
 

@@ -46,6 +46,7 @@ public final class HeartbeatPublisher
   private final DiscoveryClient client;
   private final ApplicationContext context;
   private final Debouncer debouncer;
+  private final Debouncer afterLastInstances;
   private final Subscription registrations;
 
   private Map<String, List<Object>> published = Map.of();
@@ -70,7 +71,13 @@ public final class HeartbeatPublisher
     this.client = client;
     this.context = context;
     this.debouncer = new Debouncer("gossip-heartbeat", debounce, maxDelay, this::publishIfChanged);
-    this.registrations = node.leases().subscribe(this::changed);
+    this.afterLastInstances =
+        new Debouncer(
+            "gossip-heartbeat",
+            LastOutsideInstances.KEPT.plus(debounce).plus(maxDelay).plusSeconds(1),
+            Duration.ofDays(1),
+            this::changed);
+    this.registrations = node.leases().subscribe(this::registrationsChanged);
   }
 
   @Override
@@ -109,6 +116,11 @@ public final class HeartbeatPublisher
   public void otherInstancesChanged() {
     haveOthersChanged.set(true);
     changed();
+  }
+
+  private void registrationsChanged() {
+    changed();
+    afterLastInstances.trigger();
   }
 
   private void changed() {
@@ -159,6 +171,7 @@ public final class HeartbeatPublisher
   private void close() {
     open = false;
     registrations.close();
+    afterLastInstances.close();
     debouncer.close();
   }
 

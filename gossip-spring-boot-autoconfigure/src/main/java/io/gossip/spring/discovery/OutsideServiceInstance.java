@@ -10,12 +10,18 @@ import org.springframework.cloud.client.ServiceInstance;
 /** An instance that has registered from outside, as Spring Cloud needs it. */
 public final class OutsideServiceInstance implements ServiceInstance {
   final OutsideInstance instance;
+  private final String serviceId;
   private final URI uri;
   private final Map<String, String> metadata;
 
   /** Creates the Spring Cloud form of an instance. */
   public OutsideServiceInstance(OutsideInstance instance) {
+    this(instance, instance.service().serviceId());
+  }
+
+  OutsideServiceInstance(OutsideInstance instance, String spelling) {
     this.instance = instance;
+    this.serviceId = spelling;
     this.uri = instance.service().uri();
     this.metadata =
         new ConcurrentSkipListMap<>(instance.service().metadata()); // callers may edit them
@@ -28,7 +34,7 @@ public final class OutsideServiceInstance implements ServiceInstance {
 
   @Override
   public String getServiceId() {
-    return instance.service().serviceId();
+    return serviceId;
   }
 
   @Override

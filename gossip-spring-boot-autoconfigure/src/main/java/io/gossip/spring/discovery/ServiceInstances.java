@@ -39,6 +39,7 @@ public final class ServiceInstances {
   }
 
   private final GossipServices services;
+  private final LastOutsideInstances registered;
   private final Map<String, InstanceLists> made = new ConcurrentHashMap<>();
   private final Map<String, CallableInstances> callable = new ConcurrentHashMap<>();
   private final @Nullable OtherInstances others;
@@ -56,6 +57,7 @@ public final class ServiceInstances {
    */
   public ServiceInstances(GossipServices services, @Nullable OtherInstances others) {
     this.services = services;
+    this.registered = new LastOutsideInstances(services, System::nanoTime);
     this.others = others;
   }
 
@@ -187,13 +189,13 @@ public final class ServiceInstances {
 
   /** Returns the names of the services that have an instance, ordered. */
   public List<String> names() {
-    return List.copyOf(services.outside().servicesWith(services.peek()));
+    return List.copyOf(registered.allNames());
   }
 
   private InstanceLists of(String name) {
     String serviceId = name.toLowerCase(Locale.ROOT);
     List<GossipInstance> now = services.peek().instances(serviceId);
-    List<OutsideInstance> outside = services.outside().instances(serviceId);
+    List<OutsideInstance> outside = registered.of(serviceId, !now.isEmpty());
     InstanceLists former = made.get(serviceId);
     if (former != null && former.from == now && former.outside == outside) {
       return former;
@@ -205,9 +207,7 @@ public final class ServiceInstances {
     if (former == null) { // a new service: forget those that are gone
       made.keySet()
           .removeIf(
-              id ->
-                  services.peek().instances(id).isEmpty()
-                      && services.outside().instances(id).isEmpty());
+              id -> services.peek().instances(id).isEmpty() && registered.of(id, false).isEmpty());
       callable.keySet().retainAll(made.keySet());
     }
     InstanceLists latest = make(now, outside, former);

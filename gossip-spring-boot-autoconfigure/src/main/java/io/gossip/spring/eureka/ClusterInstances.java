@@ -12,8 +12,10 @@ import io.gossip.spring.service.ServiceRecord;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The instances of the cluster, and whether a client may replace its list by them. Thread-safe. */
@@ -24,6 +26,8 @@ public final class ClusterInstances implements MembershipListener {
    * clients.
    */
   private static final String GIVES_LIST = "gossip.gives-eureka-list";
+
+  static final String CUT_OFF = "This node is cut off from the cluster. Ask another member";
 
   /** Running clients register again within two of their heartbeats. */
   private static final Duration REGISTERED_WITHIN = Duration.ofMinutes(1);
@@ -73,6 +77,9 @@ public final class ClusterInstances implements MembershipListener {
   /** Returns why clients should keep their lists, as a sentence; {@code null} if they need not. */
   synchronized @Nullable String whyIncomplete() {
     noteChange();
+    if (isCutOff()) {
+      return CUT_OFF;
+    }
     if (hasLostServiceInIsolation) {
       return "This node is isolated, and has lost all instances of a service. Ask another member";
     }
@@ -92,9 +99,39 @@ public final class ClusterInstances implements MembershipListener {
     };
   }
 
+  /**
+   * Returns whether another answering member probably has the rest of the cluster. Of only two
+   * members, neither can tell.
+   */
+  boolean isCutOff() {
+    if (phase.get() != Phase.ISOLATED) {
+      return false;
+    }
+    Membership now = view.get();
+    List<Member> lost =
+        Stream.concat(now.members().stream(), now.departed().stream())
+            .filter(
+                each ->
+                    each.status() != MemberStatus.LEFT
+                        && !each.address().equals(now.self().address()))
+            .toList();
+    return lost.stream().map(Member::address).distinct().count() > 1
+        && lost.stream().anyMatch(each -> each.state().containsKey(GIVES_LIST));
+  }
+
+  /**
+   * Returns whether running members may be about to bring registrations that no answering member
+   * has any more.
+   */
+  boolean hasJustJoined() {
+    return phase.get() == Phase.JOINED
+        && leases.heldFor().isZero()
+        && !firstView.isUsable(view.get(), Phase.JOINED);
+  }
+
   private @Nullable String whyAwaited() {
     return leases.isAwaited()
-        ? "The registrations have not reached this node yet. Ask again in a moment"
+        ? "The registrations have not reached this node yet. If that lasts, check gossip.registry.authority, and TCP between the members"
         : null;
   }
 
@@ -121,6 +158,7 @@ public final class ClusterInstances implements MembershipListener {
     String service = ServiceRecord.serviceId(member);
     return member.status() == MemberStatus.DEAD
         && service != null
-        && services.peek().instances(service).isEmpty();
+        && services.peek().instances(service).isEmpty()
+        && services.outside().instances(service).isEmpty();
   }
 }

@@ -28,7 +28,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
   private final InetSocketAddress address;
   private final @Nullable ServerTls tls;
   private final RequestGuard guard;
-  private final Routes routes;
+  final Routes routes;
   private final PauseWatch pauses = new PauseWatch(System::currentTimeMillis);
   private final RequestLog requests = new RequestLog();
   private final UnsentBodies unsent = new UnsentBodies();

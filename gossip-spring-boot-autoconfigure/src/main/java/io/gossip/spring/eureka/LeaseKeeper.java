@@ -3,16 +3,11 @@ package io.gossip.spring.eureka;
 import io.gossip.GossipNode;
 import io.gossip.Subscription;
 import io.gossip.membership.Member;
+import io.gossip.membership.OneLine;
 import io.gossip.registry.Lease;
-import io.gossip.spring.calls.Callee;
-import io.gossip.spring.external.WebAddress;
-import io.gossip.spring.portcheck.PortProbe;
-import io.gossip.spring.service.OutsideRegistration;
 import io.gossip.wire.Protocol;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +22,6 @@ import org.slf4j.LoggerFactory;
  * from working. Thread-safe.
  */
 final class LeaseKeeper {
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
   /** An overdue instance is looked for once in each of its leases. */
   private static final Duration WARNING_LASTS = Duration.ofMinutes(2);
@@ -37,6 +31,7 @@ final class LeaseKeeper {
   private final GossipNode node;
   private @Nullable Subscription keeping;
   private volatile Instant keptOverdueUntil = Instant.MIN;
+  private volatile String keptOverdue = "";
   private Set<String> logged = Set.of();
 
   LeaseKeeper(GossipNode node) {
@@ -103,7 +98,9 @@ final class LeaseKeeper {
     if (Instant.now().isBefore(keptOverdueUntil)) {
       problems.put(
           "eurekaHeartbeatsMissing",
-          "Instances that accept connections send no heartbeats, and stay listed for up to 15 minutes. Check the URLs and the password of Eureka's clients, and the network between the answering members");
+          "Instances such as "
+              + keptOverdue
+              + " accept connections but send no heartbeats, and stay listed for up to 15 minutes. Check the URLs and the password of Eureka's clients, and the network between the answering members. Cancel the registration of one that is gone");
     }
     return problems;
   }
@@ -117,30 +114,11 @@ final class LeaseKeeper {
   }
 
   private List<Lease> findAlive(List<Lease> overdue) {
-    Map<Callee, List<Lease>> byAddress = new HashMap<>();
-    for (Lease lease : overdue) {
-      OutsideRegistration read = OutsideRegistration.of(lease);
-      String host = read.calledHost();
-      if (host != null && read.calledPort() > 0) {
-        Callee address =
-            new Callee(
-                new WebAddress(host, read.calledPort()).identity(),
-                read.app(),
-                host,
-                read.calledPort());
-        byAddress.computeIfAbsent(address, any -> new ArrayList<>()).add(lease);
-      }
-    }
-    PortProbe.check(byAddress.keySet(), PROBE_TIMEOUT)
-        .forEach(
-            (address, result) -> {
-              if (result.isClosed()) {
-                byAddress.remove(address);
-              }
-            });
-    if (!byAddress.isEmpty()) {
+    List<Lease> alive = OverdueInstances.alive(overdue, node);
+    if (!alive.isEmpty()) {
+      keptOverdue = OneLine.of(alive.get(0).key());
       keptOverdueUntil = Instant.now().plus(WARNING_LASTS);
     }
-    return byAddress.values().stream().flatMap(List::stream).toList();
+    return alive;
   }
 }

@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistrationRules {
   private static final int MAX_NAME = 255;
-  private static final int MAX_VIRTUAL_HOSTS = 16;
+  private static final int MAX_FIELDS = 1_024;
+
+  /** Java's parser refuses a whole list for one longer name. */
+  private static final int MAX_XML_NAME = 1_000;
+
   private static final int DEFAULT_SECONDS = 90;
   private static final Pattern HOST = Pattern.compile("[\\p{L}\\p{N}._:%\\[\\]-]+");
   private static final Set<String> KEPT =
@@ -77,6 +81,23 @@ final class RegistrationRules {
     }
   }
 
+  /** Each member decodes the fields once for each name of the instance. */
+  static void checkSize(Map<String, String> fields) {
+    int names = new OutsideRegistration(fields, Map.of()).names("vipAddress").size();
+    if (fields.size() * Math.max(1, names) > MAX_FIELDS) {
+      throw new IllegalArgumentException(
+          "A registration may have "
+              + MAX_FIELDS
+              + " fields and metadata, which count once for each name in its vipAddress");
+    }
+    if (fields.keySet().stream().anyMatch(name -> XmlNames.escape(name).length() > MAX_XML_NAME)) {
+      throw new IllegalArgumentException(
+          "A key of metadata may have "
+              + MAX_XML_NAME
+              + " characters in XML, where each special one takes six");
+    }
+  }
+
   private static void checkAddresses(OutsideRegistration registration) {
     for (String field : List.of("hostName", "ipAddr")) {
       if (!HOST.matcher(name(field, registration.text(field))).matches()) {
@@ -93,10 +114,6 @@ final class RegistrationRules {
           && !Set.of("", "0", "-1").contains(registration.text(field))) {
         throw new IllegalArgumentException("instance." + field + " must be a number up to 65535");
       }
-    }
-    if (registration.names("vipAddress").size() > MAX_VIRTUAL_HOSTS) {
-      throw new IllegalArgumentException(
-          "instance.vipAddress may have " + MAX_VIRTUAL_HOSTS + " names");
     }
   }
 

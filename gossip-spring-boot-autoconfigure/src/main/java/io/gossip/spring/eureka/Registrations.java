@@ -7,26 +7,35 @@ import io.gossip.spring.service.OutsideRegistration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Turns the requests of outside instances into writes of leases. */
-record Registrations(Leases leases) {
+final class Registrations {
+  /** A lease as it is, or will be. A cancelled one has no fields. */
+  private record Value(Map<String, String> fields, Duration duration) {
+    static final Value NONE = new Value(Map.of(), Duration.ZERO);
+  }
+
+  private final Leases leases;
+
+  /**
+   * The last write of each key that the node may not show yet. The next request must build on it.
+   */
+  private final Map<String, Value> underWay = new ConcurrentHashMap<>();
+
+  Registrations(Leases leases) {
+    this.leases = leases;
+  }
 
   CompletionStage<Reply> register(OutsideRegistration sent, Duration duration) {
-    String key = sent.key();
-    leases.renew(key);
-    boolean isNoNews =
-        leases
-            .find(key)
-            .filter(
-                held ->
-                    held.duration().equals(duration)
-                        && isNoNews(sent, OutsideRegistration.of(held)))
-            .isPresent();
-    return isNoNews
+    Value held = latest(sent.key());
+    leases.renew(sent.key());
+    return held.duration.equals(duration)
+            && isNoNews(sent, new OutsideRegistration(held.fields, Map.of()))
         ? Reply.REGISTERED.now()
-        : leases
-            .put(key, sent.fields(), duration)
+        : write(sent.key(), new Value(sent.fields(), duration))
             .thenApply(result -> reply(result, Reply.REGISTERED));
   }
 
@@ -44,18 +53,17 @@ record Registrations(Leases leases) {
   }
 
   CompletionStage<Reply> cancel(String key) {
-    return leases.remove(key).thenApply(result -> reply(result, Reply.OK));
+    return write(key, Value.NONE).thenApply(result -> reply(result, Reply.OK));
   }
 
   CompletionStage<Reply> addMetadata(String key, Map<String, List<String>> added) {
-    Lease held = leases.find(key).orElse(null);
-    if (held == null) {
+    Value held = latest(key);
+    if (held.fields.isEmpty()) {
       return Reply.NOT_FOUND.now();
     }
-    Map<String, String> fields = held.fields();
+    Map<String, String> fields = new TreeMap<>(held.fields);
     added.forEach((name, values) -> RegistrationRules.putMetadata(fields, name, values.get(0)));
-    return leases
-        .put(key, fields, held.duration())
+    return write(key, new Value(fields, held.duration))
         .thenApply(
             result ->
                 result == WriteResult.UNCONFIRMED
@@ -63,6 +71,24 @@ record Registrations(Leases leases) {
                         Outcome.UNAVAILABLE,
                         "No other member has confirmed the metadata. Send them again")
                     : reply(result, Reply.OK));
+  }
+
+  private Value latest(String key) {
+    Value written = underWay.get(key);
+    return written != null
+        ? written
+        : leases
+            .find(key)
+            .map(held -> new Value(held.fields(), held.duration()))
+            .orElse(Value.NONE);
+  }
+
+  private CompletionStage<WriteResult> write(String key, Value value) {
+    RegistrationRules.checkSize(value.fields);
+    CompletionStage<WriteResult> result =
+        value.fields.isEmpty() ? leases.remove(key) : leases.put(key, value.fields, value.duration);
+    underWay.put(key, value);
+    return result.whenComplete((any, failure) -> underWay.remove(key, value));
   }
 
   /** A process at another address has another clock, so its time cannot be compared. */

@@ -2,13 +2,16 @@ package io.gossip.spring.eureka;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
+import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.OutsideRegistration;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.status.StatusChanges;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -16,10 +19,13 @@ import java.util.concurrent.CompletionStage;
  * requests succeed and store nothing, because the cluster knows it better. Not thread-safe.
  */
 final class WriteRoutes {
+  private static final Duration ARRIVAL = Duration.ofSeconds(3);
+
   private final ClusterInstances cluster;
   private final LeaseKeeper keeper;
   private final Registrations registrations;
   private final StatusChanges statuses;
+  private CompletableFuture<Void> arrival = CompletableFuture.completedFuture(null);
 
   WriteRoutes(ClusterInstances cluster, LeaseKeeper keeper, GossipNode node) {
     this.cluster = cluster;
@@ -74,12 +80,16 @@ final class WriteRoutes {
     String key = request.leaseKey();
     List<Member> members = cluster.list.members().find(request.name(), request.id());
     if (!members.isEmpty() && (what.equals("PUT") || what.equals("DELETE"))) {
+      // If it has registered before the member joined, the next registration shows whose client it
+      // is.
       return registrations
           .cancel(key)
-          .thenApply(any -> Reply.OK); // it may have registered before it joined
+          .thenApply(
+              removal ->
+                  what.equals("PUT") && removal.outcome == Outcome.OK ? Reply.NOT_FOUND : Reply.OK);
     }
     return switch (what) {
-      case "PUT" -> registrations.renew(key, request.parameter(OutsideEntry.DIRTY)).now();
+      case "PUT" -> afterArrival().thenApply(none -> renew(request));
       case "DELETE" -> registrations.cancel(key);
       case "PUT status" ->
           setStatus(request, members, request.parameter("value").toUpperCase(Locale.ROOT));
@@ -93,6 +103,28 @@ final class WriteRoutes {
                   .now();
       default -> Reply.UNSUPPORTED.now();
     };
+  }
+
+  /**
+   * In a cut the heartbeat counts here, but the client should also try a member that the others
+   * hear.
+   */
+  private Reply renew(EurekaRequest request) {
+    Reply reply = registrations.renew(request.leaseKey(), request.parameter(OutsideEntry.DIRTY));
+    return reply.outcome == Outcome.OK && cluster.isCutOff()
+        ? Reply.refusal(Outcome.UNAVAILABLE, ClusterInstances.CUT_OFF)
+        : reply;
+  }
+
+  /**
+   * A 404 would lose the metadata that an operator has added, and a 503 would cost a whole
+   * heartbeat.
+   */
+  private CompletionStage<Void> afterArrival() {
+    if (arrival.isDone() && cluster.hasJustJoined()) {
+      arrival = Timeouts.completeAfter(ARRIVAL, new CompletableFuture<>(), null);
+    }
+    return arrival;
   }
 
   private CompletionStage<Reply> setStatus(

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -49,6 +50,7 @@ public final class GossipTargetsEndpoint implements MembershipListener {
   private final InstantSource clock;
   private final FirstView firstView;
   private final FailedTargets failed;
+  private final BooleanSupplier awaitsOutside;
 
   /**
    * Labels take most of the time of an answer. An entry lasts as long as its instance is in use.
@@ -61,11 +63,13 @@ public final class GossipTargetsEndpoint implements MembershipListener {
       Supplier<Phase> phase,
       BiConsumer<String, String> announce,
       GossipServices services,
+      BooleanSupplier awaitsOutside,
       Duration keepFailed,
       InstantSource clock) {
     this.view = view;
     this.phase = phase;
     this.services = services;
+    this.awaitsOutside = awaitsOutside;
     this.clock = clock;
     this.firstView = new FirstView(clock, announce);
     this.failed = new FailedTargets(keepFailed);
@@ -93,6 +97,10 @@ public final class GossipTargetsEndpoint implements MembershipListener {
     String why = firstView.whyIncomplete(view.get(), phase.get());
     if (why != null) {
       return PlainText.unavailable(why);
+    }
+    if (!firstView.hasWaitedForOthers(view.get(), phase.get()) && awaitsOutside.getAsBoolean()) {
+      return PlainText.unavailable(
+          "The outside instances have not reached this node yet. Ask again in a few seconds");
     }
     Set<String> wanted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     Collections.addAll(

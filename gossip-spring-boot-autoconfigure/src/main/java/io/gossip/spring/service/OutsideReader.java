@@ -21,14 +21,16 @@ import java.util.stream.Stream;
  */
 final class OutsideReader {
   /** A claim is the name of a service with an id or address. */
-  private record Read(
-      boolean isRegistration, String id, List<OutsideInstance> instances, List<String> claims) {}
+  private record Offer(OutsideInstance instance, List<String> claims) {}
+
+  private record Read(boolean isRegistration, String id, List<Offer> offers) {}
 
   private record Reading(
       List<Lease> leases,
       ServiceDirectory members,
       RevocationList revoked,
       Map<Lease, Read> read,
+      List<OutsideInstance> instances,
       OutsideDirectory directory) {
     @SuppressWarnings("ReferenceEquality") // each change creates new objects
     boolean isOf(List<Lease> leasesNow, ServiceDirectory membersNow, RevocationList revokedNow) {
@@ -45,6 +47,7 @@ final class OutsideReader {
           ServiceDirectory.EMPTY,
           RevocationList.UNKNOWN,
           Map.of(),
+          List.of(),
           OutsideDirectory.EMPTY);
 
   OutsideReader(
@@ -80,30 +83,34 @@ final class OutsideReader {
     for (Lease lease : now) {
       Read each = Objects.requireNonNullElseGet(former.read.get(lease), () -> read(lease));
       read.put(lease, each);
+      List<OutsideInstance> free =
+          each.offers.stream()
+              .filter(offer -> Collections.disjoint(taken, offer.claims))
+              .map(Offer::instance)
+              .toList();
       if (each.isRegistration
-          && Collections.disjoint(taken, each.claims)
+          && (each.offers.isEmpty() || !free.isEmpty())
           && !isRevoked(each.id, revoked)) {
         listed.add(lease);
-        instances.addAll(each.instances);
+        instances.addAll(free);
       }
     }
     OutsideDirectory directory =
-        listed.equals(former.directory.leases())
+        listed.equals(former.directory.leases()) && instances.equals(former.instances)
             ? former.directory
             : new OutsideDirectory(List.copyOf(listed), instances, former.directory);
-    last = new Reading(now, present, revoked, read, directory);
+    last = new Reading(now, present, revoked, read, instances, directory);
     return directory;
   }
 
   /** An application may have leases of its own beside registrations. */
   private static Read read(Lease lease) {
     OutsideRegistration registration = OutsideRegistration.of(lease);
-    List<OutsideInstance> instances = registration.instances();
-    List<String> claims =
-        instances.stream()
-            .flatMap(each -> claims(each.service(), registration.addresses()))
+    List<Offer> offers =
+        registration.instances().stream()
+            .map(each -> new Offer(each, claims(each.service(), registration.addresses()).toList()))
             .toList();
-    return new Read(registration.key().equals(lease.key()), registration.id(), instances, claims);
+    return new Read(registration.key().equals(lease.key()), registration.id(), offers);
   }
 
   private static Set<String> claimsOf(ServiceDirectory members) {

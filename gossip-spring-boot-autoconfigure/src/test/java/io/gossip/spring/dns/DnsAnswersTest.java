@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
+import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
 import java.util.List;
@@ -23,6 +24,15 @@ class DnsAnswersTest {
   private static final Member TWO = instance("Books", "10.0.0.2", 82);
 
   @AutoClose private final ServedView served = new ServedView();
+
+  @Test
+  void outsideInstancesThatAreUpStandBesideTheMembers() {
+    served.leases = List.of(FixedLease.of("books", 90, "UP"), FixedLease.of("books", 91, "DOWN"));
+    served.join(ONE);
+    assertThat(dig("+short SRV " + BOOKS).lines())
+        .containsExactly(
+            "1 256 81 ip-10-0-0-1-81.gossip.internal.", "1 256 90 ip-10-0-0-1-90.gossip.internal.");
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"+notcp", "+tcp", "+noedns"})

@@ -2,12 +2,16 @@ package io.gossip.spring.dns;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
+import io.gossip.registry.Lease;
+import io.gossip.revocation.RevocationList;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** A DNS server on loopback for a view that a test makes up. */
@@ -18,7 +22,14 @@ final class ServedView implements AutoCloseable {
   volatile Membership view = Members.view(SELF);
   volatile Phase phase = Phase.JOINING;
   private volatile Instant now = Instant.EPOCH;
-  private final GossipServices services = new GossipServices(() -> view, true);
+  volatile List<Lease> leases = List.of();
+  private final GossipServices services =
+      new GossipServices(
+          () -> view,
+          () -> RevocationList.UNKNOWN,
+          true,
+          () -> CompletableFuture.completedFuture(null),
+          () -> leases);
   final ListedServices listed =
       new ListedServices(() -> view, () -> phase, services, services::whyNotListed, () -> now);
   final DnsServer server =

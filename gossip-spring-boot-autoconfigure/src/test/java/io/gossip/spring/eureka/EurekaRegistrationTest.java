@@ -2,11 +2,26 @@ package io.gossip.spring.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.Member;
+import io.gossip.membership.MemberStatus;
+import io.gossip.membership.NodeId;
 import io.gossip.registry.Lease;
 import io.gossip.spring.service.Members;
+import io.gossip.swim.SwimReport.Phase;
+import io.gossip.wire.Protocol;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +160,67 @@ class EurekaRegistrationTest {
     assertThat(member.services.outside().all()).isEmpty();
   }
 
+  @Test
+  void instanceWhoseIdALaterMemberTakesIsToldSo() {
+    register();
+    member.join(Members.serving("1", "old", 81));
+    assertThat(member.write("PUT", ONE, "")).isEqualTo("404");
+    assertThat(member.write("POST", "/apps/old", Bodies.of("old", "1", 80))).startsWith("409");
+  }
+
+  @Test
+  void heartbeatAtAMemberThatHasJustJoinedWaitsForTheRegistrationsOfOthers() {
+    member.members.onResync(Members.view(AnsweringMember.SELF), 0);
+    HttpRequest head =
+        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.PUT, "/eureka" + ONE);
+    CompletionStage<Reply> reply = member.port.routes.answer(head, new byte[0], "");
+    register();
+    assertThat(reply).succeedsWithin(Duration.ofSeconds(30)).isSameAs(Reply.OK);
+  }
+
+  @Test
+  void memberHidesOnlyTheNameThatItHasItself() {
+    register("'instanceId':'books-1'", "'vipAddress':'books,old'");
+    assertThat(member.services.outside().services()).containsExactly("old");
+  }
+
+  @Test
+  void metadataThatAreAddedAtTheSameTimeAllStay() {
+    register();
+    Registrations writes = new Registrations(member.node.leases());
+    IntStream.range(0, 50)
+        .mapToObj(
+            i -> writes.addMetadata("OLD/1", Map.of("k" + i, List.of("v"))).toCompletableFuture())
+        .toList()
+        .forEach(CompletableFuture::join);
+    assertThat(member.json(ONE).at("/instance/metadata")).hasSize(50);
+  }
+
+  @Test
+  void memberThatIsCutOffFromSeveralSendsClientsToAnotherAnsweringOne() {
+    register();
+    Member answering = at(2, Map.of("gossip.gives-eureka-list", "1"));
+    member.see(Phase.ISOLATED, Members.view(AnsweringMember.SELF, answering));
+    assertThat(member.write("PUT", ONE, "")).isEqualTo("200");
+
+    member.see(Phase.ISOLATED, Members.view(AnsweringMember.SELF, answering, at(3, Map.of())));
+    assertThat(member.write("PUT", ONE, "")).startsWith("503");
+    assertThat(member.status("/apps")).isEqualTo(503);
+  }
+
+  private static Member at(int port, Map<String, String> state) {
+    return new Member(
+        new NodeId("at-" + port),
+        1,
+        0,
+        MemberStatus.ALIVE,
+        new InetSocketAddress(NetUtil.LOCALHOST4, port),
+        "",
+        Protocol.RANGE,
+        1,
+        state);
+  }
+
   static Stream<Arguments> badBodies() {
     return Stream.of(
         Arguments.of("instance.app", ""),
@@ -153,6 +229,11 @@ class EurekaRegistrationTest {
         Arguments.of("16 levels", "<a>".repeat(9000)),
         Arguments.of("16 levels", "[".repeat(9000)),
         Arguments.of("name in the path", Bodies.of("new", "1", 80)),
+        Arguments.of(
+            "1000 characters",
+            Bodies.of("old", "1", 80, "'metadata':{'" + ":".repeat(200) + "':1}")),
+        Arguments.of(
+            "1024 fields", Bodies.of("old", "1", 80, "'vipAddress':'" + "a,".repeat(200) + "'")),
         Arguments.of("65535", Bodies.of("old", "1", 70_000)),
         Arguments.of("255 printable", Bodies.of("old", "x".repeat(256), 80)),
         Arguments.of("instance.hostName", Bodies.of("old", "1", 80, "'hostName':'a/b'")),

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.gossip.GossipNode;
+import io.gossip.registry.Lease;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.event.OutsideInstancesChangedEvent;
 import io.gossip.spring.lifecycle.LocalService;
@@ -86,6 +88,20 @@ class OutsideInstancesTest {
           .containsOnlyKeys("eurekaHeartbeatsMissing");
     } finally {
       living.forEach(each -> each.stop(0));
+    }
+  }
+
+  @Test
+  void openPortDoesNotKeepAnInstanceWhoseAddressAnotherHasTaken() throws IOException {
+    GossipNode node = Cluster.node(seed);
+    HttpServer server = registeredServer("1", 90);
+    try {
+      List<Lease> overdue = node.leases().all();
+      assertThat(OverdueInstances.alive(overdue, node)).hasSize(1);
+      eureka("POST", "mail", Bodies.of("mail", "2", server.getAddress().getPort()));
+      assertThat(OverdueInstances.alive(overdue, node)).isEmpty();
+    } finally {
+      server.stop(0);
     }
   }
 

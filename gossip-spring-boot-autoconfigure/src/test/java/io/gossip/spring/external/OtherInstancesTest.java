@@ -1,12 +1,17 @@
 package io.gossip.spring.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
+import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
+import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.service.Avoidance;
+import io.gossip.spring.service.FixedLease;
+import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,6 +54,32 @@ class OtherInstancesTest {
   void stop() {
     registries.destroy();
     closed.destroy();
+  }
+
+  @Test
+  void registrationAtAMemberIsCalledOnceInTheClassOfTheOtherRegistryAndDecidesTheStatus() {
+    eureka.addInstances("10.0.0.1:82", "10.0.0.1:83");
+    view.set(Members.view(SELF));
+    List<Lease> leases =
+        List.of(FixedLease.of("stock", 82, "UP"), FixedLease.of("stock", 83, "DOWN"));
+    GossipServices services =
+        new GossipServices(
+            view::get,
+            () -> revoked,
+            true,
+            () -> CompletableFuture.completedFuture(null),
+            () -> leases);
+    MemberAddresses known =
+        new MemberAddresses(view::get, () -> revoked, () -> services.outside().all());
+    ServiceInstances all =
+        new ServiceInstances(
+            services, new OtherInstances(known, registries, closed, RegistryFilter.NONE));
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(all.askOtherRegistries("stock").all())
+                    .containsExactly(eureka.instances.get(0)));
   }
 
   @Test

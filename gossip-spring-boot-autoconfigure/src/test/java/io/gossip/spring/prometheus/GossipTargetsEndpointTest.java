@@ -6,7 +6,9 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
+import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +37,8 @@ class GossipTargetsEndpointTest {
   private final Map<String, String> announced = new HashMap<>();
   private Instant now = Instant.ofEpochMilli(SELF.generation());
   private Membership view = Members.view(SELF);
+  private List<Lease> leases = List.of();
+  private boolean awaitsOutside;
   private Phase phase = Phase.JOINING;
   private RevocationList revoked = RevocationList.UNKNOWN;
   private final GossipTargetsEndpoint endpoint =
@@ -41,9 +46,34 @@ class GossipTargetsEndpointTest {
           () -> view,
           () -> phase,
           announced::put,
-          new GossipServices(() -> view, () -> revoked, false),
+          new GossipServices(
+              () -> view,
+              () -> revoked,
+              false,
+              () -> CompletableFuture.completedFuture(null),
+              () -> leases),
+          () -> awaitsOutside,
           KEEP,
           () -> now);
+
+  @Test
+  void outsideInstanceIsMarkedAndReplacesAFailedMemberAtItsAddress() {
+    joinAndFail(BOOKS);
+    leases = List.of(FixedLease.of("books", 81, "UP"));
+
+    assertThat(urls()).containsExactly("http://10.0.0.1:81/actuator/prometheus");
+    assertThat(Stream.of("outside", "status").map(this::label)).containsExactly("true", "UP");
+  }
+
+  @Test
+  void newMemberWaitsForTheOutsideInstancesForAMinuteAtMost() {
+    awaitsOutside = true;
+    meet(LISTING);
+    now = now.plusSeconds(10);
+    assertThat(status()).isEqualTo(503);
+    now = now.plusSeconds(60);
+    assertThat(status()).isEqualTo(200);
+  }
 
   @Test
   void instanceIsListedWithAnyStatus() {

@@ -1,0 +1,50 @@
+package io.gossip.spring.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.membership.Membership;
+import io.gossip.registry.Lease;
+import io.gossip.revocation.RevocationList;
+import io.gossip.spring.service.FixedLease;
+import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.Members;
+import io.gossip.spring.service.OutsideInstance;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class LastOutsideInstancesTest {
+  private final Membership view = Members.view(Members.member("self", Map.of()));
+  private List<Lease> leases = List.of(FixedLease.of("old", 81, "UP"));
+  private long now;
+  private final LastOutsideInstances last =
+      new LastOutsideInstances(
+          new GossipServices(
+              () -> view,
+              () -> RevocationList.UNKNOWN,
+              true,
+              () -> CompletableFuture.completedFuture(null),
+              () -> leases),
+          () -> now);
+  private final List<OutsideInstance> before = last.of("old", false);
+
+  @Test
+  void onlyInstanceIsCalledWhileItRefreshesButNotLongAfterItsEnd() {
+    leases = List.of(FixedLease.of("old", 81, "DOWN"));
+    assertThat(last.of("old", false)).hasSize(1).isSameAs(before);
+    leases = List.of();
+    assertThat(last.allNames()).containsExactly("old");
+    assertThat(last.of("old", true)).isEmpty();
+
+    now += LastOutsideInstances.KEPT.toNanos();
+    assertThat(last.of("old", false)).isEmpty();
+    assertThat(last.allNames()).isEmpty();
+  }
+
+  @Test
+  void outOfServiceCountsAtOnce() {
+    leases = List.of(FixedLease.of("old", 81, "OUT_OF_SERVICE"));
+    assertThat(last.of("old", false)).isEmpty();
+  }
+}
