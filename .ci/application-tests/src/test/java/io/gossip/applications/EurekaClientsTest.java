@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,7 @@ class EurekaClientsTest {
   private static final ManualPage PAGE = ManualPage.read("docs/EUREKA-CLIENTS.md");
   private static final String PASSWORD = "for-this-test";
   private static final String SET_PASSWORD = "--EUREKA_PASSWORD=" + PASSWORD;
+  private static final String INSTANCES = "/actuator/gossipinstances";
   private static final int ANSWERING = Ports.next();
   private static final int NOT_JOINED = Ports.next();
 
@@ -60,7 +62,8 @@ class EurekaClientsTest {
         web.start(
             "books",
             seed.asSeed(),
-            "--management.endpoints.web.exposure.include=prometheus",
+            "--management.endpoints.web.exposure.include=prometheus,gossipinstances",
+            "--gossip.node-id=books-1",
             "--gossip.instance.metadata[1st_team/name]=<a> & b");
     notJoined.awaitStarted();
     books
@@ -69,8 +72,8 @@ class EurekaClientsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2.7.18, 2021.0.9, false", "3.5.16, 2025.0.3, false", "3.5.16, 2025.0.3, true"})
-  void springCallsMembersAndFollowsAReplacement(String boot, String cloud, boolean triesToRegister)
+  @CsvSource({"2.7.18, 2021.0.9", "3.5.16, 2025.0.3"})
+  void springCallsMembersFollowsAReplacementAndIsListedUntilItStops(String boot, String cloud)
       throws IOException {
     try (ApplicationProcess client =
         outsider(boot, cloud)
@@ -78,7 +81,8 @@ class EurekaClientsTest {
                 "outsider",
                 settings(1),
                 SET_PASSWORD,
-                "--eureka.client.register-with-eureka=" + triesToRegister,
+                "--eureka.instance.hostname=" + Ports.HOST,
+                "--eureka.instance.lease-renewal-interval-in-seconds=2",
                 "--eureka.client.registry-fetch-interval-seconds=2")) {
       client.awaitThat(() -> assertThat(client.get("/call/books")).contains(books.url("/")));
 
@@ -91,6 +95,12 @@ class EurekaClientsTest {
         }
       }
       client.awaitThat(() -> assertThat(client.get("/ports/stock")).isEqualTo("[]"));
+      assertThat(client.get("/ports/outsider")).isEqualTo("[" + client.ports().http() + "]");
+
+      cancelRegistrations();
+      client.awaitThat(() -> assertThat(books.get(INSTANCES)).contains(client.url("")));
+      client.stop();
+      books.awaitThat(() -> assertThat(books.get(INSTANCES)).doesNotContain(client.url("")));
     }
   }
 
@@ -162,7 +172,7 @@ class EurekaClientsTest {
   }
 
   @Test
-  void nodeFindsTheMembers() {
+  void nodeFindsTheMembersAndRegisters() {
     Commands.assumeInstalled("node");
     assumeTrue(
         Files.exists(Path.of(System.getenv().getOrDefault("NODE_PATH", ""), "eureka-js-client")),
@@ -170,6 +180,7 @@ class EurekaClientsTest {
     List<String> command =
         List.of(
             "env",
+            "HOST=" + Ports.HOST,
             "EUREKA_PASSWORD=" + PASSWORD,
             "node",
             "-e",
@@ -177,7 +188,33 @@ class EurekaClientsTest {
 
     try (ApplicationProcess node = ApplicationProcess.start("node", Ports.free(), command)) {
       assertThat(node.awaitLine("homePageUrl")).contains(books.url("/"));
+      node.awaitThat(() -> assertThat(books.get(INSTANCES)).contains(":covers:3000"));
     }
+  }
+
+  @Test
+  void commandsOfTheManualSetAMemberOutOfServiceAndBack() throws IOException {
+    Commands.assumeInstalled("curl");
+    ManualPage page = ManualPage.read("docs/OUT-OF-SERVICE.md");
+    Path settings =
+        Files.writeString(
+            Build.newFolder("settings").resolve("ops.yml"), page.firstExample("yaml"));
+    try (ApplicationProcess ops =
+        web.start("ops", seed.asSeed(), "--spring.config.import=file:" + settings)) {
+      ops.awaitThat(() -> assertThat(ops.get(INSTANCES)).contains("books-1"));
+      List<String> commands = page.firstExample("sh").lines().toList();
+      assertThat(Commands.curl(ops, "", commands.get(0))).contains("<200>");
+      ops.awaitThat(
+          () ->
+              assertThat(Commands.curl(ops, "", commands.get(1)))
+                  .contains("OUT_OF_SERVICE", "gossipinstances of ops"));
+      assertThat(Commands.curl(ops, "", commands.get(2))).contains("<200>");
+    }
+    books.awaitThat(
+        () ->
+            assertThat(get(ANSWERING, "apps", "xml").body())
+                .contains(">UP_1_<")
+                .doesNotContain("OPS"));
   }
 
   @Test
@@ -205,21 +242,8 @@ class EurekaClientsTest {
 
   @Test
   void realServerWithTheSameInstanceGivesTheSameAnswers() {
-    Ports ports = Ports.free();
-    try (ApplicationProcess eureka =
-        Application.compile("eurekaserver.EurekaServer", Pom.of(Pom.cloud("netflix-eureka-server")))
-            .start(
-                "eureka",
-                ports,
-                "--eureka.instance.hostname=" + Ports.HOST,
-                "--eureka.client.service-url.defaultZone=http://"
-                    + Ports.HOST
-                    + ":"
-                    + ports.http()
-                    + "/eureka/",
-                "--eureka.client.register-with-eureka=false",
-                "--eureka.client.fetch-registry=false",
-                "--eureka.server.use-read-only-response-cache=false")) {
+    try (ApplicationProcess eureka = RealEureka.start(RealEureka.server(), false)) {
+      Ports ports = eureka.ports();
       eureka.awaitStarted().awaitLine("Started Eureka Server");
       String instance = get(ANSWERING, "instances/" + idOfBooks(), "json").body();
       HttpRequest.Builder registration =
@@ -249,8 +273,65 @@ class EurekaClientsTest {
               .containsExactlyInAnyOrderElementsOf(parts(get(ports.http(), path, type)));
         }
       }
+      compareWrites(ports.http(), softly);
       softly.assertAll();
     }
+  }
+
+  private static void compareWrites(int eureka, SoftAssertions softly) {
+    String body = RealEureka.registration("OLD", "a:1", 1);
+    List<String> steps =
+        List.of(
+            "PUT /a:1",
+            "DELETE /a:1",
+            "PUT /a:1/status?value=UP",
+            "PUT /a:1/metadata?a=b",
+            "POST / " + body.replace("hostName", "other"),
+            "POST / " + body.replace("OLD", "NEW"),
+            "POST / " + body,
+            "PUT /a%3A1?status=UP&lastDirtyTimestamp=1000",
+            "PUT /a:1?lastDirtyTimestamp=999",
+            "PUT /a:1?lastDirtyTimestamp=1001",
+            "POST / " + body.replace("1000", "999").replace("UP", "DOWN"),
+            "PUT /a:1/metadata?a=b",
+            "POST / " + body.replace("1000", "9000000000001"),
+            "PUT /a:1/status?value=OUT_OF_SERVICE",
+            "POST / " + body.replace("1000", "9000000000002"),
+            "PUT /a:1",
+            "DELETE /a:1/status?value=UP",
+            "POST / " + body.replace("1000", "9000000000003").replace("UP", "DOWN"),
+            "DELETE /a:1");
+    for (String step : steps) {
+      softly.assertThat(write(ANSWERING, step)).as(step).isEqualTo(write(eureka, step));
+      for (String type : List.of("json", "xml")) {
+        softly
+            .assertThat(parts(get(ANSWERING, "apps/OLD/a:1", type)))
+            .as("after %s", step)
+            .filteredOn(part -> !part.contains("gossip.status-cause"))
+            .containsExactlyInAnyOrderElementsOf(parts(get(eureka, "apps/OLD/a:1", type)));
+      }
+    }
+  }
+
+  private static int write(int port, String step) {
+    String[] words = (step + " ").split(" ", 3);
+    return seed.send(
+            request(port, "apps/OLD" + words[1])
+                .header("Content-Type", "application/json")
+                .method(words[0], HttpRequest.BodyPublishers.ofString(words[2])))
+        .statusCode();
+  }
+
+  /** A client that is killed leaves its registration behind. */
+  @AfterEach
+  void cancelRegistrations() {
+    Pattern.compile("<instanceId>(.*?)<.*?<app>(.*?)<")
+        .matcher(get(ANSWERING, "apps", "xml").body())
+        .results()
+        .forEach(
+            each ->
+                seed.send(
+                    request(ANSWERING, "apps/" + each.group(2) + "/" + each.group(1)).DELETE()));
   }
 
   /** Returns the status, the type and the fields, without the differences that the page names. */
@@ -263,7 +344,8 @@ class EurekaClientsTest {
         .splitAsStream(
             response.statusCode()
                 + ","
-                + text.replaceAll("(Timestamp|versions__delta)([\":>]+)-?\\d+", "$1$2"))
+                + text.replace("MODIFIED", "ADDED")
+                    .replaceAll("(Timestamp|versions__delta)([\":>]+)-?\\d+", "$1$2"))
         .toList();
   }
 

@@ -11,6 +11,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -111,6 +112,26 @@ class MixedClusterTest {
             });
     a.awaitWatching();
     assertThat(a.last("refused ")).isEqualTo("[]");
+  }
+
+  @Test
+  void releasedMembersHearNothingOfLeasesAndAreNotAskedForAStatus() {
+    List<NodeProcess> released =
+        List.of(
+            start("a", Version.A0BB93B, Protection.KEYS),
+            start("b", Version.C31D57B, Protection.KEYS));
+    NodeProcess c = start("c", Version.PRESENT, Protection.KEYS);
+    start("d", Version.PRESENT, Protection.KEYS);
+    awaitAllSeeAll();
+
+    c.tell("register");
+
+    c.awaitLine("lease DONE");
+    for (NodeProcess each : released) {
+      c.awaitLine("status " + each.name() + " TOO_OLD");
+      each.awaitWatching();
+      assertThat(each.last("refused ")).isEqualTo("[]");
+    }
   }
 
   private NodeProcess start(String name, Version version, Protection protection) {

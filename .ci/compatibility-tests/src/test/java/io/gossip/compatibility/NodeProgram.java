@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.gossip.GossipNode;
 import io.gossip.GossipNodeBuilder;
+import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.SwimReport;
@@ -13,9 +14,11 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -58,6 +61,7 @@ final class NodeProgram {
         case "listen" -> PresentFeatures.listen(node);
         case "share" -> PresentFeatures.share(node);
         case "shared" -> PresentFeatures.print(node);
+        case "register" -> RegistryFeatures.register(node);
         case "close" -> node.close();
         default -> throw new IllegalArgumentException(line);
       }
@@ -105,6 +109,26 @@ final class NodeProgram {
 
   private static void print(SwimReport report) {
     System.out.println("watches " + report.watched() + " of " + report.toWatch());
+  }
+
+  /** What no release has. */
+  private static final class RegistryFeatures {
+    static void register(GossipNode node) {
+      node.leases().keep(doubted -> doubted);
+      System.out.println(
+          "lease "
+              + node.leases()
+                  .put("k", Map.of("a", "b"), Duration.ofMinutes(1))
+                  .toCompletableFuture()
+                  .join());
+      for (Member each : node.members().members()) {
+        System.out.println(
+            "status "
+                + each.id()
+                + " "
+                + node.statusRequests().ask(each, "DOWN", "test").toCompletableFuture().join());
+      }
+    }
   }
 
   /** What the first release does not have, so it must never load this class. */

@@ -65,6 +65,10 @@ final class CallCounts {
     part.calls.merge(caller, 1, Integer::sum);
   }
 
+  synchronized boolean hasFailed(Caller caller) {
+    return parts.stream().anyMatch(part -> part.failed(caller) > 0);
+  }
+
   /** Prints all parts. Returns whether no more calls failed than allowed. */
   synchronized boolean print() {
     boolean isWithinLimits = true;

@@ -7,16 +7,18 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.web.client.RestClient;
 
-/** Calls the books from the start of an application until its end. */
+/** Calls a service from the start of an application until its end. */
 final class Calls implements SmartLifecycle {
 
+  private final String service;
   private final RestClient client;
   private final DiscoveryClient discovery;
   private final long pauseNanos;
   private final ExecutorService callers = Executors.newCachedThreadPool();
   private volatile boolean running;
 
-  Calls(RestClient client, DiscoveryClient discovery, double rate) {
+  Calls(String service, RestClient client, DiscoveryClient discovery, double rate) {
+    this.service = service;
     this.client = client;
     this.discovery = discovery;
     this.pauseNanos = (long) (1e9 / rate);
@@ -30,13 +32,15 @@ final class Calls implements SmartLifecycle {
 
   private void callUntilStopped() {
     int known = 0;
+    boolean hasBegun = false;
     while (running) {
-      int now = discovery.getInstances("books").size();
+      int now = discovery.getInstances(service).size();
       if (now != known) {
         known = now;
-        System.out.println("#knows " + now);
+        System.out.println("#knows " + now + " " + service);
       }
-      if (now > 0) {
+      hasBegun |= now > 0;
+      if (hasBegun) {
         callers.execute(this::call);
       }
       pause();
@@ -46,7 +50,7 @@ final class Calls implements SmartLifecycle {
 
   private void call() {
     try {
-      client.get().uri("http://books/books").retrieve().body(String.class);
+      client.get().uri("http://" + service + "/" + service).retrieve().body(String.class);
       System.out.println("#answered");
     } catch (RuntimeException e) {
       Throwable cause = e;

@@ -19,18 +19,35 @@ final class ClassPath {
    * have.
    */
   static String of(boolean server, boolean starter) {
-    try {
-      Path own =
-          Path.of(ClassPath.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      List<String> path = new ArrayList<>(List.of(own.toString()));
-      try (Stream<Path> jars = Files.list(own.resolveSibling("lib"))) {
-        jars.filter(jar -> starter || !isOf(jar, "gossip-core", "gossip-spring"))
-            .filter(jar -> server || !isOf(jar, "jersey", "eureka-server", "eureka-core"))
-            .forEach(jar -> path.add(jar.toString()));
-      }
-      return String.join(File.pathSeparator, path);
-    } catch (IOException | URISyntaxException e) {
+    List<String> path = new ArrayList<>(List.of(ownJar().toString()));
+    try (Stream<Path> jars = Files.list(ownJar().resolveSibling("lib"))) {
+      jars.filter(jar -> starter || !isOf(jar, "gossip-core", "gossip-spring"))
+          .filter(jar -> server || !isOf(jar, "jersey", "eureka-server", "eureka-core"))
+          .forEach(jar -> path.add(jar.toString()));
+    } catch (IOException e) {
       throw new IllegalStateException("start this program with java -jar target/eureka.jar", e);
+    }
+    return String.join(File.pathSeparator, path);
+  }
+
+  /** Returns the classes and jars of the application with Spring Boot 3.5. */
+  static String ofReviews() {
+    Path built = ownJar().resolveSibling("../reviews/target").normalize();
+    if (!Files.isDirectory(built.resolve("dependency"))) {
+      throw new IllegalStateException("first run mvn -f samples/eureka/reviews package");
+    }
+    return built.resolve("classes")
+        + File.pathSeparator
+        + built.resolve("dependency")
+        + File.separator
+        + "*";
+  }
+
+  private static Path ownJar() {
+    try {
+      return Path.of(ClassPath.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
     }
   }
 

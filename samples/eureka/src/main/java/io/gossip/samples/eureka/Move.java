@@ -1,20 +1,19 @@
 package io.gossip.samples.eureka;
 
+import static io.gossip.samples.eureka.Processes.answers;
+import static io.gossip.samples.eureka.Processes.await;
+import static io.gossip.samples.eureka.Processes.end;
+import static io.gossip.samples.eureka.Processes.pause;
+import static io.gossip.samples.eureka.Processes.setOutOfService;
+import static io.gossip.samples.eureka.Processes.start;
+
 import io.gossip.samples.chaos.Child;
 import io.gossip.samples.chaos.FreePorts;
 import io.gossip.samples.eureka.CallCounts.Caller;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Moves a service and its callers from Eureka to gossip, with the default timings of both, while it
@@ -25,8 +24,6 @@ public final class Move {
 
   private static final int INSTANCES = 3;
   private static final double RATE = 25; // for each of two readers
-  private static final int LONGEST_WAIT_SECONDS = 300;
-  private static final int LONGEST_END_SECONDS = 120;
 
   /**
    * Time until all callers know a change: Eureka's server caches for 30 s, its clients ask every 30
@@ -56,10 +53,10 @@ public final class Move {
 
   private Move() {}
 
-  /** Runs the whole move. Takes no arguments. */
+  /** Runs the whole move. With the argument {@code outside}, it runs {@link MoveWithOutsiders}. */
   public static void main(String[] args) {
-    Move move = new Move();
-    boolean isWithinLimits = move.run();
+    boolean isWithinLimits =
+        List.of(args).contains("outside") ? new MoveWithOutsiders().run() : new Move().run();
     System.exit(isWithinLimits ? 0 : 1);
   }
 
@@ -143,22 +140,7 @@ public final class Move {
    * it.
    */
   private void drain(int instance) {
-    try {
-      HttpRequest request =
-          HttpRequest.newBuilder(
-                  URI.create(
-                      eureka + "apps/BOOKS/books-" + instance + "/status?value=OUT_OF_SERVICE"))
-              .PUT(HttpRequest.BodyPublishers.noBody())
-              .build();
-      int status = HttpClient.newHttpClient().send(request, BodyHandlers.discarding()).statusCode();
-      if (status != 200) {
-        throw new IllegalStateException("Eureka answers with " + status);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    setOutOfService(eureka + "apps/BOOKS/books-" + instance);
     pause(UNTIL_ALL_KNOW_SECONDS);
   }
 
@@ -191,27 +173,10 @@ public final class Move {
             args,
             line -> {
               if (line.startsWith("knows ")) {
-                known.put(reader, Integer.parseInt(line.substring(6)));
+                known.put(reader, Integer.parseInt(line.split(" ", 3)[1]));
               }
               counts.count(caller, line);
             });
-  }
-
-  private static Child start(
-      String name, Class<?> main, boolean starter, List<String> args, Consumer<String> lines) {
-    return Child.start(
-        name,
-        List.of(),
-        ClassPath.of(main == Registry.class, starter),
-        main,
-        args,
-        false,
-        words -> lines.accept(String.join(" ", words).substring(1)));
-  }
-
-  private static void end(Child child) {
-    child.terminate();
-    child.awaitEnd(LONGEST_END_SECONDS);
   }
 
   private List<String> args(String name, int process, By by) {
@@ -243,39 +208,5 @@ public final class Move {
     await(
         () -> known.values().stream().allMatch(count -> count == INSTANCES),
         "all callers to know all instances");
-  }
-
-  private static boolean answers(String url) {
-    try {
-      HttpRequest request = HttpRequest.newBuilder(URI.create(url)).build();
-      return HttpClient.newHttpClient().send(request, BodyHandlers.discarding()).statusCode()
-          == 200;
-    } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static void await(BooleanSupplier condition, String what) {
-    long deadline = System.nanoTime() + LONGEST_WAIT_SECONDS * 1_000_000_000L;
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new IllegalStateException("timed out while waiting for " + what);
-      }
-      sleep(100);
-    }
-  }
-
-  private static void pause(int seconds) {
-    sleep(seconds * 1_000L);
-  }
-
-  private static void sleep(long millis) {
-    try {
-      Thread.sleep(millis);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

@@ -13,7 +13,10 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.Environment;
 import org.springframework.web.client.RestClient;
 
-/** Calls the books at a constant rate, and reports for each call whether it was answered. */
+/**
+ * Calls the books, or the service in {@code --calls}, at a constant rate, and reports for each call
+ * whether it was answered.
+ */
 @SpringBootConfiguration
 @EnableAutoConfiguration
 public class Reader {
@@ -50,6 +53,9 @@ public class Reader {
       DiscoveryClient discovery,
       Environment environment) {
     return new Calls(
-        builder.build(), discovery, environment.getRequiredProperty("rate", Double.class));
+        environment.getProperty("calls", "books"),
+        builder.build(),
+        discovery,
+        environment.getRequiredProperty("rate", Double.class));
   }
 }
