@@ -118,7 +118,7 @@ final class LeaseSwarm {
                   .withClockOffset(
                       Duration.ofSeconds(random.nextInt(100)).plus(any.spec().clockOffset()))));
     }
-    sim.runUntilConverged(Duration.ofSeconds(120));
+    sim.runUntilConverged(Duration.ofMinutes(2));
     pass(4 * LEASE_SECONDS);
     sim.nodes().forEach(this::check);
     beyond = List.of();

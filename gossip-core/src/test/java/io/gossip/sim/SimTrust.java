@@ -29,7 +29,8 @@ public final class SimTrust implements Trust {
 
   @Override
   public boolean isGenuine(byte[] statement, @Nullable Signature signature) {
-    return keys.stream().anyMatch(key -> signature(key, statement).equals(signature));
+    return signature != null
+        && keys.stream().anyMatch(key -> signature(key, statement).equals(signature));
   }
 
   @Override

@@ -90,6 +90,7 @@ final class OpenWrites {
     dispatcher.deliver();
   }
 
+  @SuppressWarnings("CollectionUndefinedEquality") // a CompletableFuture equals only itself
   private void complete(CompletableFuture<WriteResult> future, WriteResult result) {
     synchronized (this) {
       open.remove(future);

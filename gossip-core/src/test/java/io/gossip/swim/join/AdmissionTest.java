@@ -141,11 +141,11 @@ class AdmissionTest {
         harness,
         joiner,
         new Update.Alive(
-            joiner.id, joiner.generation, 0, joiner.address, "", new ProtocolRange(5, 6), 0));
+            joiner.id, joiner.generation, 0, joiner.address, "", new ProtocolRange(8, 9), 0));
     List<Message> answer = written(harness);
     assertThat(answer).hasSize(1);
     assertThat(((JoinRefused) answer.get(0)).reason()).isEqualTo(RefusalReason.VERSION);
-    assertThat(((JoinRefused) answer.get(0)).detail()).contains("5 to 6");
+    assertThat(((JoinRefused) answer.get(0)).detail()).contains("8 to 9");
     assertThat(joiner.status()).isNull();
   }
 

@@ -85,8 +85,11 @@ final class RunningApplication implements InitializingBean, DisposableBean {
     }
     DiscoveryClient client = discovery.getIfUnique();
     List<ServiceInstance> found = client == null ? List.of() : client.getInstances(serviceId);
+    if (!found.isEmpty()) {
+      return found;
+    }
     services.awaitCluster();
-    return found.isEmpty() ? new ServiceInstances(services).all(serviceId) : found;
+    return new ServiceInstances(services).all(serviceId);
   }
 
   @Override
