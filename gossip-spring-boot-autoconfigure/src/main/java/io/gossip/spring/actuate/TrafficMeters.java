@@ -58,6 +58,9 @@ final class TrafficMeters {
 
   /** The types beyond membership share one tag for each mechanism, so that there are few series. */
   private static String kind(MessageType type) {
+    if (type.code() >= MessageType.LEASE_ENTRY.code()) {
+      return "table"; // most applications never have leases or requests for a status
+    }
     return type.code() < MessageType.RANGE.code() ? tag(type) : tag(type).split("-", 2)[0];
   }
 
