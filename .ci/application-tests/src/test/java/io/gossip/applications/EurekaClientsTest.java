@@ -137,6 +137,7 @@ class EurekaClientsTest {
         Application.compile("empty.Empty", pom)
             .start(
                 "both",
+                "--eureka.instance.hostname=" + Ports.HOST,
                 settings(1),
                 SET_PASSWORD,
                 seed.asSeed(),
@@ -345,6 +346,7 @@ class EurekaClientsTest {
             response.statusCode()
                 + ","
                 + text.replace("MODIFIED", "ADDED")
+                    .replace("<status>OUT_OF_SERVICE", "<status>DOWN")
                     .replaceAll("(Timestamp|versions__delta)([\":>]+)-?\\d+", "$1$2"))
         .toList();
   }

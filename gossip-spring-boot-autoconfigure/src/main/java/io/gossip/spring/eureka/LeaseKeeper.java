@@ -5,6 +5,8 @@ import io.gossip.Subscription;
 import io.gossip.membership.Member;
 import io.gossip.membership.OneLine;
 import io.gossip.registry.Lease;
+import io.gossip.spring.service.OutsideRegistration;
+import io.gossip.spring.service.ServiceRecord;
 import io.gossip.wire.Protocol;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +49,8 @@ final class LeaseKeeper {
       stop();
     } else if (keeping == null) {
       begin();
+    } else if (!node.leases().all().isEmpty()) {
+      node.members().members().forEach(this::removeOwnRegistration);
     }
     Map<String, String> problems = problems();
     problems.forEach(
@@ -103,6 +107,26 @@ final class LeaseKeeper {
               + " accept connections but send no heartbeats, and stay listed for up to 15 minutes. Check the URLs and the password of Eureka's clients, and the network between the answering members. Cancel the registration of one that is gone");
     }
     return problems;
+  }
+
+  /**
+   * A member's Eureka client may register before the member announces its service. That lease would
+   * outlive the member.
+   */
+  private void removeOwnRegistration(Member member) {
+    String id = ServiceRecord.registeredId(member);
+    String service = id == null ? null : ServiceRecord.serviceId(member);
+    if (id == null || service == null) {
+      return;
+    }
+    try {
+      node.leases()
+          .find(OutsideRegistration.key(service, id))
+          .filter(lease -> OutsideRegistration.of(lease).isAtAddressOf(member))
+          .ifPresent(lease -> node.leases().remove(lease.key()));
+    } catch (IllegalStateException e) {
+      log.debug("This node has just lost the right to write", e);
+    }
   }
 
   private void begin() {

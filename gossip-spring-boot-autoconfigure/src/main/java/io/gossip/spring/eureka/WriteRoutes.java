@@ -5,7 +5,6 @@ import io.gossip.membership.Member;
 import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.OutsideRegistration;
-import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.status.StatusChanges;
 import java.time.Duration;
 import java.util.List;
@@ -61,11 +60,7 @@ final class WriteRoutes {
     if (members.isEmpty()) {
       return registrations.register(registration, RegistrationRules.duration(sent));
     }
-    boolean isOwnClient =
-        members.stream()
-            .flatMap(each -> ServiceRecord.addresses(each).stream())
-            .anyMatch(
-                address -> registration.addresses().stream().anyMatch(address::equalsIgnoreCase));
+    boolean isOwnClient = members.stream().anyMatch(registration::isAtAddressOf);
     return (isOwnClient
             ? Reply.REGISTERED
             : Reply.refusal(

@@ -1,5 +1,6 @@
 package io.gossip.spring.service;
 
+import io.gossip.membership.Member;
 import io.gossip.registry.Lease;
 import java.util.List;
 import java.util.Locale;
@@ -92,6 +93,11 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
   /** Returns where it can be reached, in the form of {@link ServiceRecord#addresses}. */
   public List<String> addresses() {
     return hosts().map(host -> host + ":" + calledPort()).toList();
+  }
+
+  public boolean isAtAddressOf(Member member) {
+    return ServiceRecord.addresses(member).stream()
+        .anyMatch(address -> addresses().stream().anyMatch(address::equalsIgnoreCase));
   }
 
   /** Returns the fields with this prefix, without it. */

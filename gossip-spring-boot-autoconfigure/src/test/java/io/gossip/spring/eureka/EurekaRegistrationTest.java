@@ -1,6 +1,7 @@
 package io.gossip.spring.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
@@ -176,6 +177,14 @@ class EurekaRegistrationTest {
     CompletionStage<Reply> reply = member.port.routes.answer(head, new byte[0], "");
     register();
     assertThat(reply).succeedsWithin(Duration.ofSeconds(30)).isSameAs(Reply.OK);
+  }
+
+  @Test
+  void registrationThatAMemberMadeBeforeItsAnnouncementIsRemoved() {
+    register();
+    member.node.update(
+        Map.of("service.id", "old", "service.port", "80", "meta.registered-id", "1"));
+    await().untilAsserted(() -> assertThat(member.node.leases().all()).isEmpty());
   }
 
   @Test
