@@ -130,11 +130,16 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
     isOver = true;
     try {
       (refusal != null ? refusal.now() : routes.answer(head, body.toByteArray(), client))
-          .thenAcceptAsync(reply -> send(context, reply), context.executor());
+          .whenCompleteAsync(
+              (reply, bug) -> send(context, bug == null ? reply : failed(bug)), context.executor());
     } catch (RuntimeException e) {
-      requests.failed(e);
-      send(context, Reply.refusal(Outcome.FAILED, "This member has failed. Its log says why"));
+      send(context, failed(e));
     }
+  }
+
+  private Reply failed(Throwable bug) {
+    requests.failed(bug);
+    return Reply.refusal(Outcome.FAILED, "This member has failed. Its log says why");
   }
 
   private void send(ChannelHandlerContext context, Reply reply) {

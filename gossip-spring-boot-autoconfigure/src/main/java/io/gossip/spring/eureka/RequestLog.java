@@ -40,7 +40,7 @@ final class RequestLog {
     }
   }
 
-  void failed(RuntimeException bug) {
+  void failed(Throwable bug) {
     if (mayLog()) {
       log.error("A request at the Eureka port has failed. Please report this", OneLine.trace(bug));
     }

@@ -78,6 +78,7 @@ class EurekaRegistrationTest {
     assertThat(member.write("PUT", ONE + "/status?value=OUT_OF_SERVICE", "")).isEqualTo("200");
     register("'metadata':{'a':'b'}");
     assertThat(field("status")).isEqualTo("OUT_OF_SERVICE");
+    assertThat(member.write("GET", ONE, "")).contains("<status>OUT_OF_SERVICE<");
     assertThat(field("metadata/gossip.status-cause")).contains("(client 127.0.0.1) of self");
     assertThat(member.services.outside().instances("old")).isEmpty();
 
