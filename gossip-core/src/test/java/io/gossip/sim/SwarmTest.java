@@ -47,6 +47,12 @@ class SwarmTest {
     Seeds.each(PausedAccusers.SEEDS, PausedAccusers::play);
   }
 
+  @Test
+  void newMemberLeavesAtOnceThoughItLosesTheSourceOfItsTable() {
+    assertThat(failure(Schedule.draw(19_768_634_737_180L))).isNull();
+    assertThat(failure(Schedule.draw(19_768_634_738_765L))).isNull();
+  }
+
   private static RareEventCounts play(long seed) {
     Schedule schedule = Schedule.draw(seed);
     try {

@@ -159,6 +159,7 @@ final class Replica implements TableInput {
 
   private void pageReceived(long now, Peer sender, Message.TablePage page, boolean hasEntries) {
     if (successor.pageReceived(sender, page)) {
+      repair.hurry();
       rootReceived(now, sender, page.sum());
       return;
     }

@@ -56,6 +56,7 @@ final class TableRepair {
   private final RepairQueue queue;
   private final RepairLimits limits = new RepairLimits();
   private final Map<Peer, Walk> walks = new LinkedHashMap<>();
+  private boolean isInHurry;
   private long progressAt = Long.MIN_VALUE / 2;
 
   TableRepair(EngineContext context, Table table, Outbox outbox) {
@@ -115,8 +116,14 @@ final class TableRepair {
     return walk.isWhole ? Result.DONE_WITH_WHOLE_TABLE : Result.DONE;
   }
 
+  /** Asks a further member after the first lost answer, because a leave waits for the table. */
+  void hurry() {
+    isInHurry = true;
+  }
+
   boolean mayBegin(long now) {
-    return isIdle() || (walks.size() < MOST_WALKS && now - progressAt >= STALLED_NANOS);
+    long patience = isInHurry ? ANSWER_NANOS : STALLED_NANOS;
+    return isIdle() || (walks.size() < MOST_WALKS && now - progressAt >= patience);
   }
 
   boolean isIdle() {
