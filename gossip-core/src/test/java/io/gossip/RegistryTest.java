@@ -67,6 +67,20 @@ class RegistryTest {
   }
 
   @Test
+  void memberThatHasHadAllLeasesAwaitsNoneWhenTheLastOneEnds() {
+    GossipNode a = nodes.start("a");
+    GossipNode slowKeeper = nodes.start("b");
+    slowKeeper.update(Map.of("gossip.leases", "1"));
+    until(() -> a.leases().isAwaited());
+    assertResult(slowKeeper.leases().put("k", FIELDS, LEASE), WriteResult.DONE);
+    until(() -> !a.leases().isAwaited());
+
+    assertResult(a.leases().remove("k"), WriteResult.DONE);
+
+    assertThat(a.leases().isAwaited()).isFalse();
+  }
+
+  @Test
   void onlyTheAuthorityRegistersAndSetsAStatus() {
     AuthorityKey key = AuthorityKey.generate();
     GossipNode holder = nodes.start("holder", builder -> builder.registryAuthority(key.holder()));

@@ -42,6 +42,10 @@ public final class LeaseStore implements AddOn, LeaseOutput {
   private volatile @Nullable LeaseProtocol protocol;
   private volatile @Nullable Keeper keeper;
   private volatile int heldSeconds;
+
+  /** When the last lease ends, the keepers announce that later than the table shows it. */
+  private volatile boolean hasHadAll;
+
   private @Nullable String announced;
 
   public LeaseStore(
@@ -95,7 +99,7 @@ public final class LeaseStore implements AddOn, LeaseOutput {
   }
 
   public boolean isAwaited() {
-    return heldSeconds == 0
+    return !hasHadAll
         && dispatcher.view().members().stream()
             .anyMatch(each -> Keepers.SOME.equals(each.state().get(Keepers.KEY)));
   }
@@ -119,6 +123,7 @@ public final class LeaseStore implements AddOn, LeaseOutput {
   @Override
   public void end() {
     heldSeconds = 0;
+    hasHadAll = false;
     copy.endRun();
     writes.end();
   }
@@ -133,6 +138,9 @@ public final class LeaseStore implements AddOn, LeaseOutput {
 
   @Override
   public void heldFor(int seconds) {
+    if (seconds > 0) {
+      hasHadAll = true;
+    }
     heldSeconds = seconds;
   }
 
