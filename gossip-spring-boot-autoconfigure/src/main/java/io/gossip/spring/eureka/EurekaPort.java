@@ -34,6 +34,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
   private final UnsentBodies unsent = new UnsentBodies();
   private final ClusterInstances cluster;
   private final LeaseKeeper keeper;
+  private final RegistryProblems problems;
   private volatile @Nullable Run run;
 
   /**
@@ -56,6 +57,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
     this.guard = new RequestGuard(password, properties.openReading(), System::nanoTime);
     this.cluster = cluster;
     this.keeper = new LeaseKeeper(node);
+    this.problems = new RegistryProblems(node, keeper);
     this.routes =
         new Routes(new ReadRoutes(cluster, pauses), new WriteRoutes(cluster, keeper, node));
     boolean isProtected = password != null || (tls != null && tls.checksClients());
@@ -87,6 +89,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
     }
     HttpSockets sockets = new HttpSockets(this::addHandlers, pauses);
     keeper.check();
+    problems.logNew();
     try {
       run = new Run(sockets, sockets.bind(address));
     } catch (IOException e) {
@@ -102,6 +105,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
               + ")");
     }
     sockets.eachSecond(keeper::check);
+    sockets.eachSecond(problems::logNew);
     sockets.eachSecond(cluster::noteChange);
     log.info("Answering Eureka's clients at {}", url());
   }
@@ -135,7 +139,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
 
   @Override
   public Map<String, ?> healthDetails() {
-    return isRunning() ? keeper.problems() : Map.of();
+    return isRunning() ? problems.current() : Map.of();
   }
 
   String url() {

@@ -24,6 +24,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,8 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
   private static final int MAX_LINE_SIZE = 4096;
   private static final int MAX_HEADERS_SIZE = 16_384;
   private static final int MAX_BODY_SIZE = 65_536;
+  private static final int MAX_WAIT_MILLIS = 3_000;
+  private static final int WAIT_STEP_MILLIS = 100;
   private static final Reply TOO_LARGE =
       Reply.refusal(Outcome.TOO_LARGE, "A body may have " + MAX_BODY_SIZE + " bytes");
   private static final Logger log = LoggerFactory.getLogger(Exchange.class);
@@ -104,7 +107,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
       }
     }
     if (part instanceof LastHttpContent && request != null) {
-      answer(context, request);
+      answer(context, request, 0);
     }
   }
 
@@ -126,9 +129,21 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private void answer(ChannelHandlerContext context, HttpRequest head) {
+  private void answer(ChannelHandlerContext context, HttpRequest head, int waitedMillis) {
     isOver = true;
     try {
+      if (refusal == null
+          && waitedMillis < MAX_WAIT_MILLIS
+          && context.channel().isOpen()
+          && routes.isEarly(head)) {
+        context
+            .executor()
+            .schedule(
+                () -> answer(context, head, waitedMillis + WAIT_STEP_MILLIS),
+                WAIT_STEP_MILLIS,
+                TimeUnit.MILLISECONDS);
+        return;
+      }
       (refusal != null ? refusal.now() : routes.answer(head, body.toByteArray(), client))
           .whenCompleteAsync(
               (reply, bug) -> send(context, bug == null ? reply : failed(bug)), context.executor());

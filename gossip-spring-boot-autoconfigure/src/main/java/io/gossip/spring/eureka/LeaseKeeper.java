@@ -7,22 +7,15 @@ import io.gossip.membership.OneLine;
 import io.gossip.registry.Lease;
 import io.gossip.spring.service.OutsideRegistration;
 import io.gossip.spring.service.ServiceRecord;
-import io.gossip.wire.Protocol;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Makes the node a keeper of leases while its port is open, and tells operators what keeps them
- * from working. Thread-safe.
- */
+/** Makes the node a keeper of leases while its port is open. Thread-safe. */
 final class LeaseKeeper {
 
   /** An overdue instance is looked for once in each of its leases. */
@@ -34,16 +27,12 @@ final class LeaseKeeper {
   private @Nullable Subscription keeping;
   private volatile Instant keptOverdueUntil = Instant.MIN;
   private volatile String keptOverdue = "";
-  private Set<String> logged = Set.of();
 
   LeaseKeeper(GossipNode node) {
     this.node = node;
   }
 
-  /**
-   * Begins or ends to keep leases, because a revocation can change whether the node may. Logs new
-   * problems.
-   */
+  /** Begins or ends to keep leases, because a revocation can change whether the node may. */
   synchronized void check() {
     if (node.leases().whyReadOnly().isPresent()) {
       stop();
@@ -52,14 +41,6 @@ final class LeaseKeeper {
     } else if (!node.leases().all().isEmpty()) {
       node.members().members().forEach(this::removeOwnRegistration);
     }
-    Map<String, String> problems = problems();
-    problems.forEach(
-        (name, text) -> {
-          if (!logged.contains(name)) {
-            log.warn("{}", text);
-          }
-        });
-    logged = problems.keySet();
   }
 
   synchronized void stop() {
@@ -82,31 +63,9 @@ final class LeaseKeeper {
         .orElse(null);
   }
 
-  /** Returns sentences by the name of their health detail. */
-  Map<String, String> problems() {
-    Map<String, String> problems = new TreeMap<>();
-    Optional.ofNullable(whyReadOnly()).ifPresent(why -> problems.put("eurekaReadOnly", why));
-    List<Member> older =
-        node.leases().all().isEmpty()
-            ? List.of()
-            : node.members().members().stream()
-                .filter(each -> !Protocol.hasRegistry(each.protocol()))
-                .toList();
-    if (!older.isEmpty()) {
-      problems.put(
-          "eurekaOlderMembers",
-          "Members with an older starter do not see the instances that have registered from outside. Upgrade "
-              + older.get(0).id()
-              + (older.size() > 1 ? " and " + (older.size() - 1) + " more" : ""));
-    }
-    if (Instant.now().isBefore(keptOverdueUntil)) {
-      problems.put(
-          "eurekaHeartbeatsMissing",
-          "Instances such as "
-              + keptOverdue
-              + " accept connections but send no heartbeats, and stay listed for up to 15 minutes. Check the URLs and the password of Eureka's clients, and the network between the answering members. Cancel the registration of one that is gone");
-    }
-    return problems;
+  /** Returns the key of an instance that stays only because its port is open. */
+  @Nullable String latelyKeptOverdue() {
+    return Instant.now().isBefore(keptOverdueUntil) ? keptOverdue : null;
   }
 
   /**

@@ -6,6 +6,11 @@ import java.util.concurrent.CompletionStage;
 /** Passes each request to the part that answers it. Not thread-safe. */
 record Routes(ReadRoutes reads, WriteRoutes writes) {
 
+  /** Returns whether the request would get a better answer a moment later. */
+  boolean isEarly(HttpRequest head) {
+    return !EurekaRequest.onlyReads(head) && writes.isEarly(head.method());
+  }
+
   CompletionStage<Reply> answer(HttpRequest head, byte[] body, String client) {
     try {
       EurekaRequest request = EurekaRequest.of(head, body, client);

@@ -2,15 +2,13 @@ package io.gossip.spring.eureka;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
-import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.OutsideRegistration;
 import io.gossip.spring.status.StatusChanges;
-import java.time.Duration;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -18,19 +16,26 @@ import java.util.concurrent.CompletionStage;
  * requests succeed and store nothing, because the cluster knows it better. Not thread-safe.
  */
 final class WriteRoutes {
-  private static final Duration ARRIVAL = Duration.ofSeconds(3);
 
   private final ClusterInstances cluster;
   private final LeaseKeeper keeper;
   private final Registrations registrations;
   private final StatusChanges statuses;
-  private CompletableFuture<Void> arrival = CompletableFuture.completedFuture(null);
 
   WriteRoutes(ClusterInstances cluster, LeaseKeeper keeper, GossipNode node) {
     this.cluster = cluster;
     this.keeper = keeper;
     this.registrations = new Registrations(node.leases());
     this.statuses = new StatusChanges(node);
+  }
+
+  /**
+   * Returns whether the registrations of others are probably about to arrive. Until then, a 404
+   * would lose a cancellation or an operator's metadata, and a 503 would cost a whole heartbeat.
+   */
+  boolean isEarly(HttpMethod method) {
+    return cluster.leases.isAwaited()
+        || (!method.equals(HttpMethod.POST) && cluster.hasJustJoined());
   }
 
   CompletionStage<Reply> answer(EurekaRequest request) {
@@ -84,7 +89,7 @@ final class WriteRoutes {
                   what.equals("PUT") && removal.outcome == Outcome.OK ? Reply.NOT_FOUND : Reply.OK);
     }
     return switch (what) {
-      case "PUT" -> afterArrival().thenApply(none -> renew(request));
+      case "PUT" -> renew(request).now();
       case "DELETE" -> registrations.cancel(key);
       case "PUT status" ->
           setStatus(request, members, request.parameter("value").toUpperCase(Locale.ROOT));
@@ -109,17 +114,6 @@ final class WriteRoutes {
     return reply.outcome == Outcome.OK && cluster.isCutOff()
         ? Reply.refusal(Outcome.UNAVAILABLE, ClusterInstances.CUT_OFF)
         : reply;
-  }
-
-  /**
-   * A 404 would lose the metadata that an operator has added, and a 503 would cost a whole
-   * heartbeat.
-   */
-  private CompletionStage<Void> afterArrival() {
-    if (arrival.isDone() && cluster.hasJustJoined()) {
-      arrival = Timeouts.completeAfter(ARRIVAL, new CompletableFuture<>(), null);
-    }
-    return arrival;
   }
 
   private CompletionStage<Reply> setStatus(

@@ -10,18 +10,12 @@ import io.gossip.registry.Lease;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.wire.Protocol;
-import io.netty.handler.codec.http.DefaultHttpRequest;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -168,16 +162,6 @@ class EurekaRegistrationTest {
     member.join(Members.serving("1", "old", 81));
     assertThat(member.write("PUT", ONE, "")).isEqualTo("404");
     assertThat(member.write("POST", "/apps/old", Bodies.of("old", "1", 80))).startsWith("409");
-  }
-
-  @Test
-  void heartbeatAtAMemberThatHasJustJoinedWaitsForTheRegistrationsOfOthers() {
-    member.members.onResync(Members.view(AnsweringMember.SELF), 0);
-    HttpRequest head =
-        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.PUT, "/eureka" + ONE);
-    CompletionStage<Reply> reply = member.port.routes.answer(head, new byte[0], "");
-    register();
-    assertThat(reply).succeedsWithin(Duration.ofSeconds(30)).isSameAs(Reply.OK);
   }
 
   @Test
