@@ -12,4 +12,14 @@ class LeaseSwarmTest {
     assertThatCode(() -> Seeds.each(Integer.getInteger("sim.seeds", 100), LeaseSwarm::play))
         .doesNotThrowAnyException();
   }
+
+  @Test
+  void noteOfAnExpiredLeaseDoesNotReturnWhenItsClientRegistersAtANewKeeper() {
+    assertThatCode(() -> LeaseSwarm.play(34_778_702_559_252L)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void twoMembersThatAreCutOffKeepLivingClientsBeforeTheySuspectAKeeper() {
+    assertThatCode(() -> LeaseSwarm.play(34_778_702_561_136L)).doesNotThrowAnyException();
+  }
 }

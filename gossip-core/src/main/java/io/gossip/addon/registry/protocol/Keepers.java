@@ -24,6 +24,7 @@ public final class Keepers {
   private static final int SILENT_PERIODS = 3;
 
   private final MembershipList list;
+  private final LeaseLinks links;
   private final long silenceNanos;
 
   /**
@@ -34,7 +35,8 @@ public final class Keepers {
   private List<Peer> timers = List.of();
   private long lastLoss = Long.MIN_VALUE;
 
-  Keepers(EngineContext context) {
+  Keepers(EngineContext context, LeaseLinks links) {
+    this.links = links;
     this.list = context.list();
     this.silenceNanos = SILENT_PERIODS * context.config().probeInterval().toNanos();
   }
@@ -58,7 +60,8 @@ public final class Keepers {
             .toList();
     alive.forEach(each -> lastAlive.put(each.member.id(), second));
     lastAlive.values().removeIf(at -> second - at > memory);
-    if (lastAlive.size() > 1 && hearsNobody(now)) {
+    // A node that reaches few members or none is slow to suspect the others.
+    if (lastAlive.size() > 1 && (links.areMostFailing() || hearsNobody(now))) {
       lastLoss = second;
     }
     for (NodeId id : List.copyOf(lastAlive.keySet())) {
@@ -83,7 +86,6 @@ public final class Keepers {
     return lastLoss >= second;
   }
 
-  /** Such a node suspects nobody either. */
   private boolean hearsNobody(long now) {
     return list.all().stream()
         .allMatch(each -> each == list.self() || each.lastHeard() < now - silenceNanos);

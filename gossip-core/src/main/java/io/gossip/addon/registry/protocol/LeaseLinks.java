@@ -70,6 +70,11 @@ final class LeaseLinks {
     return links.isEmpty();
   }
 
+  /** Returns whether this node is probably on the small side of a cut. */
+  boolean areMostFailing() {
+    return 2 * links.values().stream().filter(LeaseLink::isFailing).count() > links.size();
+  }
+
   @Nullable LeaseLink to(Peer member) {
     return links.get(member);
   }

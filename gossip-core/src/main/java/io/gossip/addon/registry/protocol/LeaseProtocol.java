@@ -122,7 +122,7 @@ public final class LeaseProtocol implements Extension {
     if (!Keepers.isKeeper(context.list().self())) {
       times = null;
     } else if (times == null) {
-      times = new LeaseTimes(host, table, writer);
+      times = new LeaseTimes(host, table, links, writer);
     }
   }
 

@@ -44,6 +44,11 @@ public final class LeaseRow implements Lease {
     return noteEntry != null && noteEntry.isInForce();
   }
 
+  /** Returns whether it has a note, and all of it was written before this entry. */
+  boolean hasNoteFromBefore(LeaseEntry later) {
+    return hasNote() && entries().stream().allMatch(each -> each.stamp() < later.stamp());
+  }
+
   /** Returns whether it is listed only until its expiry is refuted or final. */
   public boolean isExpired() {
     return entry.isExpired();

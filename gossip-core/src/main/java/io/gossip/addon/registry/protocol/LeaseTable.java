@@ -80,9 +80,10 @@ public final class LeaseTable {
     if (isInGrace) {
       graceEnds.put(key, second + 1 + Math.max(LEAST_GRACE_SECONDS, entry.seconds() / 2));
     }
-    put(
-        new LeaseRow(entry, before == null ? null : before.noteEntry),
-        entry.isInForce() || isInGrace);
+    // The writer deletes the note of an ended lease, but a new member has never heard of it.
+    LeaseEntry note =
+        before == null || (!wasListed && before.hasNoteFromBefore(entry)) ? null : before.noteEntry;
+    put(new LeaseRow(entry, note), entry.isInForce() || isInGrace);
   }
 
   /** Notes that this node has all leases of a cluster that has had some for so long. */

@@ -59,11 +59,11 @@ final class LeaseTimes {
   private final Map<Long, Times> byKey = new LinkedHashMap<>();
   private boolean hasSignedAgain;
 
-  LeaseTimes(ExtensionHost host, LeaseTable table, LeaseWriter writer) {
+  LeaseTimes(ExtensionHost host, LeaseTable table, LeaseLinks links, LeaseWriter writer) {
     this.list = host.context().list();
     this.table = table;
     this.writer = writer;
-    this.keepers = new Keepers(host.context());
+    this.keepers = new Keepers(host.context(), links);
     this.reports = new RenewalReports(host, keepers);
     table
         .listed()
