@@ -101,7 +101,9 @@ public final class LeaseProtocol implements Extension {
     boolean isSound = receiver.take(now, sender, entries);
     LeaseLink link = links.to(sender);
     if (isSound && stream < 0) {
-      table.isWholeSince(end.heldSeconds());
+      // The next tick may come at once. Without a deduction, the age would grow with each member
+      // that passes it on.
+      table.isWholeSince(end.heldSeconds() > 1 ? end.heldSeconds() - 1 : end.heldSeconds());
       receiver.answer(stream, entries, end);
     } else if (link != null && link.awaitsAnswerOn(stream)) {
       writer.confirm(link.answered(now, end));

@@ -1,5 +1,6 @@
 package io.gossip.addon.registry.protocol;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,6 +59,21 @@ class LeaseProtocolTest {
 
     assertThat(added.listed).hasSize(2_000);
     assertThat(added.heldSeconds()).isGreaterThan(60);
+  }
+
+  @Test
+  void ageOfTheLeasesDoesNotGrowByBeingPassedOn() {
+    start(2);
+    for (int i = 0; i < 300; i++) {
+      if (i < 6) {
+        sim.add();
+      }
+      at(i % sim.nodes().size()).put("k" + i, 900, FIELDS);
+      sim.run(ofMillis(100));
+    }
+
+    assertThat(sim.nodes())
+        .allSatisfy(each -> assertThat(each.registry().heldSeconds()).isBetween(28, 32));
   }
 
   @Test
