@@ -8,6 +8,7 @@ import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.ViewWatch;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
+import java.time.InstantSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -35,7 +36,10 @@ public final class GossipGrpcAutoConfiguration {
           properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID;
       return new DiscoveryScheme(
           new GrpcServers(
-              services::getObject, avoidsSuspects, task -> new ViewWatch(node.getObject(), task)));
+              services::getObject,
+              avoidsSuspects,
+              InstantSource.system(),
+              task -> new ViewWatch(node.getObject(), task)));
     }
 
     @Bean

@@ -7,6 +7,7 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Debouncer;
+import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.RevocationObserver;
 import java.time.Duration;
 import java.util.ArrayList;

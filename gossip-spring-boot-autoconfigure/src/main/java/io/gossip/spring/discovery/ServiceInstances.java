@@ -7,7 +7,9 @@ import io.gossip.spring.external.WebAddress;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.OutsideInstance;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -57,7 +59,7 @@ public final class ServiceInstances {
    */
   public ServiceInstances(GossipServices services, @Nullable OtherInstances others) {
     this.services = services;
-    this.registered = new LastOutsideInstances(services, System::nanoTime);
+    this.registered = new LastOutsideInstances(services, InstantSource.system());
     this.others = others;
   }
 

@@ -76,6 +76,7 @@ public final class DnsServer implements SmartLifecycle {
     DnsSockets sockets = new DnsSockets(new QueryHandler(names, counts, System::nanoTime), pauses);
     try {
       run = new Run(sockets, lookUps, sockets.bind(address).getPort());
+      sockets.eachSecond(services::followRegistrations);
     } catch (IOException e) {
       sockets.close();
       throw new InvalidGossipPropertyException(

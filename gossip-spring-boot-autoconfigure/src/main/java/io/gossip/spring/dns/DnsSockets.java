@@ -81,6 +81,10 @@ final class DnsSockets implements AutoCloseable {
             handler);
   }
 
+  void eachSecond(Runnable task) {
+    thread.eachSecond(task);
+  }
+
   @Override
   public void close() {
     thread.close();

@@ -8,6 +8,7 @@ import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.FirstView;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.Suspects;
@@ -24,6 +25,7 @@ public final class ListedServices implements MembershipListener {
   private final Supplier<Membership> view;
   private final Supplier<Phase> phase;
   private final GossipServices services;
+  private final LastOutsideInstances registered;
   private final CallerChoice choice;
   private final FirstView firstView;
 
@@ -37,6 +39,7 @@ public final class ListedServices implements MembershipListener {
     this.view = view;
     this.phase = phase;
     this.services = services;
+    this.registered = new LastOutsideInstances(services, clock);
     this.choice = choice;
     this.firstView = new FirstView(clock, (key, value) -> {}); // DNS gives no whole list
   }
@@ -51,16 +54,22 @@ public final class ListedServices implements MembershipListener {
     firstView.onResync(after, dropped);
   }
 
+  /** Notices the loss of a service even if nobody asks for it. */
+  void followRegistrations() {
+    registered.current();
+  }
+
   boolean knowsCluster() {
     return firstView.isUsable(view.get(), phase.get());
   }
 
   Set<String> names() {
-    return services.outside().servicesWith(services.peek());
+    return registered.allNames();
   }
 
   List<ServiceRecord> instances(String service) {
-    List<OutsideInstance> outside = services.outside().instances(service);
+    List<OutsideInstance> outside =
+        registered.of(service, !services.peek().instances(service).isEmpty());
     List<ServiceRecord> called =
         outside.stream()
             .filter(each -> !choice.avoids(each))

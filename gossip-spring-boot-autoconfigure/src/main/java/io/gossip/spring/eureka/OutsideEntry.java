@@ -29,7 +29,6 @@ record OutsideEntry(
           "secureVipAddress");
 
   static final String AMAZON = "dataCenterInfo.metadata.";
-  static final String RENEWAL = "leaseInfo.renewalIntervalInSecs";
   static final String DIRTY = "lastDirtyTimestamp";
 
   static OutsideEntry of(Lease lease, boolean hidesSecrets) {
@@ -57,7 +56,6 @@ record OutsideEntry(
   @Override
   public void writeTo(DocumentWriter out) {
     OutsideRegistration read = OutsideRegistration.of(lease);
-    long renewal = read.number(RENEWAL, Integer.MAX_VALUE);
     long dirty = read.number(DIRTY, Long.MAX_VALUE);
     Map<String, String> metadata = read.below(OutsideRegistration.METADATA);
     metadata.compute(STATUS_CAUSE, (key, own) -> read.statusCause());
@@ -74,7 +72,7 @@ record OutsideEntry(
     out.number("countryId", 1);
     InstanceParts.dataCenter(out, read.below(AMAZON));
     InstanceParts.lease(
-        out, renewal == 0 ? 30 : renewal, lease.duration().toSeconds(), lease.writtenAt());
+        out, read.renewalSeconds(), lease.duration().toSeconds(), lease.writtenAt());
     InstanceParts.metadata(out, metadata, hidesSecrets);
     TEXTS.stream()
         .filter(read.fields()::containsKey)

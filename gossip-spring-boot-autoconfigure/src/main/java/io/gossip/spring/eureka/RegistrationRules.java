@@ -1,6 +1,7 @@
 package io.gossip.spring.eureka;
 
 import io.gossip.spring.service.OutsideRegistration;
+import io.gossip.spring.service.SharedAddresses;
 import io.gossip.wire.Limits;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +35,7 @@ final class RegistrationRules {
           "port.@enabled",
           "securePort",
           "securePort.@enabled",
-          OutsideEntry.RENEWAL,
+          OutsideRegistration.RENEWAL,
           OutsideEntry.DIRTY);
 
   private RegistrationRules() {}
@@ -65,6 +66,7 @@ final class RegistrationRules {
     fields.put("instanceId", name("instanceId", fields.getOrDefault("instanceId", fallback)));
     fields.put("app", app.toUpperCase(Locale.ROOT));
     fields.put("status", fields.getOrDefault("status", "UP").toUpperCase(Locale.ROOT));
+    fields.put(SharedAddresses.MARK, "0"); // so that the mark will fit
     return registration;
   }
 

@@ -4,6 +4,7 @@ import io.gossip.Leases;
 import io.gossip.registry.Lease;
 import io.gossip.registry.WriteResult;
 import io.gossip.spring.service.OutsideRegistration;
+import io.gossip.spring.service.SharedAddresses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,15 @@ final class Registrations {
         : Reply.OK;
   }
 
+  /** Tells all members that an instance runs, although another service has its address. */
+  void markAsSharing(String key) {
+    Value held = latest(key);
+    Map<String, String> fields = new TreeMap<>(held.fields);
+    if (fields.replace(SharedAddresses.MARK, "0", "1")) {
+      write(key, new Value(fields, held.duration));
+    }
+  }
+
   CompletionStage<Reply> cancel(String key) {
     return write(key, Value.NONE).thenApply(result -> reply(result, Reply.OK));
   }
@@ -94,7 +104,9 @@ final class Registrations {
   /** A process at another address has another clock, so its time cannot be compared. */
   private static boolean isNoNews(OutsideRegistration sent, OutsideRegistration held) {
     long dirty = dirty(sent.fields());
-    return sent.fields().equals(held.fields())
+    Map<String, String> unmarked = new TreeMap<>(held.fields());
+    unmarked.put(SharedAddresses.MARK, "0");
+    return sent.fields().equals(unmarked)
         || (dirty != 0
             && dirty < dirty(held.fields())
             && sent.addresses().equals(held.addresses()));

@@ -111,6 +111,9 @@ final class WriteRoutes {
    */
   private Reply renew(EurekaRequest request) {
     Reply reply = registrations.renew(request.leaseKey(), request.parameter(OutsideEntry.DIRTY));
+    if (reply.outcome == Outcome.OK && cluster.list.needsMark(request.leaseKey())) {
+      registrations.markAsSharing(request.leaseKey());
+    }
     return reply.outcome == Outcome.OK && cluster.isCutOff()
         ? Reply.refusal(Outcome.UNAVAILABLE, ClusterInstances.CUT_OFF)
         : reply;

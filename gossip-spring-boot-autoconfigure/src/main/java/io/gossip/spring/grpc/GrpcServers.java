@@ -2,10 +2,12 @@ package io.gossip.spring.grpc;
 
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.Suspects;
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -20,7 +22,11 @@ import org.springframework.util.function.SingletonSupplier;
 /** The gRPC servers of each service. It watches the view from the first channel on. Thread-safe. */
 public final class GrpcServers {
 
+  /** The addresses to call, and whether they end soon although no listener is told. */
+  record Found(Set<InetSocketAddress> addresses, boolean endSoon) {}
+
   private final SingletonSupplier<GossipServices> services;
+  private final SingletonSupplier<LastOutsideInstances> registered;
   private final boolean avoidsSuspects;
   private final Function<Runnable, AutoCloseable> watcher;
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
@@ -35,8 +41,11 @@ public final class GrpcServers {
   public GrpcServers(
       Supplier<GossipServices> services,
       boolean avoidsSuspects,
+      InstantSource clock,
       Function<Runnable, AutoCloseable> watcher) {
     this.services = SingletonSupplier.of(services);
+    this.registered =
+        SingletonSupplier.of(() -> new LastOutsideInstances(this.services.obtain(), clock));
     this.avoidsSuspects = avoidsSuspects;
     this.watcher = watcher;
   }
@@ -45,21 +54,29 @@ public final class GrpcServers {
     GossipServices known = services.obtain();
     synchronized (this) {
       if (watch == null) {
-        watch = watcher.apply(() -> listeners.forEach(Runnable::run));
+        watch = watcher.apply(this::changed);
       }
     }
     return known.whenClusterIsKnown();
   }
 
   /** Returns the addresses to call. It blocks while it resolves the names of hosts. */
-  Set<InetSocketAddress> of(String service) {
+  Found of(String service) {
     List<GossipInstance> all = services.obtain().peek().instances(service);
     List<GossipInstance> members = avoidsSuspects ? Suspects.avoid(all) : all;
-    return Stream.concat(
-            members.stream().map(GossipInstance::service),
-            services.obtain().outside().instances(service).stream().map(OutsideInstance::service))
-        .map(GrpcServers::address)
-        .collect(Collectors.toSet());
+    List<OutsideInstance> outside = registered.obtain().of(service, !all.isEmpty());
+    Set<InetSocketAddress> addresses =
+        Stream.concat(
+                members.stream().map(GossipInstance::service),
+                outside.stream().map(OutsideInstance::service))
+            .map(GrpcServers::address)
+            .collect(Collectors.toSet());
+    return new Found(addresses, !outside.equals(services.obtain().outside().instances(service)));
+  }
+
+  private void changed() {
+    registered.obtain().current(); // an idle channel has no listener
+    listeners.forEach(Runnable::run);
   }
 
   /** A server in a servlet container has no port of its own. */

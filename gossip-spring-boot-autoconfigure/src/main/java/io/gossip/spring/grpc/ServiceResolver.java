@@ -5,6 +5,7 @@ import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.SynchronizationContext;
+import io.grpc.SynchronizationContext.ScheduledHandle;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +15,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Gives one channel the servers of its service, whenever they change. */
@@ -23,11 +26,13 @@ final class ServiceResolver extends NameResolver {
   private final GrpcServers servers;
   private final SynchronizationContext channel;
   private final Executor blocking;
+  private final ScheduledExecutorService timers;
   private final Runnable onChange;
 
   // These are used only in the channel's synchronization context.
   private @Nullable Listener2 listener;
   private Set<InetSocketAddress> given = Set.of();
+  private @Nullable ScheduledHandle nextReading;
   private boolean isReading;
   private boolean readsAgain;
 
@@ -37,6 +42,7 @@ final class ServiceResolver extends NameResolver {
     this.channel = args.getSynchronizationContext();
     this.blocking =
         Objects.requireNonNullElseGet(args.getOffloadExecutor(), ForkJoinPool::commonPool);
+    this.timers = args.getScheduledExecutorService();
     this.onChange = () -> channel.execute(this::refresh);
   }
 
@@ -68,13 +74,13 @@ final class ServiceResolver extends NameResolver {
         .whenComplete((found, failure) -> channel.execute(() -> finish(found, failure)));
   }
 
-  private void finish(@Nullable Set<InetSocketAddress> found, @Nullable Throwable failure) {
+  private void finish(GrpcServers.@Nullable Found found, @Nullable Throwable failure) {
     isReading = false;
     Listener2 to = listener;
     if (to == null) {
       return;
     }
-    Set<InetSocketAddress> now = found == null ? Set.of() : found;
+    Set<InetSocketAddress> now = found == null ? Set.of() : found.addresses();
     if (!now.equals(given)) {
       given = now;
       to.onResult(result(now));
@@ -90,6 +96,10 @@ final class ServiceResolver extends NameResolver {
     }
     if (readsAgain) {
       refresh();
+    } else if (found != null
+        && found.endSoon()
+        && (nextReading == null || !nextReading.isPending())) {
+      nextReading = channel.schedule(this::refresh, 1, TimeUnit.SECONDS, timers);
     }
   }
 

@@ -13,20 +13,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The instances that have registered from outside, at one moment. Immutable, and the same object
- * while they do not change. It lacks those that are revoked, and those with the id or address of a
- * member of the same service.
+ * while they do not change. It lacks those that are revoked, those whose address another service
+ * has taken, and those with the id or address of a member of the same service.
  */
 public final class OutsideDirectory {
-  static final OutsideDirectory EMPTY = new OutsideDirectory(List.of(), List.of(), null);
+  static final OutsideDirectory EMPTY = new OutsideDirectory(List.of(), List.of(), Set.of(), null);
 
+  final Set<String> unmarked;
   private final List<Lease> leases;
   private final List<OutsideInstance> all;
   private final Map<String, List<OutsideInstance>> callable =
       new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
   OutsideDirectory(
-      List<Lease> leases, List<OutsideInstance> instances, @Nullable OutsideDirectory former) {
+      List<Lease> leases,
+      List<OutsideInstance> instances,
+      Set<String> unmarked,
+      @Nullable OutsideDirectory former) {
     this.leases = leases;
+    this.unmarked = unmarked;
     this.all =
         instances.stream()
             .sorted(

@@ -23,7 +23,8 @@ final class OutsideReader {
   /** A claim is the name of a service with an id or address. */
   private record Offer(OutsideInstance instance, List<String> claims) {}
 
-  private record Read(boolean isRegistration, String id, List<Offer> offers) {}
+  private record Read(
+      boolean isRegistration, String id, List<Offer> offers, SharedAddresses.Occupant occupant) {}
 
   private record Reading(
       List<Lease> leases,
@@ -78,11 +79,18 @@ final class OutsideReader {
     }
     Set<String> taken = claimsOf(present);
     Map<Lease, Read> read = new HashMap<>();
+    now.forEach(
+        lease ->
+            read.put(
+                lease, Objects.requireNonNullElseGet(former.read.get(lease), () -> read(lease))));
+    SharedAddresses shared =
+        new SharedAddresses(
+            read.values().stream().filter(Read::isRegistration).map(Read::occupant).toList(),
+            present);
     List<Lease> listed = new ArrayList<>();
     List<OutsideInstance> instances = new ArrayList<>();
     for (Lease lease : now) {
-      Read each = Objects.requireNonNullElseGet(former.read.get(lease), () -> read(lease));
-      read.put(lease, each);
+      Read each = Objects.requireNonNull(read.get(lease));
       List<OutsideInstance> free =
           each.offers.stream()
               .filter(offer -> Collections.disjoint(taken, offer.claims))
@@ -90,15 +98,19 @@ final class OutsideReader {
               .toList();
       if (each.isRegistration
           && (each.offers.isEmpty() || !free.isEmpty())
+          && !shared.replaced.contains(lease.key())
           && !isRevoked(each.id, revoked)) {
         listed.add(lease);
         instances.addAll(free);
       }
     }
     OutsideDirectory directory =
-        listed.equals(former.directory.leases()) && instances.equals(former.instances)
+        listed.equals(former.directory.leases())
+                && instances.equals(former.instances)
+                && shared.unmarked.equals(former.directory.unmarked)
             ? former.directory
-            : new OutsideDirectory(List.copyOf(listed), instances, former.directory);
+            : new OutsideDirectory(
+                List.copyOf(listed), instances, shared.unmarked, former.directory);
     last = new Reading(now, present, revoked, read, instances, directory);
     return directory;
   }
@@ -110,7 +122,11 @@ final class OutsideReader {
         registration.instances().stream()
             .map(each -> new Offer(each, claims(each.service(), registration.addresses()).toList()))
             .toList();
-    return new Read(registration.key().equals(lease.key()), registration.id(), offers);
+    return new Read(
+        registration.key().equals(lease.key()),
+        registration.id(),
+        offers,
+        SharedAddresses.Occupant.of(lease, registration));
   }
 
   private static Set<String> claimsOf(ServiceDirectory members) {

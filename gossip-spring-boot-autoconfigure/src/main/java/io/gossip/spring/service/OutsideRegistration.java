@@ -21,6 +21,7 @@ import org.springframework.util.StringUtils;
  */
 public record OutsideRegistration(Map<String, String> fields, Map<String, String> note) {
   public static final String METADATA = "metadata.";
+  public static final String RENEWAL = "leaseInfo.renewalIntervalInSecs";
 
   /** Clients refuse a whole list for one status that is not among these. */
   public static final List<String> STATUSES =
@@ -71,6 +72,12 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
 
   public int port(String name) {
     return (int) number(name, 65_535);
+  }
+
+  /** Returns the time between two heartbeats. */
+  public long renewalSeconds() {
+    long seconds = number(RENEWAL, Integer.MAX_VALUE);
+    return seconds == 0 ? 30 : seconds;
   }
 
   public boolean isSecure() {

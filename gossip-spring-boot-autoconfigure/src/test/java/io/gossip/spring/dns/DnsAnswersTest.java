@@ -34,6 +34,20 @@ class DnsAnswersTest {
             "1 256 81 ip-10-0-0-1-81.gossip.internal.", "1 256 90 ip-10-0-0-1-90.gossip.internal.");
   }
 
+  @Test
+  void onlyInstanceOfAServiceStaysDuringItsRefresh() {
+    served.leases = List.of(FixedLease.of("books", 90, "UP"));
+    Member other = instance("mail", "10.0.0.3", 83);
+    served.join(other);
+    served.listed.followRegistrations();
+
+    served.leases = List.of();
+
+    assertThat(dig("+short A " + BOOKS).lines()).containsExactly("10.0.0.1");
+    served.join(other);
+    assertThat(dig("A " + BOOKS)).contains("NXDOMAIN");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"+notcp", "+tcp", "+noedns"})
   void eachTypeHasOnlyItsOwnRecordsAndEachAddressOnce(String option) {

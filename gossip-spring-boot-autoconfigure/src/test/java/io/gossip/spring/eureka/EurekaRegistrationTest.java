@@ -7,6 +7,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
 import io.gossip.registry.Lease;
+import io.gossip.spring.Cluster;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.wire.Protocol;
@@ -173,6 +174,49 @@ class EurekaRegistrationTest {
   }
 
   @Test
+  void instanceAtTheAddressOfALaterMemberIsHiddenUntilItsNextHeartbeat() {
+    register();
+    register("'instanceId':'2'", "'port':81");
+    member.join(
+        at(
+            2,
+            Long.MAX_VALUE,
+            Map.of(
+                "service.status",
+                "UP",
+                "service.id",
+                "mail",
+                "service.host",
+                "127.0.0.1",
+                "service.port",
+                "80")));
+    assertThat(member.json("/apps/OLD").findValuesAsString("instanceId")).containsExactly("2");
+
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(() -> member.write("PUT", ONE, "").equals("200") && member.status(ONE) == 200);
+
+    List<Lease> marked = member.node.leases().all();
+    member.write("PUT", ONE, "");
+    register();
+    assertThat(member.node.leases().all()).containsExactlyInAnyOrderElementsOf(marked);
+  }
+
+  @Test
+  void listKeepsTheOnlyInstanceOfAServiceDuringItsRefresh() {
+    register();
+    assertThat(field("status")).isEqualTo("UP");
+    member.join();
+
+    member.send(member.request(ONE).DELETE());
+
+    assertThat(member.json("/apps/OLD").findValuesAsString("status")).containsExactly("UP");
+    assertThat(member.status(ONE)).isEqualTo(404);
+    member.join();
+    assertThat(member.status("/apps/OLD")).isEqualTo(404);
+  }
+
+  @Test
   void memberHidesOnlyTheNameThatItHasItself() {
     register("'instanceId':'books-1'", "'vipAddress':'books,old'");
     assertThat(member.services.outside().services()).containsExactly("old");
@@ -193,19 +237,19 @@ class EurekaRegistrationTest {
   @Test
   void memberThatIsCutOffFromSeveralSendsClientsToAnotherAnsweringOne() {
     register();
-    Member answering = at(2, Map.of("gossip.gives-eureka-list", "1"));
+    Member answering = at(2, 1, Map.of("gossip.gives-eureka-list", "1"));
     member.see(Phase.ISOLATED, Members.view(AnsweringMember.SELF, answering));
     assertThat(member.write("PUT", ONE, "")).isEqualTo("200");
 
-    member.see(Phase.ISOLATED, Members.view(AnsweringMember.SELF, answering, at(3, Map.of())));
+    member.see(Phase.ISOLATED, Members.view(AnsweringMember.SELF, answering, at(3, 1, Map.of())));
     assertThat(member.write("PUT", ONE, "")).startsWith("503");
     assertThat(member.status("/apps")).isEqualTo(503);
   }
 
-  private static Member at(int port, Map<String, String> state) {
+  private static Member at(int port, long generation, Map<String, String> state) {
     return new Member(
         new NodeId("at-" + port),
-        1,
+        generation,
         0,
         MemberStatus.ALIVE,
         new InetSocketAddress(NetUtil.LOCALHOST4, port),

@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
+import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.Members;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -30,6 +33,8 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +62,12 @@ class DiscoverySchemeTest {
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> joined = new CompletableFuture<>();
   private volatile Membership view = Members.view(SELF);
+  private volatile List<Lease> leases = List.of();
+  private volatile Instant now = Instant.EPOCH;
   private final DiscoveryScheme scheme =
-      scheme(new GossipServices(() -> view, () -> RevocationList.UNKNOWN, true, () -> joined));
+      scheme(
+          new GossipServices(
+              () -> view, () -> RevocationList.UNKNOWN, true, () -> joined, () -> leases));
 
   @AfterEach
   void close() throws Exception {
@@ -97,6 +106,38 @@ class DiscoverySchemeTest {
       show(oak);
       awaitAnswers(channel, "oak");
     }
+  }
+
+  @Test
+  void onlyOutsideInstanceIsCalledDuringItsRefreshButNotLongAfterItsEnd() throws IOException {
+    Map<String, String> fields =
+        Map.of(
+            "app",
+            "STOCK",
+            "instanceId",
+            "1",
+            "hostName",
+            "127.0.0.1",
+            "status",
+            "UP",
+            "port",
+            "1",
+            "metadata.gRPC_port",
+            server("oak").state().getOrDefault("service.port.grpc", ""));
+    leases = List.of(new FixedLease("STOCK/1", fields, Map.of(), Duration.ofMinutes(1), 1));
+    show();
+    awaitAnswers(channel(scheme, "discovery:///stock", "round_robin"), "oak");
+
+    leases = List.of();
+    show();
+
+    Channel channel = channel(scheme, "discovery:///stock", "round_robin");
+    assertThat(call(channel)).isEqualTo("oak");
+    now = now.plus(LastOutsideInstances.KEPT);
+    await()
+        .atMost(Cluster.PATIENCE)
+        .untilAsserted(
+            () -> assertThatThrownBy(() -> call(channel)).hasMessageContaining("No instances"));
   }
 
   @Test
@@ -155,6 +196,7 @@ class DiscoverySchemeTest {
             new GrpcServers(
                 () -> services,
                 true,
+                () -> now,
                 task -> {
                   watchers.add(task);
                   return () -> watchers.remove(task);

@@ -1,14 +1,11 @@
-package io.gossip.spring.discovery;
+package io.gossip.spring.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Membership;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
-import io.gossip.spring.service.FixedLease;
-import io.gossip.spring.service.GossipServices;
-import io.gossip.spring.service.Members;
-import io.gossip.spring.service.OutsideInstance;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LastOutsideInstancesTest {
   private final Membership view = Members.view(Members.member("self", Map.of()));
   private List<Lease> leases = List.of(FixedLease.of("old", 81, "UP"));
-  private long now;
+  private Instant now = Instant.EPOCH;
   private final LastOutsideInstances last =
       new LastOutsideInstances(
           new GossipServices(
@@ -37,7 +34,7 @@ class LastOutsideInstancesTest {
     assertThat(last.allNames()).containsExactly("old");
     assertThat(last.of("old", true)).isEmpty();
 
-    now += LastOutsideInstances.KEPT.toNanos();
+    now = now.plus(LastOutsideInstances.KEPT);
     assertThat(last.of("old", false)).isEmpty();
     assertThat(last.allNames()).isEmpty();
   }

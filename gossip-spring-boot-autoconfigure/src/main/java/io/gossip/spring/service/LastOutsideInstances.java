@@ -1,19 +1,18 @@
-package io.gossip.spring.discovery;
+package io.gossip.spring.service;
 
 import io.gossip.membership.NodeId;
-import io.gossip.spring.service.GossipServices;
-import io.gossip.spring.service.OutsideDirectory;
-import io.gossip.spring.service.OutsideInstance;
-import io.gossip.spring.service.ServiceStatus;
+import io.gossip.registry.Lease;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,32 +20,32 @@ import org.jspecify.annotations.Nullable;
  * refresh, Spring's Eureka client cancels its registration and makes a new one, while it goes on
  * serving. Thread-safe.
  */
-final class LastOutsideInstances {
-  static final Duration KEPT = Duration.ofSeconds(10);
+public final class LastOutsideInstances {
+  public static final Duration KEPT = Duration.ofSeconds(10);
 
-  private record Kept(List<OutsideInstance> instances, long until) {}
+  private record Kept(List<OutsideInstance> instances, List<Lease> leases, Instant since) {}
 
   private final GossipServices services;
-  private final LongSupplier nanoTime;
+  private final InstantSource clock;
   private final Map<String, Kept> kept = new ConcurrentSkipListMap<>(String.CASE_INSENSITIVE_ORDER);
   private volatile @Nullable OutsideDirectory seen;
 
-  LastOutsideInstances(GossipServices services, LongSupplier nanoTime) {
+  public LastOutsideInstances(GossipServices services, InstantSource clock) {
     this.services = services;
-    this.nanoTime = nanoTime;
+    this.clock = clock;
   }
 
   /**
    * Returns the outside instances to call. The last ones count only if there is no member either.
    */
-  List<OutsideInstance> of(String service, boolean hasMembers) {
+  public List<OutsideInstance> of(String service, boolean hasMembers) {
     List<OutsideInstance> present = current().instances(service);
     Kept last = hasMembers || !present.isEmpty() ? null : kept.get(service);
     return last == null || isOver(last) ? present : last.instances;
   }
 
   /** Returns the names of all services that have an instance to call, ordered. */
-  Set<String> allNames() {
+  public Set<String> allNames() {
     Set<String> present = current().servicesWith(services.peek());
     kept.values().removeIf(this::isOver);
     if (kept.isEmpty()) {
@@ -58,7 +57,18 @@ final class LastOutsideInstances {
     return names;
   }
 
-  private OutsideDirectory current() {
+  /** Returns the registrations of the instances that are kept now, as they were when last UP. */
+  public List<Lease> keptLeases() {
+    OutsideDirectory present = current();
+    return kept.entrySet().stream()
+        .filter(each -> !isOver(each.getValue()) && lacks(present, each.getKey()))
+        .flatMap(each -> each.getValue().leases.stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the present instances. The few seconds begin when any method first sees a loss. */
+  public OutsideDirectory current() {
     OutsideDirectory now = services.outside();
     return now.equals(seen) ? now : follow();
   }
@@ -67,8 +77,8 @@ final class LastOutsideInstances {
     OutsideDirectory now = services.outside();
     OutsideDirectory before = Objects.requireNonNullElse(seen, now);
     for (String name : before.services()) {
-      if (now.instances(name).isEmpty() && services.peek().instances(name).isEmpty()) {
-        kept.put(name, new Kept(before.instances(name), nanoTime.getAsLong() + KEPT.toNanos()));
+      if (lacks(now, name)) {
+        kept.put(name, keep(before, name));
       }
     }
     for (OutsideInstance each : now.all()) {
@@ -84,8 +94,24 @@ final class LastOutsideInstances {
     return now;
   }
 
+  private boolean lacks(OutsideDirectory present, String service) {
+    return present.instances(service).isEmpty() && services.peek().instances(service).isEmpty();
+  }
+
+  private Kept keep(OutsideDirectory before, String service) {
+    List<OutsideInstance> instances = before.instances(service);
+    Set<String> keys =
+        instances.stream()
+            .map(each -> OutsideRegistration.key(each.application(), each.service().instanceId()))
+            .collect(Collectors.toSet());
+    return new Kept(
+        instances,
+        before.leases().stream().filter(each -> keys.contains(each.key())).toList(),
+        clock.instant());
+  }
+
   private boolean isOver(Kept last) {
-    return nanoTime.getAsLong() - last.until >= 0
+    return Duration.between(last.since, clock.instant()).abs().compareTo(KEPT) >= 0
         || has(
             last,
             id -> NodeId.isValid(id) && services.revocations().find(new NodeId(id)).isPresent());
