@@ -325,7 +325,12 @@ class EurekaClientsTest {
 
   /** A client that is killed leaves its registration behind. */
   @AfterEach
-  void cancelRegistrations() {
+  void leaveOnlyBooksInTheList() {
+    cancelRegistrations();
+    seed.awaitThat(() -> assertThat(get(ANSWERING, "apps", "xml").body()).contains(">UP_1_<"));
+  }
+
+  private static void cancelRegistrations() {
     Pattern.compile("<instanceId>(.*?)<.*?<app>(.*?)<")
         .matcher(get(ANSWERING, "apps", "xml").body())
         .results()
