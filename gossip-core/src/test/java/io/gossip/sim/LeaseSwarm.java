@@ -80,6 +80,23 @@ final class LeaseSwarm {
     }
     playFault();
     playFault();
+    restartDuringCut(clients.get(1));
+  }
+
+  /** The members beyond the cut never see the end of the lease that has the note. */
+  private void restartDuringCut(Client client) {
+    register(client, sim.node(0).registry());
+    sim.node(0).registry().note(client.key, anyFields());
+    pass(2);
+    cut();
+    SimRegistry keeper = keeperOf(client);
+    keeper.remove(client.key);
+    client.note = Map.of();
+    client.hasEndedLately = true;
+    register(client, keeper);
+    pass(LEASE_SECONDS);
+    sim.faults().endAll();
+    checkRecovery();
   }
 
   private void setUp(SimNode node) {
@@ -118,6 +135,10 @@ final class LeaseSwarm {
                   .withClockOffset(
                       Duration.ofSeconds(random.nextInt(100)).plus(any.spec().clockOffset()))));
     }
+    checkRecovery();
+  }
+
+  private void checkRecovery() {
     sim.runUntilConverged(Duration.ofMinutes(2));
     pass(4 * LEASE_SECONDS);
     sim.nodes().forEach(this::check);
