@@ -87,7 +87,7 @@ public final class GossipInstancesEndpoint {
     int found = members.size() + keys.size();
     if (found != 1) {
       return found == 0
-          ? PlainText.of(404, "no instance has the id " + instance)
+          ? PlainText.of(404, "no instance has the id " + instance + ": a GET lists the ids")
           : PlainText.of(
               409,
               found + " instances have that id: name the service too, or the id of the member");

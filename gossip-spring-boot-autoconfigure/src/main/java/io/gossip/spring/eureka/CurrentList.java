@@ -4,7 +4,6 @@ import io.gossip.registry.Lease;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.OutsideDirectory;
-import io.gossip.spring.service.SharedAddresses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,7 +34,6 @@ final class CurrentList {
   private List<Object> sources = List.of();
   private List<ListedInstance> instances = List.of();
   private InstanceList list = new InstanceList(instances);
-  private Set<String> unmarked = Set.of();
   private Instant readAt = Instant.EPOCH;
 
   CurrentList(GossipServices services, boolean hidesSecrets, InstantSource clock) {
@@ -68,14 +66,11 @@ final class CurrentList {
         : new InstanceList(read(members(), services.outside().leases()));
   }
 
-  /** Reads the registrations once a second, which would cost too much at each heartbeat. */
-  void follow() {
-    unmarked = SharedAddresses.unmarkedIn(last.current());
-  }
-
-  /** Returns whether a lease needs {@link SharedAddresses#MARK}. */
-  boolean needsMark(String key) {
-    return unmarked.contains(key);
+  /**
+   * Returns the registrations. Regular calls notice the loss of a service even if no client asks.
+   */
+  OutsideDirectory follow() {
+    return last.current();
   }
 
   private InstanceList readIfChanged() {

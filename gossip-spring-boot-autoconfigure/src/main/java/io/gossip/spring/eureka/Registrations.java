@@ -41,16 +41,18 @@ final class Registrations {
   }
 
   /** After a 404 the client registers again. */
-  Reply renew(String key, String dirty) {
+  Reply renew(String key, String dirty, String status) {
     Lease held = leases.find(key).orElse(null);
     if (held == null) {
       return Reply.NOT_FOUND;
     }
     leases.renew(key);
     long known = dirty(held.fields());
-    return known != 0 && dirty(Map.of(OutsideEntry.DIRTY, dirty)) > known
-        ? Reply.NOT_FOUND
-        : Reply.OK;
+    long sent = dirty(Map.of(OutsideEntry.DIRTY, dirty));
+    // Two registrations of a starting client can have the same time, and overtake each other.
+    boolean hasMissedStart =
+        sent == known && status.equals("UP") && "STARTING".equals(held.fields().get("status"));
+    return known != 0 && (sent > known || hasMissedStart) ? Reply.NOT_FOUND : Reply.OK;
   }
 
   /** Tells all members that an instance runs, although another service has its address. */

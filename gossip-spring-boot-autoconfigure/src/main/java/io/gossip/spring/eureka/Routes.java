@@ -17,7 +17,7 @@ record Routes(ReadRoutes reads, WriteRoutes writes) {
       if (request == null) {
         return Reply.refusal(
                 Outcome.NOT_FOUND,
-                "The URL of a client must end with /eureka. The list is at /eureka/apps")
+                "The URL of a client must end with /eureka. The list is at /eureka/apps. Write a slash in an id as %2F")
             .now();
       }
       return EurekaRequest.onlyReads(head) ? reads.answer(request).now() : writes.answer(request);

@@ -110,8 +110,10 @@ final class WriteRoutes {
    * hear.
    */
   private Reply renew(EurekaRequest request) {
-    Reply reply = registrations.renew(request.leaseKey(), request.parameter(OutsideEntry.DIRTY));
-    if (reply.outcome == Outcome.OK && cluster.list.needsMark(request.leaseKey())) {
+    Reply reply =
+        registrations.renew(
+            request.leaseKey(), request.parameter(OutsideEntry.DIRTY), request.parameter("status"));
+    if (reply.outcome == Outcome.OK && cluster.replaced.needsMark(request.leaseKey())) {
       registrations.markAsSharing(request.leaseKey());
     }
     return reply.outcome == Outcome.OK && cluster.isCutOff()

@@ -89,7 +89,7 @@ public final class LastOutsideInstances {
             (name, last) -> has(last, each.service().instanceId()::equals) ? null : last);
       }
     }
-    kept.values().removeIf(this::isOver);
+    kept.values().removeIf(last -> isOver(last) || hasLostAddress(last, now));
     seen = now;
     return now;
   }
@@ -108,6 +108,18 @@ public final class LastOutsideInstances {
         instances,
         before.leases().stream().filter(each -> keys.contains(each.key())).toList(),
         clock.instant());
+  }
+
+  private static boolean hasLostAddress(Kept last, OutsideDirectory now) {
+    return last.instances.stream()
+            .anyMatch(gone -> now.all().stream().anyMatch(other -> isInPlaceOf(other, gone)))
+        && last.leases.stream().noneMatch(SharedAddresses::hasMark);
+  }
+
+  private static boolean isInPlaceOf(OutsideInstance other, OutsideInstance gone) {
+    return other.service().port() == gone.service().port()
+        && other.service().host().equals(gone.service().host())
+        && !other.application().equals(gone.application());
   }
 
   private boolean isOver(Kept last) {

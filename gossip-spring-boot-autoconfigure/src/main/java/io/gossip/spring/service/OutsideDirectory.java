@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * has taken, and those with the id or address of a member of the same service.
  */
 public final class OutsideDirectory {
-  static final OutsideDirectory EMPTY = new OutsideDirectory(List.of(), List.of(), Set.of(), null);
+  static final OutsideDirectory EMPTY =
+      new OutsideDirectory(List.of(), List.of(), SharedAddresses.Questions.NONE, null);
 
-  final Set<String> unmarked;
+  final SharedAddresses.Questions questions;
   private final List<Lease> leases;
   private final List<OutsideInstance> all;
   private final Map<String, List<OutsideInstance>> callable =
@@ -28,10 +29,10 @@ public final class OutsideDirectory {
   OutsideDirectory(
       List<Lease> leases,
       List<OutsideInstance> instances,
-      Set<String> unmarked,
+      SharedAddresses.Questions questions,
       @Nullable OutsideDirectory former) {
     this.leases = leases;
-    this.unmarked = unmarked;
+    this.questions = questions;
     this.all =
         instances.stream()
             .sorted(

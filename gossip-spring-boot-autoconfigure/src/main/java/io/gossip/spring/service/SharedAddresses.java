@@ -1,7 +1,7 @@
 package io.gossip.spring.service;
 
 import io.gossip.registry.Lease;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,39 +25,52 @@ public final class SharedAddresses {
   /**
    * An outside instance at its addresses, of which the first is called.
    *
-   * @param markedBy when it would have the mark if it had shared its address from the beginning
+   * @param heartbeatMillis the longest time until it sends a heartbeat, if it runs
    */
   record Occupant(
-      String key,
+      Lease lease,
       String app,
       List<String> addresses,
       boolean isUp,
       boolean isMarked,
-      long since,
-      long markedBy) {
+      long heartbeatMillis) {
     static Occupant of(Lease lease, OutsideRegistration read) {
+      // A script may ask for a long lease so that it need not send heartbeats.
+      long seconds = Math.max(read.renewalSeconds(), lease.duration().toSeconds() / 3);
       return new Occupant(
-          lease.key(),
+          lease,
           read.app().toUpperCase(Locale.ROOT),
           read.calledPort() > 0 ? read.addresses() : List.of(),
           read.status().equals("UP"),
-          read.text(MARK).equals("1"),
-          lease.writtenAt(),
-          lease.writtenAt() + (read.renewalSeconds() + MARGIN_SECONDS) * 1000);
+          hasMark(lease),
+          (seconds + MARGIN_SECONDS) * 1000);
     }
   }
 
-  /** The keys of the leases that share their address, and lack the mark. */
-  final Set<String> unmarked = new HashSet<>();
+  /**
+   * What only heartbeats can settle.
+   *
+   * @param unmarked the keys of the leases that share their address, and lack the mark
+   * @param doubted those that were there first, with the longest time until their next heartbeat
+   */
+  public record Questions(Set<String> unmarked, Map<Lease, Duration> doubted) {
+    public static final Questions NONE = new Questions(Set.of(), Map.of());
 
-  /** Those of them that nobody should call. */
+    public static Questions of(OutsideDirectory directory) {
+      return directory.questions;
+    }
+  }
+
+  final Questions questions = new Questions(new HashSet<>(), new HashMap<>());
+
+  /** The keys of the doubted leases that nobody should call meanwhile. */
   final Set<String> replaced = new HashSet<>();
 
   /** When each application has last appeared at an address. */
   private final Map<String, Map<String, Long>> arrivals = new HashMap<>();
 
   SharedAddresses(List<Occupant> outside, ServiceDirectory members) {
-    outside.forEach(each -> addArrival(each.addresses, each.app, each.since));
+    outside.forEach(each -> addArrival(each.addresses, each.app, each.lease.writtenAt()));
     for (GossipInstance each : members.all()) {
       addArrival(
           ServiceRecord.addresses(each.member()),
@@ -70,9 +83,8 @@ public final class SharedAddresses {
         .forEach((app, instances) -> judge(instances, members.instances(app).size()));
   }
 
-  /** Returns the keys of the leases that their next heartbeat should mark. */
-  public static Set<String> unmarkedIn(OutsideDirectory directory) {
-    return directory.unmarked;
+  static boolean hasMark(Lease lease) {
+    return "1".equals(lease.fields().get(MARK));
   }
 
   private void addArrival(List<String> addresses, String app, long time) {
@@ -83,22 +95,24 @@ public final class SharedAddresses {
 
   /** A wrong guess must not take most of the instances of an application. */
   private void judge(List<Occupant> instances, int members) {
-    List<String> doubted = new ArrayList<>();
-    for (Occupant each : instances) {
-      Map<String, Long> there = arrivals.getOrDefault(each.addresses.get(0), Map.of());
-      if (!each.isMarked && there.size() > 1) {
-        unmarked.add(each.key);
-        if (each.isUp
-            && there.entrySet().stream()
-                .anyMatch(
-                    other ->
-                        other.getValue() > each.markedBy && !other.getKey().equals(each.app))) {
-          doubted.add(each.key);
-        }
-      }
-    }
-    if (2L * doubted.size() <= members + instances.stream().filter(Occupant::isUp).count()) {
+    instances.stream().filter(each -> !each.isMarked).forEach(this::addQuestions);
+    List<Lease> up = instances.stream().filter(Occupant::isUp).map(Occupant::lease).toList();
+    List<String> doubted =
+        up.stream().filter(questions.doubted::containsKey).map(Lease::key).toList();
+    if (2 * doubted.size() <= members + up.size()) {
       replaced.addAll(doubted);
+    }
+  }
+
+  private void addQuestions(Occupant instance) {
+    Map<String, Long> there = arrivals.getOrDefault(instance.addresses.get(0), Map.of());
+    if (there.size() > 1) {
+      questions.unmarked.add(instance.lease.key());
+    }
+    long markedBy = instance.lease.writtenAt() + instance.heartbeatMillis;
+    if (there.entrySet().stream()
+        .anyMatch(other -> other.getValue() > markedBy && !other.getKey().equals(instance.app))) {
+      questions.doubted.put(instance.lease, Duration.ofMillis(instance.heartbeatMillis));
     }
   }
 }

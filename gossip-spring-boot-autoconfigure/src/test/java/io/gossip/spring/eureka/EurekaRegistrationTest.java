@@ -177,19 +177,7 @@ class EurekaRegistrationTest {
   void instanceAtTheAddressOfALaterMemberIsHiddenUntilItsNextHeartbeat() {
     register();
     register("'instanceId':'2'", "'port':81");
-    member.join(
-        at(
-            2,
-            Long.MAX_VALUE,
-            Map.of(
-                "service.status",
-                "UP",
-                "service.id",
-                "mail",
-                "service.host",
-                "127.0.0.1",
-                "service.port",
-                "80")));
+    joinLaterAtPort80();
     assertThat(member.json("/apps/OLD").findValuesAsString("instanceId")).containsExactly("2");
 
     await()
@@ -200,6 +188,30 @@ class EurekaRegistrationTest {
     member.write("PUT", ONE, "");
     register();
     assertThat(member.node.leases().all()).containsExactlyInAnyOrderElementsOf(marked);
+  }
+
+  @Test
+  void onlyInstanceWhoseAddressIsTakenGoesAfterOneMissedHeartbeatUnlessItsLeaseIsLong() {
+    register();
+    member.write(
+        "POST", "/apps/fixed", Bodies.of("fixed", "1", 80, "'leaseInfo':{'durationInSecs':86400}"));
+    joinLaterAtPort80();
+    assertThat(member.services.outside().services()).containsExactly("fixed", "old");
+
+    ReplacedInstances replaced = new ReplacedInstances(member.node.leases());
+    IntStream.range(0, 35).forEach(second -> replaced.tick(member.services.outside()));
+
+    await()
+        .untilAsserted(
+            () -> assertThat(member.services.outside().services()).containsExactly("fixed"));
+  }
+
+  @Test
+  void clientWhoseFirstRegistrationCameLastIsToldToRegisterAgain() {
+    register("'lastDirtyTimestamp':5", "'status':'STARTING'");
+    assertThat(member.write("PUT", ONE + "?status=STARTING&lastDirtyTimestamp=5", ""))
+        .isEqualTo("200");
+    assertThat(member.write("PUT", ONE + "?status=UP&lastDirtyTimestamp=5", "")).isEqualTo("404");
   }
 
   @Test
@@ -244,6 +256,22 @@ class EurekaRegistrationTest {
     member.see(Phase.ISOLATED, Members.view(AnsweringMember.SELF, answering, at(3, 1, Map.of())));
     assertThat(member.write("PUT", ONE, "")).startsWith("503");
     assertThat(member.status("/apps")).isEqualTo(503);
+  }
+
+  private void joinLaterAtPort80() {
+    member.join(
+        at(
+            2,
+            Long.MAX_VALUE,
+            Map.of(
+                "service.status",
+                "UP",
+                "service.id",
+                "mail",
+                "service.host",
+                "127.0.0.1",
+                "service.port",
+                "80")));
   }
 
   private static Member at(int port, long generation, Map<String, String> state) {

@@ -40,6 +40,12 @@ class LastOutsideInstancesTest {
   }
 
   @Test
+  void instanceIsNotKeptOnceAnotherServiceHasItsAddress() {
+    leases = List.of(FixedLease.of("mail", 81, "UP"));
+    assertThat(last.of("old", false)).isEmpty();
+  }
+
+  @Test
   void outOfServiceCountsAtOnce() {
     leases = List.of(FixedLease.of("old", 81, "OUT_OF_SERVICE"));
     assertThat(last.of("old", false)).isEmpty();
