@@ -35,9 +35,6 @@ public final class ClusterInstances implements MembershipListener {
   /** Only the thread of the server uses it. */
   final CurrentList list;
 
-  /** The same holds for this. */
-  final ReplacedInstances replaced;
-
   final Leases leases;
 
   private final Supplier<Membership> view;
@@ -62,7 +59,6 @@ public final class ClusterInstances implements MembershipListener {
     this.services = services;
     this.leases = leases;
     this.list = new CurrentList(services, hidesSecrets, clock);
-    this.replaced = new ReplacedInstances(leases);
     this.firstView = new FirstView(GIVES_LIST, clock, announce);
   }
 

@@ -4,6 +4,7 @@ import io.gossip.registry.Lease;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.OutsideDirectory;
+import io.gossip.spring.service.SharedAddresses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,6 +35,7 @@ final class CurrentList {
   private List<Object> sources = List.of();
   private List<ListedInstance> instances = List.of();
   private InstanceList list = new InstanceList(instances);
+  private Set<String> unmarked = Set.of();
   private Instant readAt = Instant.EPOCH;
 
   CurrentList(GossipServices services, boolean hidesSecrets, InstantSource clock) {
@@ -66,11 +68,14 @@ final class CurrentList {
         : new InstanceList(read(members(), services.outside().leases()));
   }
 
-  /**
-   * Returns the registrations. Regular calls notice the loss of a service even if no client asks.
-   */
-  OutsideDirectory follow() {
-    return last.current();
+  /** Reads the registrations once a second, which would cost too much at each heartbeat. */
+  void follow() {
+    unmarked = SharedAddresses.unmarkedIn(last.current());
+  }
+
+  /** Returns whether a lease needs {@link SharedAddresses#MARK}. */
+  boolean needsMark(String key) {
+    return unmarked.contains(key);
   }
 
   private InstanceList readIfChanged() {

@@ -107,7 +107,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
     sockets.eachSecond(keeper::check);
     sockets.eachSecond(problems::logNew);
     sockets.eachSecond(cluster::noteChange);
-    sockets.eachSecond(() -> cluster.replaced.tick(cluster.list.follow()));
+    sockets.eachSecond(cluster.list::follow);
     log.info("Answering Eureka's clients at {}", url());
   }
 

@@ -113,7 +113,7 @@ final class WriteRoutes {
     Reply reply =
         registrations.renew(
             request.leaseKey(), request.parameter(OutsideEntry.DIRTY), request.parameter("status"));
-    if (reply.outcome == Outcome.OK && cluster.replaced.needsMark(request.leaseKey())) {
+    if (reply.outcome == Outcome.OK && cluster.list.needsMark(request.leaseKey())) {
       registrations.markAsSharing(request.leaseKey());
     }
     return reply.outcome == Outcome.OK && cluster.isCutOff()

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class LastOutsideInstances {
   public static final Duration KEPT = Duration.ofSeconds(10);
 
-  private record Kept(List<OutsideInstance> instances, List<Lease> leases, Instant since) {}
+  private record Kept(
+      List<OutsideInstance> instances,
+      List<Lease> leases,
+      boolean hasSharedAddress,
+      Instant since) {}
 
   private final GossipServices services;
   private final InstantSource clock;
@@ -107,13 +112,21 @@ public final class LastOutsideInstances {
     return new Kept(
         instances,
         before.leases().stream().filter(each -> keys.contains(each.key())).toList(),
+        neighbours(instances, before).findAny().isPresent(),
         clock.instant());
   }
 
-  private static boolean hasLostAddress(Kept last, OutsideDirectory now) {
-    return last.instances.stream()
-            .anyMatch(gone -> now.all().stream().anyMatch(other -> isInPlaceOf(other, gone)))
-        && last.leases.stream().noneMatch(SharedAddresses::hasMark);
+  /** A neighbour that is kept itself has only refreshed at the same time. */
+  private boolean hasLostAddress(Kept last, OutsideDirectory now) {
+    return !last.hasSharedAddress
+        && neighbours(last.instances, now)
+            .anyMatch(each -> !kept.containsKey(each.service().serviceId()));
+  }
+
+  /** Returns the instances of other applications at the same addresses. */
+  private static Stream<OutsideInstance> neighbours(List<OutsideInstance> of, OutsideDirectory in) {
+    return in.all().stream()
+        .filter(other -> of.stream().anyMatch(each -> isInPlaceOf(other, each)));
   }
 
   private static boolean isInPlaceOf(OutsideInstance other, OutsideInstance gone) {

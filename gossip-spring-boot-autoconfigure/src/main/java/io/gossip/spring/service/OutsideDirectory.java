@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * has taken, and those with the id or address of a member of the same service.
  */
 public final class OutsideDirectory {
-  static final OutsideDirectory EMPTY =
-      new OutsideDirectory(List.of(), List.of(), SharedAddresses.Questions.NONE, null);
+  static final OutsideDirectory EMPTY = new OutsideDirectory(List.of(), List.of(), Set.of(), null);
 
-  final SharedAddresses.Questions questions;
+  final Set<String> unmarked;
   private final List<Lease> leases;
   private final List<OutsideInstance> all;
   private final Map<String, List<OutsideInstance>> callable =
@@ -29,10 +28,10 @@ public final class OutsideDirectory {
   OutsideDirectory(
       List<Lease> leases,
       List<OutsideInstance> instances,
-      SharedAddresses.Questions questions,
+      Set<String> unmarked,
       @Nullable OutsideDirectory former) {
     this.leases = leases;
-    this.questions = questions;
+    this.unmarked = unmarked;
     this.all =
         instances.stream()
             .sorted(

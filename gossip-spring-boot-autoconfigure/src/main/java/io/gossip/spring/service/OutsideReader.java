@@ -107,10 +107,10 @@ final class OutsideReader {
     OutsideDirectory directory =
         listed.equals(former.directory.leases())
                 && instances.equals(former.instances)
-                && shared.questions.equals(former.directory.questions)
+                && shared.unmarked.equals(former.directory.unmarked)
             ? former.directory
             : new OutsideDirectory(
-                List.copyOf(listed), instances, shared.questions, former.directory);
+                List.copyOf(listed), instances, shared.unmarked, former.directory);
     last = new Reading(now, present, revoked, read, instances, directory);
     return directory;
   }

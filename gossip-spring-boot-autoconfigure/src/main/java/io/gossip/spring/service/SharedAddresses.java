@@ -1,7 +1,7 @@
 package io.gossip.spring.service;
 
 import io.gossip.registry.Lease;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 /**
  * Finds the outside instances at whose address another service has appeared. Usually the instance
  * was killed, and its calls would reach that service. But two services can also share a servlet
- * container or a proxy. The next heartbeat shows that, and marks the lease.
+ * container or a proxy. The next heartbeat shows that, and marks the lease. Nothing is removed,
+ * because a heartbeat can be late.
  */
 public final class SharedAddresses {
 
@@ -25,52 +26,41 @@ public final class SharedAddresses {
   /**
    * An outside instance at its addresses, of which the first is called.
    *
-   * @param heartbeatMillis the longest time until it sends a heartbeat, if it runs
+   * @param markedBy when it would have the mark if it had shared its address from the beginning
    */
   record Occupant(
-      Lease lease,
+      String key,
       String app,
       List<String> addresses,
       boolean isUp,
       boolean isMarked,
-      long heartbeatMillis) {
+      long since,
+      long markedBy) {
     static Occupant of(Lease lease, OutsideRegistration read) {
       // A script may ask for a long lease so that it need not send heartbeats.
       long seconds = Math.max(read.renewalSeconds(), lease.duration().toSeconds() / 3);
       return new Occupant(
-          lease,
+          lease.key(),
           read.app().toUpperCase(Locale.ROOT),
           read.calledPort() > 0 ? read.addresses() : List.of(),
           read.status().equals("UP"),
-          hasMark(lease),
-          (seconds + MARGIN_SECONDS) * 1000);
+          read.text(MARK).equals("1"),
+          lease.writtenAt(),
+          lease.writtenAt() + (seconds + MARGIN_SECONDS) * 1000);
     }
   }
 
-  /**
-   * What only heartbeats can settle.
-   *
-   * @param unmarked the keys of the leases that share their address, and lack the mark
-   * @param doubted those that were there first, with the longest time until their next heartbeat
-   */
-  public record Questions(Set<String> unmarked, Map<Lease, Duration> doubted) {
-    public static final Questions NONE = new Questions(Set.of(), Map.of());
+  /** The keys of the leases that share their address, and lack the mark. */
+  final Set<String> unmarked = new HashSet<>();
 
-    public static Questions of(OutsideDirectory directory) {
-      return directory.questions;
-    }
-  }
-
-  final Questions questions = new Questions(new HashSet<>(), new HashMap<>());
-
-  /** The keys of the doubted leases that nobody should call meanwhile. */
+  /** Those of them that nobody should call. */
   final Set<String> replaced = new HashSet<>();
 
   /** When each application has last appeared at an address. */
   private final Map<String, Map<String, Long>> arrivals = new HashMap<>();
 
   SharedAddresses(List<Occupant> outside, ServiceDirectory members) {
-    outside.forEach(each -> addArrival(each.addresses, each.app, each.lease.writtenAt()));
+    outside.forEach(each -> addArrival(each.addresses, each.app, each.since));
     for (GossipInstance each : members.all()) {
       addArrival(
           ServiceRecord.addresses(each.member()),
@@ -83,8 +73,9 @@ public final class SharedAddresses {
         .forEach((app, instances) -> judge(instances, members.instances(app).size()));
   }
 
-  static boolean hasMark(Lease lease) {
-    return "1".equals(lease.fields().get(MARK));
+  /** Returns the keys of the leases that their next heartbeat should mark. */
+  public static Set<String> unmarkedIn(OutsideDirectory directory) {
+    return directory.unmarked;
   }
 
   private void addArrival(List<String> addresses, String app, long time) {
@@ -95,24 +86,22 @@ public final class SharedAddresses {
 
   /** A wrong guess must not take most of the instances of an application. */
   private void judge(List<Occupant> instances, int members) {
-    instances.stream().filter(each -> !each.isMarked).forEach(this::addQuestions);
-    List<Lease> up = instances.stream().filter(Occupant::isUp).map(Occupant::lease).toList();
-    List<String> doubted =
-        up.stream().filter(questions.doubted::containsKey).map(Lease::key).toList();
-    if (2 * doubted.size() <= members + up.size()) {
+    List<String> doubted = new ArrayList<>();
+    for (Occupant each : instances) {
+      Map<String, Long> there = arrivals.getOrDefault(each.addresses.get(0), Map.of());
+      if (!each.isMarked && there.size() > 1) {
+        unmarked.add(each.key);
+        if (each.isUp
+            && there.entrySet().stream()
+                .anyMatch(
+                    other ->
+                        other.getValue() > each.markedBy && !other.getKey().equals(each.app))) {
+          doubted.add(each.key);
+        }
+      }
+    }
+    if (2L * doubted.size() <= members + instances.stream().filter(Occupant::isUp).count()) {
       replaced.addAll(doubted);
-    }
-  }
-
-  private void addQuestions(Occupant instance) {
-    Map<String, Long> there = arrivals.getOrDefault(instance.addresses.get(0), Map.of());
-    if (there.size() > 1) {
-      questions.unmarked.add(instance.lease.key());
-    }
-    long markedBy = instance.lease.writtenAt() + instance.heartbeatMillis;
-    if (there.entrySet().stream()
-        .anyMatch(other -> other.getValue() > markedBy && !other.getKey().equals(instance.app))) {
-      questions.doubted.put(instance.lease, Duration.ofMillis(instance.heartbeatMillis));
     }
   }
 }

@@ -191,22 +191,6 @@ class EurekaRegistrationTest {
   }
 
   @Test
-  void onlyInstanceWhoseAddressIsTakenGoesAfterOneMissedHeartbeatUnlessItsLeaseIsLong() {
-    register();
-    member.write(
-        "POST", "/apps/fixed", Bodies.of("fixed", "1", 80, "'leaseInfo':{'durationInSecs':86400}"));
-    joinLaterAtPort80();
-    assertThat(member.services.outside().services()).containsExactly("fixed", "old");
-
-    ReplacedInstances replaced = new ReplacedInstances(member.node.leases());
-    IntStream.range(0, 35).forEach(second -> replaced.tick(member.services.outside()));
-
-    await()
-        .untilAsserted(
-            () -> assertThat(member.services.outside().services()).containsExactly("fixed"));
-  }
-
-  @Test
   void clientWhoseFirstRegistrationCameLastIsToldToRegisterAgain() {
     register("'lastDirtyTimestamp':5", "'status':'STARTING'");
     assertThat(member.write("PUT", ONE + "?status=STARTING&lastDirtyTimestamp=5", ""))

@@ -46,6 +46,17 @@ class LastOutsideInstancesTest {
   }
 
   @Test
+  void servicesThatShareAnAddressAreKeptWhileTheirRefreshesOverlap() {
+    Lease old = leases.get(0);
+    Lease mail = FixedLease.of("mail", 81, "UP");
+    for (List<Lease> step :
+        List.of(List.of(old, mail), List.of(mail), List.<Lease>of(), List.of(old))) {
+      leases = step;
+      assertThat(last.allNames()).containsExactly("mail", "old");
+    }
+  }
+
+  @Test
   void outOfServiceCountsAtOnce() {
     leases = List.of(FixedLease.of("old", 81, "OUT_OF_SERVICE"));
     assertThat(last.of("old", false)).isEmpty();

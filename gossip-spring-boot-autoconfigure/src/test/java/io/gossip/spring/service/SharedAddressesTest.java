@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,12 @@ class SharedAddressesTest {
   @Test
   void mostInstancesOfAServiceAreNeverTakenForReplaced() {
     assertThat(ports(FIRST, SECOND, mail(81, 600), mail(82, 600))).containsExactly(81, 82);
+  }
+
+  @Test
+  void registrationWithALongLeaseNeedsNoHeartbeatToShareItsAddress() {
+    Lease fixed = new FixedLease(SECOND.key(), SECOND.fields(), Map.of(), Duration.ofDays(365), 1);
+    assertThat(ports(FIRST, fixed, mail(82, 600))).containsExactly(81, 82);
   }
 
   private static Lease mail(int port, long secondsLater) {
