@@ -132,7 +132,8 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
   }
 
   public @Nullable String statusCause() {
-    return note.isEmpty() ? null : StatusCause.plain(note.getOrDefault("cause", ""));
+    boolean isOwn = note.isEmpty() || (override().equals("UP") && !status().equals("UP"));
+    return isOwn ? null : StatusCause.plain(note.getOrDefault("cause", ""));
   }
 
   /** Returns the names in a field such as {@code vipAddress}. */

@@ -57,6 +57,20 @@ class LastOutsideInstancesTest {
   }
 
   @Test
+  void instanceThatAnOperatorHasSetUpIsKeptToo() {
+    Lease down = FixedLease.of("old", 81, "DOWN");
+    leases =
+        List.of(
+            new FixedLease(
+                down.key(),
+                down.fields(),
+                OutsideRegistration.noteOf("UP", "a script"),
+                down.duration(),
+                1));
+    assertThat(last.of("old", false)).isEqualTo(before);
+  }
+
+  @Test
   void outOfServiceCountsAtOnce() {
     leases = List.of(FixedLease.of("old", 81, "OUT_OF_SERVICE"));
     assertThat(last.of("old", false)).isEmpty();
