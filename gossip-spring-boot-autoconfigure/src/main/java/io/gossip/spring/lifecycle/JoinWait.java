@@ -45,7 +45,7 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
   /**
    * Waits until a node that has been started knows enough members.
    *
-   * @param startedAt the {@link System#nanoTime} at which the node has started
+   * @param startedAt the {@link System#nanoTime} from which the time-out counts
    * @throws SeedsUnreachableException if they are not found in time and {@code failFast} is set
    * @throws DuplicateNodeIdException if another process has the same id and {@code failFast} is set
    */

@@ -37,6 +37,9 @@ public final class NodeStart implements DisposableBean {
   /** Time after which look-ups go on although the thread is stuck, for example in the log. */
   private static final Duration STUCK = Duration.ofSeconds(30);
 
+  /** The time within which a node that is alone asks its sources of seeds again. */
+  private static final Duration SOURCE_PAUSE = Duration.ofSeconds(6);
+
   private static final long CHECK_MILLIS = 10;
   private static final Logger log = LoggerFactory.getLogger(NodeStart.class);
 
@@ -52,6 +55,7 @@ public final class NodeStart implements DisposableBean {
   private @Nullable Subscription keptEvents;
 
   private volatile boolean startsOnLookUp = true;
+  private volatile boolean hasStartedEarly;
   private volatile long startedAt;
   private volatile @Nullable CompletableFuture<Void> known;
   private volatile @Nullable Thread waiter;
@@ -171,7 +175,8 @@ public final class NodeStart implements DisposableBean {
   /** Starts the node unless a look-up has done that. All listeners must have subscribed. */
   void start() {
     synchronized (startLock) {
-      if (keptEvents == null || !node.isRunning()) {
+      hasStartedEarly = keptEvents != null && node.isRunning();
+      if (!hasStartedEarly) {
         startRun();
       }
       startsOnLookUp = false;
@@ -198,9 +203,13 @@ public final class NodeStart implements DisposableBean {
     }
   }
 
-  /** Waits as the properties ask. The time for which look-ups have waited counts as well. */
+  /**
+   * Waits as the properties ask. The time for which look-ups have waited counts as well, unless the
+   * start would fail: a source of seeds may work only now that all beans exist.
+   */
   void awaitJoin() {
-    joinWait.await(node, startedAt);
+    boolean waitsAgain = hasStartedEarly && joinWait.failFast();
+    joinWait.await(node, waitsAgain ? System.nanoTime() + SOURCE_PAUSE.toNanos() : startedAt);
   }
 
   /**

@@ -11,6 +11,7 @@ import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipSeedRegistryAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipSeedTableAutoConfiguration;
+import io.gossip.spring.service.GossipServices;
 import io.gossip.swim.SwimReport.Phase;
 import java.util.List;
 import java.util.UUID;
@@ -61,6 +62,20 @@ class SeedSourceBeansTest {
                     .withPropertyValues("gossip.seed-table.url=" + url)
                     .run(
                         second -> assertThat(Cluster.node(second).members().members()).hasSize(2)));
+  }
+
+  @Test
+  void firstMemberPassesFailFastAfterALookUpThatCameBeforeTheTable() {
+    withTable
+        .withPropertyValues("gossip.join.fail-fast=true", "gossip.seed-table.url=" + url)
+        .withBean(EarlyLookUp.class)
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  static class EarlyLookUp {
+    EarlyLookUp(GossipServices services) {
+      assertThat(services.instances("pricing")).isEmpty();
+    }
   }
 
   @Test
