@@ -76,7 +76,7 @@ public final class DiscoveryScheme implements InitializingBean, DisposableBean {
       String service = target.getSchemeSpecificPart().replaceAll("^/+|/$", "");
       if (!ServiceRecord.isServiceId(service)) {
         throw new IllegalArgumentException(
-            "The target of a channel must be like discovery:///inventory, with the name of a service and no port, but was '"
+            "The target of a channel must be like discovery:///inventory, with the name of a service (a host name, so without underscores) and no port, but was '"
                 + target
                 + "'");
       }
