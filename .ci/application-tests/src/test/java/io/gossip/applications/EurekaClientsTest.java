@@ -301,6 +301,7 @@ class EurekaClientsTest {
             "PUT /a:1",
             "DELETE /a:1/status?value=UP",
             "POST / " + body.replace("1000", "9000000000003").replace("UP", "DOWN"),
+            "PUT /a:1/status?value=UP",
             "DELETE /a:1");
     for (String step : steps) {
       softly.assertThat(write(ANSWERING, step)).as(step).isEqualTo(write(eureka, step));

@@ -40,8 +40,8 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
   }
 
   /** Returns the note for a status that an operator sets. */
-  public static Map<String, String> noteOf(String status, String cause) {
-    return Map.of("status", status, "cause", cause);
+  public Map<String, String> noteOf(String status, String cause) {
+    return Map.of("status", status, "cause", cause, "over", ownStatusWithTime());
   }
 
   public String key() {
@@ -124,11 +124,12 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
     return known(note.getOrDefault("status", ""));
   }
 
-  /** An operator cannot make an instance UP that is down or starts. */
+  /** An override counts unless the instance has said since then that it is down or starts. */
   public String status() {
     String own = known(text("status"));
     boolean isSound = own.equals("UP") || own.equals("OUT_OF_SERVICE");
-    return isSound && !note.isEmpty() ? override() : own;
+    boolean isOverridden = isSound ? !note.isEmpty() : ownStatusWithTime().equals(note.get("over"));
+    return isOverridden ? override() : own;
   }
 
   public @Nullable String statusCause() {
@@ -173,6 +174,10 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
         fields.get(METADATA + "region"),
         grpcPort == 0 ? Map.of() : Map.of("grpc", grpcPort),
         below(METADATA));
+  }
+
+  private String ownStatusWithTime() {
+    return known(text("status")) + "@" + number("lastDirtyTimestamp", Long.MAX_VALUE);
   }
 
   private Stream<String> hosts() {

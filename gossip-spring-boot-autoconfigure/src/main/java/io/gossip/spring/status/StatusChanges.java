@@ -3,6 +3,7 @@ package io.gossip.spring.status;
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.membership.OneLine;
+import io.gossip.registry.Lease;
 import io.gossip.registry.WriteResult;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.OutsideRegistration;
@@ -57,6 +58,9 @@ public final class StatusChanges {
 
   /** Does the same for the outside instance whose lease has this key. */
   public CompletionStage<Answer> ofOutside(String key, String status, String through) {
+    OutsideRegistration held =
+        new OutsideRegistration(
+            node.leases().find(key).map(Lease::fields).orElse(Map.of()), Map.of());
     return write(
         key,
         status,
@@ -67,7 +71,7 @@ public final class StatusChanges {
                     key,
                     status.equals(LocalService.CANCEL_OVERRIDE)
                         ? Map.of()
-                        : OutsideRegistration.noteOf(status, StatusCause.byOperator(origin))));
+                        : held.noteOf(status, StatusCause.byOperator(origin))));
   }
 
   private CompletionStage<Answer> write(

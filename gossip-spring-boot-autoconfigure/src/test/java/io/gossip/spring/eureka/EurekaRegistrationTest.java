@@ -89,9 +89,13 @@ class EurekaRegistrationTest {
     "OUT_OF_SERVICE, UP, UP",
     "up, DOWN, DOWN"
   })
-  void ownStatusCountsWhileItIsBadAndReturnsAfterTheOverride(String own, String set, String shown) {
-    register("'status':'" + own + "'");
+  void overrideCountsUntilItEndsOrTheInstanceRegistersABadStatus(
+      String own, String set, String shown) {
+    register("'status':'" + own + "'", "'lastDirtyTimestamp':1");
     member.write("PUT", ONE + "/status?value=" + set, "");
+    assertThat(field("status")).isEqualTo(set);
+
+    register("'status':'" + own + "'", "'lastDirtyTimestamp':2");
     assertThat(field("status")).isEqualTo(shown);
     member.write("DELETE", ONE + "/status", "");
     assertThat(field("status")).isEqualToIgnoringCase(own);

@@ -64,7 +64,7 @@ class LastOutsideInstancesTest {
             new FixedLease(
                 down.key(),
                 down.fields(),
-                OutsideRegistration.noteOf("UP", "a script"),
+                OutsideRegistration.of(leases.get(0)).noteOf("UP", "a script"),
                 down.duration(),
                 1));
     assertThat(last.of("old", false)).isEqualTo(before);
