@@ -29,7 +29,6 @@ record OutsideEntry(
           "secureVipAddress");
 
   static final String AMAZON = "dataCenterInfo.metadata.";
-  static final String DIRTY = "lastDirtyTimestamp";
 
   static OutsideEntry of(Lease lease, boolean hidesSecrets) {
     OutsideRegistration read = OutsideRegistration.of(lease);
@@ -56,7 +55,7 @@ record OutsideEntry(
   @Override
   public void writeTo(DocumentWriter out) {
     OutsideRegistration read = OutsideRegistration.of(lease);
-    long dirty = read.number(DIRTY, Long.MAX_VALUE);
+    long dirty = read.number(OutsideRegistration.DIRTY, Long.MAX_VALUE);
     Map<String, String> metadata = read.below(OutsideRegistration.METADATA);
     metadata.compute(STATUS_CAUSE, (key, own) -> read.statusCause());
     out.begin("instance");
@@ -79,7 +78,7 @@ record OutsideEntry(
         .forEach(name -> out.text(name, read.text(name)));
     out.text("isCoordinatingDiscoveryServer", "false");
     out.text("lastUpdatedTimestamp", Long.toString(lease.writtenAt()));
-    out.text(DIRTY, Long.toString(dirty == 0 ? lease.writtenAt() : dirty));
+    out.text(OutsideRegistration.DIRTY, Long.toString(dirty == 0 ? lease.writtenAt() : dirty));
     out.text("actionType", "ADDED");
     out.end();
   }

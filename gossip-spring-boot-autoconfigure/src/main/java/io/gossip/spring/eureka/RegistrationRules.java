@@ -36,7 +36,7 @@ final class RegistrationRules {
           "securePort",
           "securePort.@enabled",
           OutsideRegistration.RENEWAL,
-          OutsideEntry.DIRTY);
+          OutsideRegistration.DIRTY);
 
   private RegistrationRules() {}
 
@@ -66,7 +66,7 @@ final class RegistrationRules {
     fields.put("instanceId", name("instanceId", fields.getOrDefault("instanceId", fallback)));
     fields.put("app", app.toUpperCase(Locale.ROOT));
     fields.put("status", fields.getOrDefault("status", "UP").toUpperCase(Locale.ROOT));
-    fields.put(SharedAddresses.MARK, "0"); // so that the mark will fit
+    fields.put(SharedAddresses.MARK, "0"); // a later mark must not exceed the size limit
     return registration;
   }
 

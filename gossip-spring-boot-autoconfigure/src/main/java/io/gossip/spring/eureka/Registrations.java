@@ -48,7 +48,7 @@ final class Registrations {
     }
     leases.renew(key);
     long known = dirty(held.fields());
-    long sent = dirty(Map.of(OutsideEntry.DIRTY, dirty));
+    long sent = dirty(Map.of(OutsideRegistration.DIRTY, dirty));
     // Two registrations of a starting client can have the same time, and overtake each other.
     boolean hasMissedStart =
         sent == known && status.equals("UP") && "STARTING".equals(held.fields().get("status"));
@@ -116,7 +116,8 @@ final class Registrations {
 
   /** Returns when the client has last changed its data, by its own clock; 0 if it does not say. */
   private static long dirty(Map<String, String> fields) {
-    return new OutsideRegistration(fields, Map.of()).number(OutsideEntry.DIRTY, Long.MAX_VALUE);
+    return new OutsideRegistration(fields, Map.of())
+        .number(OutsideRegistration.DIRTY, Long.MAX_VALUE);
   }
 
   /** If an unconfirmed write is lost, the next heartbeat or its absence makes up for it. */

@@ -112,7 +112,9 @@ final class WriteRoutes {
   private Reply renew(EurekaRequest request) {
     Reply reply =
         registrations.renew(
-            request.leaseKey(), request.parameter(OutsideEntry.DIRTY), request.parameter("status"));
+            request.leaseKey(),
+            request.parameter(OutsideRegistration.DIRTY),
+            request.parameter("status"));
     if (reply.outcome == Outcome.OK && cluster.list.needsMark(request.leaseKey())) {
       registrations.markAsSharing(request.leaseKey());
     }

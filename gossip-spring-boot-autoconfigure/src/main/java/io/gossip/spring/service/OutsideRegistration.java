@@ -21,6 +21,7 @@ import org.springframework.util.StringUtils;
  */
 public record OutsideRegistration(Map<String, String> fields, Map<String, String> note) {
   public static final String METADATA = "metadata.";
+  public static final String DIRTY = "lastDirtyTimestamp";
   public static final String RENEWAL = "leaseInfo.renewalIntervalInSecs";
 
   /** Clients refuse a whole list for one status that is not among these. */
@@ -177,7 +178,7 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
   }
 
   private String ownStatusWithTime() {
-    return known(text("status")) + "@" + number("lastDirtyTimestamp", Long.MAX_VALUE);
+    return known(text("status")) + "@" + number(DIRTY, Long.MAX_VALUE);
   }
 
   private Stream<String> hosts() {
