@@ -190,9 +190,11 @@ final class Replica implements TableInput {
     }
   }
 
-  void addToPing(Consumer<Message> ping) {
+  void addToPing(Consumer<Message> ping, boolean evenIfEmpty) {
     if (announcedRoot != null) {
       ping.accept(announcedRoot);
+    } else if (evenIfEmpty) {
+      ping.accept(new Message.TableRoot(table.name(), table.root()));
     }
   }
 

@@ -12,6 +12,7 @@ import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.EntryUse;
 import io.gossip.wire.Message;
+import io.gossip.wire.MessageType;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import java.util.ArrayList;
@@ -33,6 +34,8 @@ public final class Tables implements LastingData {
   private final Function<TableName, @Nullable TableOutput> outputs;
   private final Outbox outbox;
   private final Map<TableName, Replica> replicas = new EnumMap<>(TableName.class);
+  private long pingsAtLastSweep;
+  private long sweepsWithoutPing;
 
   /**
    * Creates the tables.
@@ -162,9 +165,17 @@ public final class Tables implements LastingData {
   }
 
   @Override
+  public void sweep(long now) {
+    long pings = context.stats().received(MessageType.PING);
+    sweepsWithoutPing = pings == pingsAtLastSweep ? sweepsWithoutPing + 1 : 0;
+    pingsAtLastSweep = pings;
+  }
+
+  /** An empty table costs no bytes, as long as the pings of others would show what it lacks. */
+  @Override
   public void addToPing(Consumer<Message> ping) {
     for (Replica replica : replicas.values()) {
-      replica.addToPing(ping);
+      replica.addToPing(ping, /* evenIfEmpty= */ sweepsWithoutPing > 1);
     }
   }
 }

@@ -12,6 +12,7 @@ import io.gossip.sim.SimNode;
 import io.gossip.sim.SimSigner;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.Clusters;
+import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.wire.Limits;
@@ -117,6 +118,18 @@ class TablesTest {
             assertThat(node.settings().values()).containsOnlyKeys("limit");
           }
         });
+  }
+
+  @Test
+  void aMemberThatNobodyPingsLearnsThatItsEmptyTableLacksSomething() {
+    Simulation sim = new Simulation(1);
+    SwimConfig slow = sim.spec(0).config().toBuilder().probeInterval(ofSeconds(600)).build();
+    sim.start(sim.spec(0).withConfig(slow));
+    sim.start(sim.spec(1).withConfig(slow));
+    sim.run(ofSeconds(5)).node(0).settings().write("limit", "5");
+    sim.run(ofSeconds(30)).add();
+
+    allHave(sim, Map.of("limit", "5"), ofSeconds(20));
   }
 
   @Test
