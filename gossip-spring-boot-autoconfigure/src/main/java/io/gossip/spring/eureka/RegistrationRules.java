@@ -61,9 +61,7 @@ final class RegistrationRules {
         });
     OutsideRegistration registration = new OutsideRegistration(fields, Map.of());
     checkAddresses(registration);
-    String fallback =
-        fields.getOrDefault(OutsideEntry.AMAZON + "instance-id", registration.text("hostName"));
-    fields.put("instanceId", name("instanceId", fields.getOrDefault("instanceId", fallback)));
+    fields.put("instanceId", name("instanceId", id(registration)));
     fields.put("app", app.toUpperCase(Locale.ROOT));
     fields.put("status", fields.getOrDefault("status", "UP").toUpperCase(Locale.ROOT));
     fields.put(SharedAddresses.MARK, "0"); // a later mark must not exceed the size limit
@@ -98,6 +96,19 @@ final class RegistrationRules {
               + MAX_XML_NAME
               + " characters in XML, where each special one takes six");
     }
+  }
+
+  /** A client that sends no id has the one that Spring's server would give it. */
+  private static String id(OutsideRegistration sent) {
+    if (!sent.id().isEmpty()) {
+      return sent.id();
+    }
+    String host = sent.text("hostName");
+    String inMetadata = sent.text(OutsideRegistration.METADATA + "instanceId");
+    if (inMetadata.isBlank()) {
+      return sent.fields().getOrDefault(OutsideEntry.AMAZON + "instance-id", host);
+    }
+    return inMetadata.startsWith(host) ? inMetadata : host + ":" + inMetadata;
   }
 
   private static void checkAddresses(OutsideRegistration registration) {

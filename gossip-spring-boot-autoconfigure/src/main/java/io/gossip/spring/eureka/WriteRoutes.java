@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -93,7 +94,8 @@ final class WriteRoutes {
       case "DELETE" -> registrations.cancel(key);
       case "PUT status" ->
           setStatus(request, members, request.parameter("value").toUpperCase(Locale.ROOT));
-      case "DELETE status" -> setStatus(request, members, LocalService.CANCEL_OVERRIDE);
+      case "DELETE status" ->
+          setStatus(request, members, releases(request) ? "UP" : LocalService.CANCEL_OVERRIDE);
       case "PUT metadata" ->
           members.isEmpty()
               ? registrations.addMetadata(key, request.query())
@@ -121,6 +123,17 @@ final class WriteRoutes {
     return reply.outcome == Outcome.OK && cluster.isCutOff()
         ? Reply.refusal(Outcome.UNAVAILABLE, ClusterInstances.CUT_OFF)
         : reply;
+  }
+
+  /** An instance that waits for an operator would get no calls with its own status. */
+  private boolean releases(EurekaRequest request) {
+    return request.parameter("value").equalsIgnoreCase("UP")
+        && cluster
+            .leases
+            .find(request.leaseKey())
+            .map(held -> OutsideRegistration.of(held).text("status"))
+            .filter(Set.of("STARTING", "OUT_OF_SERVICE")::contains)
+            .isPresent();
   }
 
   private CompletionStage<Reply> setStatus(

@@ -101,6 +101,34 @@ class EurekaRegistrationTest {
     assertThat(field("status")).isEqualToIgnoringCase(own);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "STARTING, UP, UP",
+    "OUT_OF_SERVICE, UP, UP",
+    "UP, UP, UNKNOWN",
+    "DOWN, DOWN, UNKNOWN"
+  })
+  void scriptThatEndsAnOverrideWithUpReleasesAnInstanceThatWaitsForIt(
+      String own, String shown, String override) {
+    register("'status':'" + own + "'");
+    member.write("PUT", ONE + "/status?value=OUT_OF_SERVICE", "");
+
+    assertThat(member.write("DELETE", ONE + "/status?value=UP", "")).isEqualTo("200");
+    assertThat(field("status")).isEqualTo(shown);
+    assertThat(field("overriddenStatus")).isEqualTo(override);
+  }
+
+  @Test
+  void instancesOnOneHostCanHaveTheirIdsInTheMetadata() {
+    register("'instanceId':''", "'hostName':'oak'", "'metadata':{'instanceId':'a'}");
+    register(
+        "'instanceId':''", "'hostName':'oak'", "'port':82", "'metadata':{'instanceId':'oak:b'}");
+
+    assertThat(member.services.outside().all())
+        .extracting(each -> each.service().instanceId())
+        .containsExactly("oak:a", "oak:b");
+  }
+
   @Test
   void metadataCanBeLargeAndBeAddedLater() {
     register("'metadata':{'a':'" + "\\u00e4".repeat(8192) + "'}");
