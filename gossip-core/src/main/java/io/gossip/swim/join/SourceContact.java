@@ -24,6 +24,9 @@ public final class SourceContact {
   private static final long FIRST_PAUSE_NANOS = 500_000_000L;
   private static final long ALONE_PAUSE_NANOS = 4_000_000_000L;
 
+  /** The time within which a node that is alone asks again, with the random part of the pause. */
+  public static final long LONGEST_ALONE_PAUSE_NANOS = ALONE_PAUSE_NANOS * 3 / 2;
+
   /** No setting changes it, because entries expire. */
   private static final long MEMBER_PAUSE_NANOS = 30_000_000_000L;
 

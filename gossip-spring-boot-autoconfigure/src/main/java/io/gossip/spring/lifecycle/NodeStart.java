@@ -5,6 +5,7 @@ import io.gossip.Subscription;
 import io.gossip.membership.Membership;
 import io.gossip.spring.batch.Timeouts;
 import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.join.SourceContact;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +37,6 @@ public final class NodeStart implements DisposableBean {
 
   /** Time after which look-ups go on although the thread is stuck, for example in the log. */
   private static final Duration STUCK = Duration.ofSeconds(30);
-
-  /** The time within which a node that is alone asks its sources of seeds again. */
-  private static final Duration SOURCE_PAUSE = Duration.ofSeconds(6);
 
   private static final long CHECK_MILLIS = 10;
   private static final Logger log = LoggerFactory.getLogger(NodeStart.class);
@@ -165,8 +163,8 @@ public final class NodeStart implements DisposableBean {
     if (node.phase() == Phase.JOINING) {
       log.warn(
           "A service is looked up while the application starts, but this node has not joined the"
-              + " cluster within {} ms. The look-up goes on without its instances.{} To wait longer,"
-              + " raise gossip.join.startup-timeout",
+              + " cluster within {} ms. The look-up goes on without its instances.{} To wait longer"
+              + " for members that already run, raise gossip.join.startup-timeout",
           timeout.toMillis(),
           JoinWait.reasons(node));
     }
@@ -209,7 +207,8 @@ public final class NodeStart implements DisposableBean {
    */
   void awaitJoin() {
     boolean waitsAgain = hasStartedEarly && joinWait.failFast();
-    joinWait.await(node, waitsAgain ? System.nanoTime() + SOURCE_PAUSE.toNanos() : startedAt);
+    joinWait.await(
+        node, waitsAgain ? System.nanoTime() + SourceContact.LONGEST_ALONE_PAUSE_NANOS : startedAt);
   }
 
   /**

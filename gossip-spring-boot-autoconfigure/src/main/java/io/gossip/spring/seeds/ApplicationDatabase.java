@@ -65,8 +65,11 @@ public final class ApplicationDatabase implements SeedTable.Access, SmartInitial
 
   /** Flyway refuses its first migration if the schema has a table already. */
   @Override
-  public boolean mayCreate() {
-    return properties.create() && areBeansCreated;
+  public SeedTable.Creation creation() {
+    if (!properties.create()) {
+      return SeedTable.Creation.NEVER;
+    }
+    return areBeansCreated ? SeedTable.Creation.NOW : SeedTable.Creation.LATER;
   }
 
   @Override

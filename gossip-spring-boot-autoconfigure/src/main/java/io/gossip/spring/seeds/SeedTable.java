@@ -27,10 +27,16 @@ public final class SeedTable implements SeedSource {
     /** Returns a connection, which the caller closes. */
     Connection connect() throws SQLException;
 
-    /** Returns whether a missing table may be created now. */
-    default boolean mayCreate() {
-      return true;
+    default Creation creation() {
+      return Creation.NOW;
     }
+  }
+
+  /** When a missing table may be created. */
+  public enum Creation {
+    NOW,
+    LATER,
+    NEVER
   }
 
   /** The script that creates the table. */
@@ -87,8 +93,11 @@ public final class SeedTable implements SeedSource {
       try {
         write(database, self);
       } catch (SQLException e) {
-        if (!hasState(e, "42") && !hasState(e, "S0002")) { // the classes of a missing table
+        if (!mayLackTable(e)) {
           throw e;
+        }
+        if (access.creation() == Creation.LATER) {
+          return; // only the first failure is logged, and that should be the one with a remedy
         }
         createAndWrite(database, self);
       }
@@ -143,7 +152,7 @@ public final class SeedTable implements SeedSource {
 
   private void createAndWrite(Database database, SeedEntry self) throws SQLException, IOException {
     String whyNotCreated = "";
-    if (access.mayCreate()) {
+    if (access.creation() == Creation.NOW) {
       String script =
           new ClassPathResource(SCRIPT, SeedTable.class.getClassLoader())
               .getContentAsString(StandardCharsets.UTF_8);
@@ -188,6 +197,15 @@ public final class SeedTable implements SeedSource {
                       row.getLong(3),
                       row.getLong(4) < 0),
               cluster);
+    } catch (SQLException e) {
+      if (mayLackTable(e) && access.creation() == Creation.LATER) {
+        throw new SQLException(
+            "A missing table is created later in this start, after the application's migrations. "
+                + e.getMessage(),
+            e.getSQLState(),
+            e);
+      }
+      throw e;
     }
     mayHaveExpiredRows = couldAllRenew() && rows.removeIf(Row::isExpired);
     return StoredEntries.parse(promisingFirst(rows), this);
@@ -220,7 +238,8 @@ public final class SeedTable implements SeedSource {
     return HexFormat.of().toHexDigits(entry.process());
   }
 
-  private static boolean hasState(SQLException e, String prefix) {
-    return e.getSQLState() != null && e.getSQLState().startsWith(prefix);
+  private static boolean mayLackTable(SQLException e) {
+    String state = String.valueOf(e.getSQLState());
+    return state.startsWith("42") || state.equals("S0002");
   }
 }

@@ -65,11 +65,15 @@ class SeedSourceBeansTest {
   }
 
   @Test
-  void firstMemberPassesFailFastAfterALookUpThatCameBeforeTheTable() {
+  void firstMemberPassesFailFastAfterALookUpThatCameBeforeTheTable(CapturedOutput output) {
     withTable
         .withPropertyValues("gossip.join.fail-fast=true", "gossip.seed-table.url=" + url)
         .withBean(EarlyLookUp.class)
         .run(context -> assertThat(context).hasNotFailed());
+
+    assertThat(output)
+        .contains("A missing table is created later in this start")
+        .doesNotContain("Create the table with");
   }
 
   static class EarlyLookUp {
