@@ -13,9 +13,10 @@ final class SeedsUnreachableFailureAnalyzer
   protected FailureAnalysis analyze(Throwable rootFailure, SeedsUnreachableException cause) {
     StringBuilder description = new StringBuilder();
     description
-        .append("\"gossip.join.fail-fast\" is set, and the node did not find enough members: ")
+        .append(
+            "\"gossip.join.fail-fast\" is set, and the node did not find enough members: after a wait of at least ")
         .append(cause.waited().toMillis())
-        .append(" ms after its start it knows ")
+        .append(" ms it knows ")
         .append(cause.members() - 1)
         .append(" other members, but the start waits for ")
         .append(cause.minMembers())
@@ -27,7 +28,10 @@ final class SeedsUnreachableFailureAnalyzer
       description.append(System.lineSeparator()).append("  - ").append(refusal);
     }
     String action =
-        "Correct what is said above about the members in \"gossip.seeds\", or in the log about a source of seeds. To wait longer, set"
+        (cause.seeds().isEmpty()
+                ? "If the node has a source of seeds, correct what the warnings in the log say about it."
+                : "Correct what is said above about the members in \"gossip.seeds\", or in the log about a source of seeds.")
+            + " To wait longer, set"
             + " \"gossip.join.startup-timeout\". To start without other members, set"
             + " \"gossip.join.fail-fast=false\": the node then goes on trying.";
     return new FailureAnalysis(description.toString(), action, cause);

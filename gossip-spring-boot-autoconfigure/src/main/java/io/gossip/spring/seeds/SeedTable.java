@@ -42,6 +42,8 @@ public final class SeedTable implements SeedSource {
   /** The script that creates the table. */
   public static final String SCRIPT = "io/gossip/spring/seeds/schema.sql";
 
+  private static final String REMEDY =
+      "the table with classpath:" + SCRIPT + ", and grant SELECT, INSERT, UPDATE and DELETE on it";
   private static final Pattern NAME = Pattern.compile("\\w+(\\.\\w+){0,2}");
   private static final String EXPIRY = Database.NOW + " + 120";
   private static final int MAX_ROWS = 20_000;
@@ -97,7 +99,7 @@ public final class SeedTable implements SeedSource {
           throw e;
         }
         if (access.creation() == Creation.LATER) {
-          return; // only the first failure is logged, and that should be the one with a remedy
+          return; // only the first failure is logged, and it should say why the creation has failed
         }
         createAndWrite(database, self);
       }
@@ -167,13 +169,7 @@ public final class SeedTable implements SeedSource {
       write(database, self);
     } catch (SQLException e) {
       throw new SQLException(
-          e.getMessage()
-              + whyNotCreated
-              + ". Create the table with classpath:"
-              + SCRIPT
-              + ", and grant SELECT, INSERT, UPDATE and DELETE on it",
-          e.getSQLState(),
-          e);
+          e.getMessage() + whyNotCreated + ". Create " + REMEDY, e.getSQLState(), e);
     }
   }
 
@@ -200,8 +196,9 @@ public final class SeedTable implements SeedSource {
     } catch (SQLException e) {
       if (mayLackTable(e) && access.creation() == Creation.LATER) {
         throw new SQLException(
-            "A missing table is created later in this start, after the application's migrations. "
-                + e.getMessage(),
+            e.getMessage()
+                + ". A missing table is created later in this start, after the application's migrations. If a bean needs other services before that, or the user lacks rights, create "
+                + REMEDY,
             e.getSQLState(),
             e);
       }

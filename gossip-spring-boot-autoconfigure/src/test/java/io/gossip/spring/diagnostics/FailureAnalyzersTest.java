@@ -97,6 +97,13 @@ class FailureAnalyzersTest {
   }
 
   @Test
+  void nodeWithoutSeedsIsPointedToTheWarningsOfItsSource() {
+    FailureAnalysis analysis =
+        analyze(new SeedsUnreachableException(List.of(), Duration.ofSeconds(5), 1, 2, List.of()));
+    assertThat(analysis.getAction()).contains("source of seeds").doesNotContain("said above");
+  }
+
+  @Test
   void anInvalidServiceIdIsNamedWithAValidOne() {
     FailureAnalysis analysis =
         analyze(new InvalidServiceIdException("Order_App", "spring.application.name"));

@@ -72,7 +72,7 @@ class SeedSourceBeansTest {
         .run(context -> assertThat(context).hasNotFailed());
 
     assertThat(output)
-        .contains("A missing table is created later in this start")
+        .contains("A missing table is created later in this start", "grant SELECT")
         .doesNotContain("Create the table with");
   }
 
