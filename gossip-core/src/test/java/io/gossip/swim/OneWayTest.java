@@ -10,8 +10,11 @@ import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OneWayTest {
 
@@ -35,6 +38,34 @@ class OneWayTest {
           assertThat(cutOff.events(Isolated.class, cutOff)).hasSize(1);
           sim.heal();
           sim.runUntilConverged(Duration.ofSeconds(30));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5, 8})
+  void memberThatHearsNobodyIsIsolatedFromItsFirstLossUntilItHearsOne(int members) {
+    Seeds.each(
+        20,
+        seed -> {
+          Simulation sim = grown(seed, members);
+          SimNode cutOff = sim.node(1);
+          sim.faults().isolate(cutOff);
+
+          sim.runUntil(
+              "it has lost a member",
+              () -> !cutOff.view().departed().isEmpty(),
+              Duration.ofSeconds(90));
+          assertThat(cutOff.phase()).isEqualTo(SwimReport.Phase.ISOLATED);
+          sim.faults().pause(List.of(cutOff)).lasting(Duration.ofSeconds(2));
+          sim.run(Duration.ofSeconds(60));
+          assertThat(cutOff.events(Isolated.class, cutOff)).hasSize(1);
+          assertThat(sim.node(0).events(Isolated.class, sim.node(0))).hasSize(members == 2 ? 1 : 0);
+
+          sim.faults().endAll();
+          sim.runUntil(
+              "it is connected",
+              () -> cutOff.phase() == SwimReport.Phase.JOINED,
+              Duration.ofSeconds(60));
         });
   }
 

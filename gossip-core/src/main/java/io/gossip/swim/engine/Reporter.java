@@ -31,10 +31,12 @@ import java.util.List;
 final class Reporter {
 
   private static final int ISOLATED_AFTER_PERIODS = 5;
+  private static final int ISOLATED_WITH_DEATH_PERIODS = 3;
   private static final int MOST_PATIENT = 3;
   private static final int RECENT_PERIODS = 10;
 
   private final long isolatedAfter;
+  private final long isolatedWithDeath;
   private final long recent;
   private final LocalMember self;
   private final MembershipList list;
@@ -49,6 +51,7 @@ final class Reporter {
   private final PendingEvents pendingEvents;
   private final Convergence convergence;
   private final LastMinuteStats lastMinute;
+  private long isolatedAt;
 
   Reporter(
       EngineContext context,
@@ -63,6 +66,8 @@ final class Reporter {
       Convergence convergence,
       LastMinuteStats lastMinute) {
     this.isolatedAfter = ISOLATED_AFTER_PERIODS * context.config().probeInterval().toNanos();
+    this.isolatedWithDeath =
+        ISOLATED_WITH_DEATH_PERIODS * context.config().probeInterval().toNanos();
     this.recent = RECENT_PERIODS * context.config().probeInterval().toNanos();
     this.self = self;
     this.list = context.list();
@@ -97,6 +102,7 @@ final class Reporter {
       }
       pendingEvents.add(new MembershipEvent.Connected(own));
     } else if (after == Phase.ISOLATED) {
+      isolatedAt = now;
       pendingEvents.add(new MembershipEvent.Isolated(own));
     }
   }
@@ -104,23 +110,28 @@ final class Reporter {
   private Phase phase(long now, Phase before) {
     boolean hadJoined = before == Phase.JOINED || before == Phase.ISOLATED;
     if (list.activeCount() > 1) {
-      boolean isolated = isolation.silence(now) > isolationTimeout() || hold.mostAreSuspect();
+      boolean isolated =
+          isSilentTooLong(now)
+              || hold.mostAreSuspect()
+              || (before == Phase.ISOLATED && !isolation.hasHeardSince(isolatedAt));
       return hadJoined && isolated ? Phase.ISOLATED : Phase.JOINED;
     }
-    return hadJoined && hasDead() ? Phase.ISOLATED : seeds.phaseAlone();
+    return hadJoined && hasDeadSince(Long.MIN_VALUE) ? Phase.ISOLATED : seeds.phaseAlone();
   }
 
   /**
-   * The time of silence after which this node counts as isolated. It grows when local health gets
-   * worse, because the node then probes less often and so gets fewer answers.
+   * A node with bad local health probes less often and gets fewer answers, so it waits longer. That
+   * ends with the first death in the silence, because nobody should rely on its view then.
    */
-  private long isolationTimeout() {
-    return isolatedAfter * (1 + Math.min(health.score(), MOST_PATIENT));
+  private boolean isSilentTooLong(long now) {
+    long silence = isolation.silence(now);
+    return silence > isolatedAfter * (1 + Math.min(health.score(), MOST_PATIENT))
+        || (silence > isolatedWithDeath && hasDeadSince(now - silence + 1));
   }
 
-  private boolean hasDead() {
+  private boolean hasDeadSince(long time) {
     for (int i = 0; i < list.departedCount(); i++) {
-      if (list.departed(i).status() == MemberStatus.DEAD) {
+      if (list.departed(i).status() == MemberStatus.DEAD && list.departed(i).since >= time) {
         return true;
       }
     }

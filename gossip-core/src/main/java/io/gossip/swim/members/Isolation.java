@@ -19,6 +19,10 @@ public final class Isolation {
   private final long pauseAfter;
   private final long grace;
   private long lastHeard;
+
+  /** Unlike {@link #lastHeard}, only a packet changes it. */
+  private long lastPacket = Long.MIN_VALUE;
+
   private long graceUntil = Long.MIN_VALUE;
   private long pausedAt = Long.MIN_VALUE;
 
@@ -37,6 +41,7 @@ public final class Isolation {
   public boolean heard(long now) {
     boolean wasIsolated = isIsolated(now);
     lastHeard = now;
+    lastPacket = now;
     return wasIsolated && isHoldEnabled;
   }
 
@@ -47,6 +52,10 @@ public final class Isolation {
 
   public boolean isIsolated(long now) {
     return now - lastHeard > isolatedAfter;
+  }
+
+  public boolean hasHeardSince(long time) {
+    return lastPacket >= time;
   }
 
   /** Returns how long no other member has been heard. */
