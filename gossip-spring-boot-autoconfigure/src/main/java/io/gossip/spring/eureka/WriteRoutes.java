@@ -131,6 +131,7 @@ final class WriteRoutes {
         && cluster
             .leases
             .find(request.leaseKey())
+            .filter(held -> !held.note().isEmpty())
             .map(held -> OutsideRegistration.of(held).text("status"))
             .filter(Set.of("STARTING", "OUT_OF_SERVICE")::contains)
             .isPresent();

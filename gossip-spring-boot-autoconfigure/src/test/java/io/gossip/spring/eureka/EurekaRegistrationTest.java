@@ -111,6 +111,8 @@ class EurekaRegistrationTest {
   void scriptThatEndsAnOverrideWithUpReleasesAnInstanceThatWaitsForIt(
       String own, String shown, String override) {
     register("'status':'" + own + "'");
+    member.write("DELETE", ONE + "/status?value=UP", "");
+    assertThat(field("status")).as("without an override to end").isEqualTo(own);
     member.write("PUT", ONE + "/status?value=OUT_OF_SERVICE", "");
 
     assertThat(member.write("DELETE", ONE + "/status?value=UP", "")).isEqualTo("200");
