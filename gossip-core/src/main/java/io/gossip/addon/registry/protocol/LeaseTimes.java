@@ -26,6 +26,9 @@ final class LeaseTimes {
    */
   private static final int DOUBT_SECONDS = 900;
 
+  /** Well below one of three zones. Eureka's self-preservation begins at the same share. */
+  private static final int MANY_PERCENT = 15;
+
   private static final int LOOK_AGAIN_SECONDS = 5;
   private static final long SECOND = 1_000_000_000L;
 
@@ -128,7 +131,7 @@ final class LeaseTimes {
       }
       return List.of();
     }
-    boolean areMostLate = areMostLate();
+    boolean areManyLate = areManyLate();
     List<LeaseRow> doubted = new ArrayList<>();
     for (Times each : byKey.values()) {
       LeaseEntry entry = each.row.entry;
@@ -136,7 +139,7 @@ final class LeaseTimes {
       if (overdue >= 0
           && second >= each.nextLookAt
           && second - each.renewedAt < entry.seconds() + DOUBT_SECONDS
-          && (areMostLate
+          && (areManyLate
               || isUnheardSinceStart(each)
               || keepers.hasLostOneSince(each.renewedAt))) {
         doubted.add(each.row);
@@ -155,12 +158,12 @@ final class LeaseTimes {
   }
 
   /** Then the way to the keepers is more likely to be broken than the processes are. */
-  private boolean areMostLate() {
+  private boolean areManyLate() {
     long late =
         byKey.values().stream()
             .filter(each -> table.second() - each.renewedAt > each.row.entry.seconds() / 2)
             .count();
-    return late > Math.max(1, byKey.size() / 2);
+    return late > Math.max(1, byKey.size() * MANY_PERCENT / 100);
   }
 
   private void refuteIfWrong(long now, Times times) {

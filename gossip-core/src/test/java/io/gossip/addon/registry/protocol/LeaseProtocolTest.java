@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Leases in simulated clusters. The first two members are keepers, and find each process that they
@@ -94,6 +96,20 @@ class LeaseProtocolTest {
     assertAllList(5);
     sim.run(ofMinutes(4));
     assertAllList(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 17", "4, 20", "7, 20"})
+  void runningProcessesStayIfMoreThanFifteenPercentFallSilent(int silent, int listed) {
+    start(3);
+    register(0, 20, 90);
+
+    for (int round = 0; round < 10; round++) {
+      IntStream.range(silent, 20).forEach(i -> at(0).renew(Integer.toString(i)));
+      sim.run(ofSeconds(30));
+    }
+
+    assertAllList(listed);
   }
 
   @Test
