@@ -10,6 +10,7 @@ import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
 import io.gossip.spring.service.OutsideInstance;
+import io.gossip.spring.service.Reconnection;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.Suspects;
 import io.gossip.swim.SwimReport.Phase;
@@ -28,6 +29,7 @@ public final class ListedServices implements MembershipListener {
   private final LastOutsideInstances registered;
   private final CallerChoice choice;
   private final FirstView firstView;
+  private final Reconnection reconnection;
 
   /** Lists what a node with this view and phase knows. It needs all events of that node. */
   public ListedServices(
@@ -41,17 +43,20 @@ public final class ListedServices implements MembershipListener {
     this.services = services;
     this.registered = new LastOutsideInstances(services, clock);
     this.choice = choice;
+    this.reconnection = new Reconnection(clock);
     this.firstView = new FirstView(clock, (key, value) -> {}); // DNS gives no whole list
   }
 
   @Override
   public void onEvent(MembershipEvent event, Membership after) {
     firstView.onEvent(event, after);
+    reconnection.follow(phase.get());
   }
 
   @Override
   public void onResync(Membership after, int dropped) {
     firstView.onResync(after, dropped);
+    reconnection.follow(phase.get());
   }
 
   /** Notices the loss of a service even if nobody asks for it. */
@@ -99,7 +104,8 @@ public final class ListedServices implements MembershipListener {
     if (!firstView.hasWaitedForOthers(view.get(), phase.get())) {
       return true;
     }
-    return switch (phase.get()) {
+    Phase now = phase.get();
+    return switch (reconnection.isUnderWay(now) ? Phase.JOINING : now) {
       case JOINING -> !hasDeparted(service, MemberStatus.LEFT); // it may have forgotten the dead
       case ISOLATED -> hasDeparted(service, MemberStatus.DEAD);
       default -> false;

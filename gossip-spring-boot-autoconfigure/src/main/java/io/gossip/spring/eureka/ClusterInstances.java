@@ -8,6 +8,7 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.spring.service.FirstView;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.Reconnection;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
@@ -41,9 +42,13 @@ public final class ClusterInstances implements MembershipListener {
   private final Supplier<Phase> phase;
   private final GossipServices services;
   private final FirstView firstView;
+  private final Reconnection reconnection;
 
   /** It stays true when the dead are forgotten. */
   private boolean hasLostServiceInIsolation;
+
+  /** Whether it has kept its list back in an isolation whose {@link Reconnection} is not over. */
+  private boolean hasWithheldList;
 
   /** Lists what a node with this view and phase knows. It needs all events of that node. */
   public ClusterInstances(
@@ -59,6 +64,7 @@ public final class ClusterInstances implements MembershipListener {
     this.services = services;
     this.leases = leases;
     this.list = new CurrentList(services, hidesSecrets, clock);
+    this.reconnection = new Reconnection(clock);
     this.firstView = new FirstView(GIVES_LIST, clock, announce);
   }
 
@@ -82,6 +88,9 @@ public final class ClusterInstances implements MembershipListener {
     }
     if (hasLostServiceInIsolation) {
       return "This node is isolated, and has lost all instances of a service. Ask another member";
+    }
+    if (hasWithheldList && reconnection.isUnderWay(phase.get())) {
+      return "This node has just found the cluster again. Ask again in a few seconds";
     }
     String why = firstView.whyIncomplete(view.get(), phase.get());
     return why != null ? why : whyAwaited();
@@ -148,10 +157,14 @@ public final class ClusterInstances implements MembershipListener {
 
   private synchronized void noteIsolation() {
     Phase now = phase.get();
+    boolean isApart = now == Phase.ISOLATED || now == Phase.JOINING;
     hasLostServiceInIsolation =
-        (now == Phase.ISOLATED || now == Phase.JOINING)
+        isApart
             && (hasLostServiceInIsolation
                 || view.get().departed().stream().anyMatch(this::wasLastOfItsService));
+    hasWithheldList =
+        (reconnection.isUnderWay(now) || isApart)
+            && (hasWithheldList || hasLostServiceInIsolation || isCutOff());
   }
 
   private boolean wasLastOfItsService(Member member) {

@@ -103,7 +103,7 @@ final class Registrations {
     return result.whenComplete((any, failure) -> underWay.remove(key, value));
   }
 
-  /** A process at another address has another clock, so its time cannot be compared. */
+  /** A process on another host has another clock, so its time cannot be compared. */
   private static boolean isNoNews(OutsideRegistration sent, OutsideRegistration held) {
     long dirty = dirty(sent.fields());
     Map<String, String> unmarked = new TreeMap<>(held.fields());
@@ -111,7 +111,7 @@ final class Registrations {
     return sent.fields().equals(unmarked)
         || (dirty != 0
             && dirty < dirty(held.fields())
-            && sent.addresses().equals(held.addresses()));
+            && sent.hosts().toList().equals(held.hosts().toList()));
   }
 
   /** Returns when the client has last changed its data, by its own clock; 0 if it does not say. */

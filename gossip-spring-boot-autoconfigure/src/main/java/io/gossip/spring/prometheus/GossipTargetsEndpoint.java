@@ -9,6 +9,7 @@ import io.gossip.spring.service.FirstView;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.OutsideInstance;
+import io.gossip.spring.service.Reconnection;
 import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -49,6 +50,7 @@ public final class GossipTargetsEndpoint implements MembershipListener {
   private final GossipServices services;
   private final InstantSource clock;
   private final FirstView firstView;
+  private final Reconnection reconnection;
   private final FailedTargets failed;
   private final BooleanSupplier awaitsOutside;
 
@@ -71,6 +73,7 @@ public final class GossipTargetsEndpoint implements MembershipListener {
     this.services = services;
     this.awaitsOutside = awaitsOutside;
     this.clock = clock;
+    this.reconnection = new Reconnection(clock);
     this.firstView = new FirstView(clock, announce);
     this.failed = new FailedTargets(keepFailed);
   }
@@ -78,12 +81,14 @@ public final class GossipTargetsEndpoint implements MembershipListener {
   @Override
   public synchronized void onEvent(MembershipEvent event, Membership after) {
     firstView.onEvent(event, after);
+    reconnection.follow(phase.get());
     failed.onEvent(event, after, clock.instant());
   }
 
   @Override
   public synchronized void onResync(Membership after, int dropped) {
     firstView.onResync(after, dropped);
+    reconnection.follow(phase.get());
     failed.onResync(after, clock.instant());
   }
 
@@ -150,10 +155,10 @@ public final class GossipTargetsEndpoint implements MembershipListener {
         instances.merge(url, instance, GossipTargetsEndpoint::younger);
       }
     }
+    Phase now = phase.get();
+    boolean mayBeCutOff = reconnection.isUnderWay(now) || now == Phase.ISOLATED;
     // The view is read second, so that a member that dies just now is in one of the lists.
-    failed
-        .in(view.get(), clock.instant(), phase.get() == Phase.ISOLATED)
-        .forEach(instances::putIfAbsent);
+    failed.in(view.get(), clock.instant(), mayBeCutOff).forEach(instances::putIfAbsent);
     return instances;
   }
 

@@ -181,7 +181,8 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
     return known(text("status")) + "@" + number(DIRTY, Long.MAX_VALUE);
   }
 
-  private Stream<String> hosts() {
+  /** Returns its host name and its IP address, as far as a URI can have them. */
+  public Stream<String> hosts() {
     return Stream.of("hostName", "ipAddr")
         .map(name -> StringUtils.deleteAny(text(name), "[]"))
         .distinct()

@@ -168,6 +168,8 @@ class DnsAnswersTest {
     assertThat(dig(BOOKS)).contains("status: SERVFAIL");
     assertThat(dig("films.gossip.internal")).contains("status: NXDOMAIN");
     served.phase = Phase.JOINED;
+    assertThat(dig(BOOKS)).as("the others return one by one").contains("status: SERVFAIL");
+    served.joinSince(10, instance("mail", "10.0.0.3", 83));
     assertThat(dig(BOOKS)).contains("status: NXDOMAIN");
   }
 

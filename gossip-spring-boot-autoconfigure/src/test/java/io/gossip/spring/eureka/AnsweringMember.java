@@ -84,10 +84,14 @@ final class AnsweringMember implements AutoCloseable {
 
   /** Changes the view, and lets a minute pass. */
   void see(Phase newPhase, Membership newView) {
+    seeFor(60, newPhase, newView);
+  }
+
+  void seeFor(int seconds, Phase newPhase, Membership newView) {
     view = newView;
     phase = newPhase;
     members.onResync(newView, 1);
-    now = now.plusSeconds(60);
+    now = now.plusSeconds(seconds);
   }
 
   HttpRequest.Builder request(String path) {

@@ -165,6 +165,22 @@ class EurekaAnswersTest {
   }
 
   @Test
+  void memberThatHasLostAServiceInIsolationWaitsForMoreThanTheFirstToReturn() {
+    Membership withFirst = Members.view(AnsweringMember.SELF, Members.serving("mail", "mail", 83));
+    member.join(ONE);
+    member.see(Phase.ISOLATED, aloneAfter(MemberStatus.DEAD));
+
+    member.seeFor(9, Phase.JOINED, withFirst);
+    assertThat(member.status("/apps")).isEqualTo(503);
+    member.seeFor(1, Phase.JOINED, withFirst);
+    assertThat(member.status("/apps")).isEqualTo(200);
+
+    member.see(Phase.ISOLATED, withFirst);
+    member.seeFor(0, Phase.JOINED, withFirst);
+    assertThat(member.status("/apps")).as("after an isolation without a loss").isEqualTo(200);
+  }
+
+  @Test
   void memberThatNoClientAsksStillShortensTheWaitOfANewOne() {
     member.join(ONE);
     assertThat(member.announced).isEmpty();

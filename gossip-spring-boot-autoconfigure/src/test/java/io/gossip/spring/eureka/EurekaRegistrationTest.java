@@ -56,11 +56,12 @@ class EurekaRegistrationTest {
   }
 
   @Test
-  void repeatedOrOlderRegistrationWritesNothingUnlessItComesFromAnotherAddress() {
+  void repeatedOrOlderRegistrationWritesNothingUnlessItComesFromAnotherHost() {
     register("'lastDirtyTimestamp':5");
     List<Lease> first = member.node.leases().all();
     register("'lastDirtyTimestamp':5");
     register("'lastDirtyTimestamp':4", "'status':'STARTING'");
+    register("'lastDirtyTimestamp':4", "'port':0");
     assertThat(member.node.leases().all()).isSameAs(first);
 
     register("'lastDirtyTimestamp':4", "'ipAddr':'127.0.0.2'");
@@ -274,6 +275,10 @@ class EurekaRegistrationTest {
     member.see(Phase.ISOLATED, Members.view(AnsweringMember.SELF, answering, at(3, 1, Map.of())));
     assertThat(member.write("PUT", ONE, "")).startsWith("503");
     assertThat(member.status("/apps")).isEqualTo(503);
+
+    member.seeFor(1, Phase.JOINED, Members.view(AnsweringMember.SELF, answering));
+    assertThat(member.status("/apps")).as("registrations may have expired here").isEqualTo(503);
+    assertThat(member.write("PUT", ONE, "")).isEqualTo("200");
   }
 
   private void joinLaterAtPort80() {

@@ -160,6 +160,10 @@ class GossipTargetsEndpointTest {
     phase = Phase.ISOLATED;
     now = now.plus(KEEP);
     assertThat(urls()).hasSize(1);
+    phase = Phase.JOINED;
+    assertThat(urls()).as("the others return one by one").hasSize(1);
+    now = now.plusSeconds(10);
+    assertThat(urls()).isEmpty();
   }
 
   @Test
