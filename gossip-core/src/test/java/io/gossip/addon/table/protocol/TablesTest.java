@@ -1,6 +1,7 @@
 package io.gossip.addon.table.protocol;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -123,7 +124,7 @@ class TablesTest {
   @Test
   void aMemberThatNobodyPingsLearnsThatItsEmptyTableLacksSomething() {
     Simulation sim = new Simulation(1);
-    SwimConfig slow = sim.spec(0).config().toBuilder().probeInterval(ofSeconds(600)).build();
+    SwimConfig slow = sim.spec(0).config().toBuilder().probeInterval(ofMinutes(10)).build();
     sim.start(sim.spec(0).withConfig(slow));
     sim.start(sim.spec(1).withConfig(slow));
     sim.run(ofSeconds(5)).node(0).settings().write("limit", "5");
