@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.DigestEntry;
 import io.gossip.wire.Update;
+import io.gossip.wire.ViewFilter;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -71,6 +72,7 @@ class AmplificationTest {
         new Message.Digest(0, -1, List.of()),
         new Message.Fetch(List.of(entry)),
         new Message.Offer(List.of(entry)),
+        new ViewFilter(1, 0, -1, List.of(0L)),
         new Message.Join(1),
         new Message.PageRequest(0),
         new Update.Dead(0xdead, 0, List.of()));

@@ -24,6 +24,7 @@ import io.gossip.wire.StatusRequest;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import io.gossip.wire.Update;
+import io.gossip.wire.ViewFilter;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -104,6 +105,8 @@ final class PlausibleMessages {
       case BUCKET_HASHES -> sums(choices);
       case DIGEST -> digest(choices);
       case FETCH -> new Message.Fetch(entries(choices, -1));
+      case VIEW_FILTER ->
+          new ViewFilter(nonce(choices), 0, anyHandle(choices), List.of(choices.nextLong()));
       case OFFER -> new Message.Offer(entries(choices, 0));
       case JOIN ->
           new Message.Join(

@@ -7,6 +7,7 @@ import io.gossip.wire.Header;
 import io.gossip.wire.Message;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
+import io.gossip.wire.ViewFilter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -180,6 +181,7 @@ public final class Seeds {
         new Message.Digest(0, -1, entries),
         new Message.Fetch(entries),
         new Message.Offer(entries),
+        new ViewFilter(1, 0, -1, List.of(0L)),
         new Message.Join(1),
         new Message.JoinAccepted(1, 64),
         new Message.JoinRefused(1, RefusalReason.CONFLICT, 0, "b is alive"),

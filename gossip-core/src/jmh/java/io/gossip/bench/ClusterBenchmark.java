@@ -305,7 +305,7 @@ public final class ClusterBenchmark {
 
   private void silent() {
     String what = "silent host (all its packets dropped) removed by all";
-    String problem = SilentHost.problem();
+    String problem = TwoHosts.problem();
     if (problem != null) {
       table.skipped(what, problem, "≤ 6 s");
       return;

@@ -24,6 +24,7 @@ public sealed interface Message
         Message.Digest,
         Message.Fetch,
         Message.Offer,
+        ViewFilter,
         Message.Join,
         Message.JoinAccepted,
         Message.JoinRefused,
@@ -119,8 +120,8 @@ public sealed interface Message
   record Fetch(List<DigestEntry> entries) implements Message {}
 
   /**
-   * Lists the members about which the sender knows more than the receiver's {@link Digest} showed.
-   * It is used if the records are too many to be sent at once.
+   * Lists the members about which the sender knows more than the receiver's {@link Digest} or
+   * {@link ViewFilter} showed. It is used if the records are too many to be sent at once.
    *
    * @param entries active members as the sender knows them
    */

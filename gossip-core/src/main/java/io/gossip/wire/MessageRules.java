@@ -48,6 +48,7 @@ final class MessageRules {
       case BUCKET_HASHES -> bucketHashes((Message.BucketHashes) message);
       case DIGEST -> digest((Message.Digest) message);
       case FETCH -> entries(((Message.Fetch) message).entries(), -1);
+      case VIEW_FILTER -> viewFilter((ViewFilter) message);
       case OFFER -> entries(((Message.Offer) message).entries(), 0);
       case JOIN_ACCEPTED ->
           ((Message.JoinAccepted) message).members() < 0 ? "a negative count of members" : null;
@@ -152,6 +153,13 @@ final class MessageRules {
       }
     }
     return handle(handle);
+  }
+
+  private static @Nullable String viewFilter(ViewFilter filter) {
+    if (Long.compareUnsigned(filter.from(), filter.to()) > 0) {
+      return "a range that ends before it begins";
+    }
+    return filter.words().isEmpty() ? "a filter without bits" : null;
   }
 
   private static @Nullable String bucketHashes(Message.BucketHashes hashes) {

@@ -21,6 +21,7 @@ public enum MessageType {
   DIGEST(33),
   FETCH(34),
   OFFER(35),
+  VIEW_FILTER(36),
   JOIN(48),
   JOIN_ACCEPTED(49),
   JOIN_REFUSED(50),
@@ -100,6 +101,8 @@ public enum MessageType {
       return FETCH;
     } else if (message instanceof Message.Offer) {
       return OFFER;
+    } else if (message instanceof ViewFilter) {
+      return VIEW_FILTER;
     } else if (message instanceof Message.Join) {
       return JOIN;
     } else if (message instanceof Message.JoinAccepted) {

@@ -96,6 +96,7 @@ final class MessageWriter {
         entries(digest.entries(), to);
       }
       case FETCH -> entries(((Message.Fetch) message).entries(), to);
+      case VIEW_FILTER -> viewFilter((ViewFilter) message, to);
       case OFFER -> entries(((Message.Offer) message).entries(), to);
       case JOIN -> {
         Message.Join join = (Message.Join) message;
@@ -231,6 +232,14 @@ final class MessageWriter {
     to.text(entry.key());
     to.varint(entry.version());
     to.textOrNull(entry.value());
+  }
+
+  private static void viewFilter(ViewFilter filter, ByteSink to) {
+    to.int64(filter.nonce());
+    to.int64(filter.from());
+    to.int64(filter.to());
+    to.varint(filter.words().size());
+    filter.words().forEach(to::int64);
   }
 
   private static void bucketHashes(Message.BucketHashes hashes, ByteSink to) {

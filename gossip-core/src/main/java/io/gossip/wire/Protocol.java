@@ -23,8 +23,11 @@ public final class Protocol {
   /** The version that has added leases, and requests for a status. */
   private static final int WITH_REGISTRY = 5;
 
+  /** The version that has added filters of views. */
+  private static final int WITH_VIEW_FILTERS = 6;
+
   /** The versions that can be read. */
-  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_REGISTRY);
+  public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_VIEW_FILTERS);
 
   /** The versions of a member without broadcasts and journals. */
   public static final ProtocolRange FIRST = new ProtocolRange(VERSION, VERSION);
@@ -49,6 +52,11 @@ public final class Protocol {
   /** Returns whether a member holds leases, and takes requests for a status. */
   public static boolean hasRegistry(ProtocolRange versions) {
     return versions.max() >= WITH_REGISTRY;
+  }
+
+  /** Returns whether a member answers a {@link ViewFilter}. */
+  public static boolean hasViewFilters(ProtocolRange versions) {
+    return versions.max() >= WITH_VIEW_FILTERS;
   }
 
   /** Returns the same object for the usual ranges, which all records share. */

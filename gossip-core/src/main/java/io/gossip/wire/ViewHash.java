@@ -21,7 +21,7 @@ public final class ViewHash {
    * The finalizer of SplitMix64: if one bit of the input changes, each bit of the result changes
    * with a probability of one half.
    */
-  private static long mix(long input) {
+  static long mix(long input) {
     long z = input;
     z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
     z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;

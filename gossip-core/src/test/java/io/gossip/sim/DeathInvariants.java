@@ -8,9 +8,11 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.Rule;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats.Counter;
+import io.gossip.swim.members.RecentKeys;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Ping;
+import io.gossip.wire.ViewFilter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,6 +61,7 @@ final class DeathInvariants {
   private final Deque<Long> deaths = new ArrayDeque<>();
   private final List<MembershipEvent.Failed> failed = new ArrayList<>();
   private final Set<Long> mayAnswer = new LinkedHashSet<>();
+  private final RecentKeys<Long> filters = new RecentKeys<>(MAX_QUESTIONS, Long.MAX_VALUE);
   private final List<Long> answered = new ArrayList<>();
   private final Deque<Size> views = new ArrayDeque<>(); // each smaller than the one before it
   private long turn; // start of the current turn
@@ -190,8 +193,11 @@ final class DeathInvariants {
               || ping.target() == handleBefore
               || ping.target() == handleAfter)) {
         mayAnswer.add(ping.nonce());
+      } else if (message instanceof ViewFilter filter) { // it names no process
+        filters.add(0, filter.nonce());
       }
     }
+    answered.removeIf(nonce -> filters.contains(0, nonce));
     long taken = counts.applyAsLong(Counter.PROBES_DIRECT) - directBefore;
     if (taken > expected.size()) {
       throw new Violation("S10: " + self + " accepts " + messages + " as an answer");

@@ -56,6 +56,12 @@ public final class RandomMessages {
       case BUCKET_HASHES -> bucketHashes();
       case DIGEST -> digest();
       case FETCH -> new Message.Fetch(entries(-1));
+      case VIEW_FILTER ->
+          new ViewFilter(
+              random.nextLong(),
+              random.nextLong() >>> 1,
+              -1,
+              random.longs(1 + random.nextInt(20)).boxed().toList());
       case OFFER -> new Message.Offer(entries(0));
       case JOIN ->
           new Message.Join(

@@ -4,6 +4,7 @@ import io.gossip.wire.Header;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.DigestEntry;
 import io.gossip.wire.Update;
+import io.gossip.wire.ViewFilter;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -120,6 +121,7 @@ final class AmplifyAttack implements Attack {
     messages.put("BucketHashes", List.of(new Message.BucketHashes(1, 0, List.of(1L, 2L))));
     messages.put("Fetch of all", List.of(new Message.Fetch(entries)));
     messages.put("Fetch of one", List.of(new Message.Fetch(entries.subList(0, 1))));
+    messages.put("ViewFilter", List.of(new ViewFilter(1, 0, -1, List.of(0L))));
     messages.put("Offer", List.of(new Message.Offer(List.of(new DigestEntry(member, 0, 0)))));
     messages.put("Join", List.of(new Message.Join(1)));
     messages.put("PageRequest", List.of(new Message.PageRequest(0)));

@@ -112,6 +112,20 @@ public final class AddressMonitor {
   }
 
   /**
+   * Returns whether {@link #checkAddress} would do nothing. That is cheaper, and not misled by a
+   * lack of sockets.
+   */
+  public boolean isSettled(SwimReport.Phase phase) {
+    if (chooser == null || !(isChosen || wasLocal)) {
+      return true;
+    }
+    InetSocketAddress now = announced.address;
+    return now.getAddress().isLoopbackAddress()
+        ? !isChosen
+        : phase == SwimReport.Phase.JOINED && checksSinceLoss == 0 && chooser.isHere(now);
+  }
+
+  /**
    * Checks whether the address is still right.
    *
    * @return whether the node announces another address from now on

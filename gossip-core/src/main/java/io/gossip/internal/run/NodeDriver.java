@@ -58,7 +58,12 @@ public final class NodeDriver implements NetworkInput {
   /** Shortest time until the state machine is woken again after it has thrown an exception. */
   private static final long FAULT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private static final int LOOK_SECONDS = 1;
+  /** The machine is checked about once a second, if possible when the loop is awake anyway. */
+  private static final long EARLIEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
+  private static final long LATEST_LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(1_100);
+
+  private static final int LOOKS_PER_SOCKET_CHECK = 10;
 
   private static final Logger log = LoggerFactory.getLogger(NodeDriver.class);
 
@@ -93,6 +98,8 @@ public final class NodeDriver implements NetworkInput {
   private @Nullable ScheduledFuture<?> looks;
   private long armedFor = Long.MAX_VALUE;
   private long notBefore;
+  private long lookedAt;
+  private long lookCount;
   private boolean handlingInput;
   private boolean inputWaiting;
 
@@ -176,7 +183,7 @@ public final class NodeDriver implements NetworkInput {
     if (kept != null) {
       input(now -> swim.returnTo(now, kept.others()));
     }
-    looks = loop.scheduleWithFixedDelay(this::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+    scheduleLooks();
     sockets.streams().config().setAutoRead(true);
     sockets.datagrams().config().setAutoRead(true);
   }
@@ -195,14 +202,27 @@ public final class NodeDriver implements NetworkInput {
     return new DatagramHandler(this, datagrams);
   }
 
+  private void scheduleLooks() {
+    ScheduledFuture<?> before = looks;
+    looks =
+        loop.scheduleWithFixedDelay(
+            this::look, LATEST_LOOK_NANOS, LATEST_LOOK_NANOS, TimeUnit.NANOSECONDS);
+    if (before != null) {
+      before.cancel(false);
+    }
+  }
+
   /** Checks the sockets, the address and the clock of the machine, and logs lasting problems. */
   private void look() {
+    lookedAt = now();
     if (!sockets.streams().isOpen() || !sockets.datagrams().isOpen()) {
       String kind = sockets.streams().isOpen() ? "UDP" : "TCP";
       faults.breakdown.begin(new SocketException("its " + kind + " socket has closed"));
       return;
     }
-    lookAtAddress();
+    if (lookCount++ % LOOKS_PER_SOCKET_CHECK == 0 || !address.isSettled(phase)) {
+      lookAtAddress();
+    }
     if (clock.wasSet(now())) {
       input(now -> swim.clockSet(now, clock.millis()));
     }
@@ -445,6 +465,10 @@ public final class NodeDriver implements NetworkInput {
     boolean waiting = inputWaiting;
     inputWaiting = false;
     input(now -> swim.expire(now, waiting));
+    if (now() - lookedAt >= EARLIEST_LOOK_NANOS && !isOver()) {
+      scheduleLooks();
+      look();
+    }
   }
 
   private void input(LongConsumer input) {

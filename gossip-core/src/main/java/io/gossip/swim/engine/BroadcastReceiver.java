@@ -7,6 +7,7 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.spread.Broadcasts;
+import io.gossip.swim.spread.Newcomers;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.spread.UrgentNews;
 import io.gossip.wire.Message;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BroadcastReceiver {
 
+  private final Newcomers newcomers;
   private final MembershipList list;
   private final SwimStats stats;
   private final Broadcasts broadcasts;
@@ -28,7 +30,12 @@ final class BroadcastReceiver {
   private final Extensions extensions;
 
   BroadcastReceiver(
-      EngineContext context, Broadcasts broadcasts, UrgentNews urgentNews, Extensions extensions) {
+      EngineContext context,
+      Newcomers newcomers,
+      Broadcasts broadcasts,
+      UrgentNews urgentNews,
+      Extensions extensions) {
+    this.newcomers = newcomers;
     this.list = context.list();
     this.stats = context.stats();
     this.broadcasts = broadcasts;
@@ -103,6 +110,7 @@ final class BroadcastReceiver {
     }
     extensions.packet(now, sender, messages);
     if (range != null) {
+      newcomers.cameByBroadcast(messages);
       News news = accepted(now, messages);
       if (news != null && range.waitMillis() == 0 && urgentNews.isFlooded(now, news)) {
         broadcasts.endHere(now, sender, range);

@@ -37,6 +37,7 @@ import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.ProbeOrder;
 import io.gossip.swim.members.RoundTrips;
 import io.gossip.swim.members.StateWriter;
+import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Tombstones;
@@ -52,10 +53,12 @@ import io.gossip.swim.probe.Relays;
 import io.gossip.swim.probe.TcpChecks;
 import io.gossip.swim.probe.UdpChecks;
 import io.gossip.swim.probe.WatchLinks;
+import io.gossip.swim.probe.ZoneContact;
 import io.gossip.swim.spread.Announcement;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.GossipRounds;
 import io.gossip.swim.spread.Leaving;
+import io.gossip.swim.spread.Newcomers;
 import io.gossip.swim.spread.UrgentNews;
 import io.gossip.swim.suspicion.ConfirmationPolicy;
 import io.gossip.swim.suspicion.CrashQuorum;
@@ -70,6 +73,8 @@ import io.gossip.swim.suspicion.ReturnChecks;
 import io.gossip.swim.suspicion.SuspicionTerms;
 import io.gossip.swim.suspicion.Suspicions;
 import io.gossip.swim.sync.AntiEntropy;
+import io.gossip.swim.sync.CatchUp;
+import io.gossip.swim.sync.CatchUpAnswers;
 import io.gossip.swim.sync.LeaveQueries;
 import io.gossip.swim.sync.Reconnecting;
 import io.gossip.swim.transmit.Outbox;
@@ -136,6 +141,8 @@ public final class Components {
   final Announcement stateBroadcast;
   final Broadcasts broadcasts;
   final UrgentNews urgentNews;
+  final CatchUp catchUp;
+  final ZoneContact zoneContact;
   final Extensions extensions = new Extensions();
   final ExtensionHost host;
   final Handover handover;
@@ -191,6 +198,7 @@ public final class Components {
             config, list, rumors, pendingEvents, stats, random, timers, new PendingPings(), output);
     EngineContext measuring = context.withRandom(new MeasurementRandom(handle));
     ConfirmationPolicy confirmationPolicy = new ConfirmationPolicy(signatures, list);
+    Storm storm = new Storm(context);
     convergence = new Convergence(list, rumors);
 
     packetSizes = new PacketSizes(config);
@@ -225,6 +233,7 @@ public final class Components {
     records =
         new MemberRecords(
             context,
+            storm,
             self,
             idConflict,
             tombstones,
@@ -238,6 +247,7 @@ public final class Components {
     reconciler =
         new Reconciler(
             context,
+            storm,
             self,
             records,
             returns,
@@ -254,7 +264,8 @@ public final class Components {
     EngineContext checking = context.withRandom(new MeasurementRandom(~handle));
     UdpChecks udpChecks = new UdpChecks(checking, outbox);
     TcpChecks tcpChecks = new TcpChecks(checking, outbox);
-    JoinParts joins = new JoinParts(context, seeds, self, tombstones, signatures, streams, outbox);
+    JoinParts joins =
+        new JoinParts(context, storm, seeds, self, tombstones, signatures, streams, outbox);
     joining = joins.joining;
     introductions = joins.introductions;
     this.seeds = joins.seeds;
@@ -272,6 +283,7 @@ public final class Components {
             new ProbePaths(config, selector, streamPings, hold, times, udpChecks, outbox),
             introductions,
             packetSizeProbes);
+    zoneContact = new ZoneContact(context, isolation, health, selector, prober);
     suspicions.finalProbes(prober);
     udpChecks.prober((peer, now) -> prober.verify(now, peer));
     returns.listener(reconciler::returned);
@@ -281,6 +293,7 @@ public final class Components {
     antiEntropy =
         new AntiEntropy(
             measuring,
+            storm,
             tombstones,
             repliesToDeparted,
             signatures,
@@ -289,9 +302,14 @@ public final class Components {
             joining,
             outbox);
     rounds = new GossipRounds(context, selector, hold, convergence, outbox);
+    catchUp = new CatchUp(context, storm, selector, outbox);
+    broadcasts = new Broadcasts(context, selector, roundTrips, outbox);
+    urgentNews = new UrgentNews(context, broadcasts);
+    Newcomers newcomers = new Newcomers(context, storm, broadcasts, urgentNews);
     admission =
         new Admission(
             context,
+            newcomers,
             this.seeds,
             tombstones,
             new JoinRules(context, self, departedCleanup, signatures, records, joins.proofs),
@@ -314,8 +332,6 @@ public final class Components {
             streams,
             tcpChecks,
             outbox);
-    broadcasts = new Broadcasts(context, selector, roundTrips, outbox);
-    urgentNews = new UrgentNews(context, broadcasts);
     host =
         new ExtensionHost(
             context,
@@ -359,8 +375,8 @@ public final class Components {
             prober,
             relays,
             reconnecting,
-            antiEntropy,
-            new BroadcastReceiver(context, broadcasts, urgentNews, extensions),
+            new RepairReceiver(antiEntropy, catchUp, new CatchUpAnswers(context, storm, outbox)),
+            new BroadcastReceiver(context, newcomers, broadcasts, urgentNews, extensions),
             source,
             convergence);
     streamReceiver =

@@ -9,6 +9,7 @@ import io.gossip.swim.join.SeedAddresses;
 import io.gossip.swim.join.SeedList;
 import io.gossip.swim.join.Strangers;
 import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.members.Tombstones;
 import io.gossip.swim.suspicion.LocalMember;
@@ -27,6 +28,7 @@ final class JoinParts {
 
   JoinParts(
       EngineContext context,
+      Storm storm,
       List<Seed> configured,
       LocalMember self,
       Tombstones tombstones,
@@ -34,7 +36,7 @@ final class JoinParts {
       Streams streams,
       Outbox outbox) {
     SeedAddresses addresses = new SeedAddresses(context, configured);
-    joining = new Joining(context, self, signatures, streams, outbox);
+    joining = new Joining(context, storm, self, signatures, streams, outbox);
     strangers = new Strangers(context);
     proofs = new Proofs(context, tombstones, addresses, strangers);
     introductions =

@@ -113,6 +113,9 @@ final class MemberNews {
       deathClaims.add(now, sender);
     }
     Reconciler.Outcome outcome = reconciler.apply(now, update, true);
+    if (outcome == Reconciler.Outcome.NONE) {
+      return;
+    }
     Peer subject = list.find(update.handle());
     if (outcome == Reconciler.Outcome.LOOK && subject != null) {
       prober.urgent(now, subject);
@@ -130,9 +133,11 @@ final class MemberNews {
     if (!signatures.budget().allowsCheck()) {
       return;
     }
-    Peer subject = list.find(update.handle());
-    if (reconciler.apply(now, update, false) == Reconciler.Outcome.LOOK && subject != null) {
-      prober.urgent(now, subject);
+    if (reconciler.apply(now, update, false) == Reconciler.Outcome.LOOK) {
+      Peer subject = list.find(update.handle());
+      if (subject != null) {
+        prober.urgent(now, subject);
+      }
     }
   }
 }

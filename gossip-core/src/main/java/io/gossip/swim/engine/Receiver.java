@@ -13,18 +13,13 @@ import io.gossip.swim.probe.Prober;
 import io.gossip.swim.probe.Relays;
 import io.gossip.swim.suspicion.IdConflictCheck;
 import io.gossip.swim.suspicion.LocalMember;
-import io.gossip.swim.sync.AntiEntropy;
 import io.gossip.swim.sync.Reconnecting;
 import io.gossip.wire.Header;
 import io.gossip.wire.MalformedPacketException;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ack;
-import io.gossip.wire.Message.BucketHashes;
-import io.gossip.wire.Message.Digest;
-import io.gossip.wire.Message.Fetch;
 import io.gossip.wire.Message.JoinRefused;
 import io.gossip.wire.Message.Nack;
-import io.gossip.wire.Message.Offer;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.PingReq;
 import io.gossip.wire.Message.RelayedAck;
@@ -35,6 +30,7 @@ import io.gossip.wire.PacketReader;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
+import io.gossip.wire.ViewFilter;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -58,7 +54,7 @@ final class Receiver {
   private final Prober prober;
   private final Relays relays;
   private final Reconnecting reconnecting;
-  private final AntiEntropy antiEntropy;
+  private final RepairReceiver repairs;
 
   private final PacketOrigin source;
   private final Convergence convergence;
@@ -76,7 +72,7 @@ final class Receiver {
       Prober prober,
       Relays relays,
       Reconnecting reconnecting,
-      AntiEntropy antiEntropy,
+      RepairReceiver repairs,
       BroadcastReceiver broadcasts,
       PacketOrigin source,
       Convergence convergence) {
@@ -90,7 +86,7 @@ final class Receiver {
     this.prober = prober;
     this.relays = relays;
     this.reconnecting = reconnecting;
-    this.antiEntropy = antiEntropy;
+    this.repairs = repairs;
     this.broadcasts = broadcasts;
     this.source = source;
     this.convergence = convergence;
@@ -155,6 +151,8 @@ final class Receiver {
         ping = asked;
       } else if (message instanceof Update update && !addressing.allows(meant, update)) {
         stats.drop(Drop.UNKNOWN);
+      } else if (message instanceof ViewFilter) { // the sender's record may have come just now
+        handle(now, from, knownAt(header.sender(), from), header, message);
       } else if (!broadcasts.handles(message)) {
         answers |= message instanceof Ack;
         long before = list.viewHash();
@@ -234,18 +232,8 @@ final class Receiver {
       expect(prober.relayAcked(now, ack.nonce(), sender, ack.target()));
     } else if (message instanceof Nack nack) {
       expect(prober.nacked(now, nack.nonce(), sender));
-    } else if (!sender.isEchoed()) {
-      antiEntropy.requestedByUnverified(now, sender);
-    } else if (message instanceof BucketHashes hashes) {
-      antiEntropy.bucketHashes(now, sender, hashes);
-    } else if (message instanceof Digest digest) {
-      antiEntropy.digest(now, sender, digest);
-    } else if (message instanceof Fetch fetch) {
-      antiEntropy.fetch(now, sender, fetch);
-    } else if (message instanceof Offer offer) {
-      antiEntropy.offer(now, sender, offer);
     } else {
-      stats.drop(Drop.UNEXPECTED);
+      expect(repairs.handle(now, sender, header, message));
     }
   }
 

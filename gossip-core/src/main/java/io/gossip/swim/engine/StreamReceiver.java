@@ -205,7 +205,7 @@ final class StreamReceiver {
     } else if (message instanceof WrongTarget wrong) {
       answered(now, stream, wrong.nonce(), header.sender());
     } else if (message instanceof JoinAccepted accepted) {
-      joining.accepted(now, stream, accepted.nonce(), header.sender());
+      joining.accepted(now, stream, header.sender(), accepted);
     } else if (message instanceof JoinRefused refused) {
       joining.refused(now, stream, header.sender(), refused);
     } else if (message instanceof Busy busy) {

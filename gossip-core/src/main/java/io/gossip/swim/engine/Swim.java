@@ -350,6 +350,9 @@ public final class Swim {
     } else {
       components.urgentNews.arm(now);
       components.rounds.arm(now);
+      components.catchUp.arm(now);
+      components.links.arm(now);
+      components.zoneContact.arm(now);
     }
     if (components.self.isLeaving() && !components.extensions.delayLeave(now)) {
       components.leaving.endIfKnown();

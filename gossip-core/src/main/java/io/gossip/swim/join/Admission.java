@@ -51,6 +51,17 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
           + " cluster. If they do, upgrade your node, or add a running member of your cluster to"
           + " gossip.seeds of this seed";
 
+  /** Gets the members that have joined through this node. */
+  public interface Listener {
+    /**
+     * Handles a member that was news here.
+     *
+     * @param asSeed whether this node is a seed, and not just any member
+     * @param isAdditional whether the joiner has asked another node first
+     */
+    void admitted(long now, Peer joiner, boolean asSeed, boolean isAdditional);
+  }
+
   /** A joiner that has a stream to this node. */
   private static final class Joiner {
     final Join request;
@@ -87,6 +98,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     }
   }
 
+  private final Listener listener;
   private final SwimConfig config;
   private final MembershipList list;
   private final Tombstones tombstones;
@@ -107,6 +119,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
 
   public Admission(
       EngineContext context,
+      Listener listener,
       SeedList seeds,
       Tombstones tombstones,
       JoinRules rules,
@@ -116,6 +129,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       PeerSelector selector,
       StreamPings streamPings,
       Outbox outbox) {
+    this.listener = listener;
     this.config = context.config();
     this.list = context.list();
     this.tombstones = tombstones;
@@ -337,6 +351,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     if (joiner.isInDoubt) {
       output.merged(new Merge(joiner.record.address(), Merge.Reason.ASSUMED));
     }
+    long hashBefore = list.viewHash();
     Peer peer = records.apply(now, joiner.record, true);
     List<Message> answer = new ArrayList<>();
     if (peer != null) {
@@ -346,7 +361,10 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       for (int i = 0; i < joiner.state.size(); i++) {
         reconciler.apply(now, joiner.state.get(i), true);
       }
-      reconciler.admitted(now, peer, joiner.request.isAdditional());
+      if (list.viewHash() != hashBefore) {
+        boolean asSeed = pages.isSeed() || joiner.request.via().orElse(Join.SEED) == Join.SEED;
+        listener.admitted(now, peer, asSeed, joiner.request.isAdditional());
+      }
     } else {
       addDeath(joiner, answer);
     }
@@ -384,7 +402,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     if (joiner.getsAllMembers) {
       page(now, stream, after);
     } else {
-      outbox.frame(now, stream, pages.sample(now));
+      sendPage(now, stream, pages.sample(now));
     }
   }
 
@@ -397,8 +415,17 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       if (joiner.waitsForPage) {
         timers.whileMember(next, then -> page(then, stream, after));
       } else {
-        outbox.frame(now, stream, pages.page(now, after, joiner.pagedSince));
+        sendPage(now, stream, pages.page(now, after, joiner.pagedSince));
       }
+    }
+  }
+
+  /** The pages of a seed must leave it the bandwidth to tell the others of the joiners. */
+  private void sendPage(long now, long stream, List<Message> page) {
+    if (pages.isSeed()) {
+      outbox.frameOutsideCap(stream, page);
+    } else {
+      outbox.frame(now, stream, page);
     }
   }
 

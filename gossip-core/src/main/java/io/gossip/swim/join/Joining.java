@@ -12,6 +12,7 @@ import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.suspicion.LocalMember;
@@ -20,6 +21,7 @@ import io.gossip.swim.transmit.Signatures;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Busy;
 import io.gossip.wire.Message.Join;
+import io.gossip.wire.Message.JoinAccepted;
 import io.gossip.wire.Message.JoinRefused;
 import io.gossip.wire.Message.Page;
 import io.gossip.wire.Message.PageRequest;
@@ -57,6 +59,9 @@ public final class Joining implements Streams.Owner {
    */
   private static final long SLOW_NANOS = 1_000_000_000L;
 
+  /** How long a seed is not asked for the members while another one sends them. */
+  private static final long OTHER_PAGES_NANOS = 250_000_000L;
+
   /**
    * The reason to ask at an address.
    *
@@ -79,6 +84,14 @@ public final class Joining implements Streams.Owner {
     final MergeCheck merge;
     boolean isConnected;
 
+    /** The handle of the member that has accepted this node; 0 before that. */
+    long acceptedBy;
+
+    /** The number of active members that it knew then. */
+    int members;
+
+    boolean isPaging;
+
     Attempt(Lead lead, long nonce, long since, MergeCheck merge) {
       this.lead = lead;
       this.nonce = nonce;
@@ -87,6 +100,7 @@ public final class Joining implements Streams.Owner {
     }
   }
 
+  private final Storm storm;
   private final SwimConfig config;
   private final LocalMember self;
   private final MembershipList list;
@@ -102,10 +116,12 @@ public final class Joining implements Streams.Owner {
 
   public Joining(
       EngineContext context,
+      Storm storm,
       LocalMember self,
       Signatures signatures,
       Streams streams,
       Outbox outbox) {
+    this.storm = storm;
     this.config = context.config();
     this.self = self;
     this.list = context.list();
@@ -253,9 +269,9 @@ public final class Joining implements Streams.Owner {
   }
 
   /** Handles the acceptance by a member: this node asks it for the members of the cluster. */
-  public void accepted(long now, long stream, long nonce, long by) {
+  public void accepted(long now, long stream, long by, JoinAccepted answer) {
     Attempt attempt = attempts.get(stream);
-    if (attempt == null || attempt.nonce != nonce) {
+    if (attempt == null || attempt.nonce != answer.nonce()) {
       stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
@@ -280,7 +296,42 @@ public final class Joining implements Streams.Owner {
       reportIfMerge(attempt, by, List.of());
       end(now, stream); // a virtual address: repair compares the views
     } else {
+      attempt.acceptedBy = by;
+      attempt.members = answer.members();
+      if (attempt.lead.contact != null && isPaging()) {
+        timers.always(now + OTHER_PAGES_NANOS, then -> requestPages(then, stream));
+      } else {
+        requestPages(now, stream);
+      }
+    }
+  }
+
+  private boolean isPaging() {
+    return attempts.values().stream().anyMatch(attempt -> attempt.isPaging);
+  }
+
+  /** Asks for the members, unless another seed has just sent them. */
+  private void requestPages(long now, long stream) {
+    Attempt attempt = attempts.get(stream);
+    if (attempt == null || attempt.isPaging) {
+      return;
+    }
+    if (attempt.merge.cameWithOtherSeed(attempt.acceptedBy)
+        && attempt.members <= list.activeCount()) {
+      end(now, stream);
+    } else {
+      attempt.isPaging = true;
       outbox.frame(now, stream, List.of(new PageRequest(0)));
+    }
+  }
+
+  /** Goes on with the seeds that have waited for the pages of another one. */
+  private void requestWaitingPages(long now) {
+    for (long stream : List.copyOf(attempts.keySet())) {
+      Attempt attempt = attempts.get(stream);
+      if (attempt != null && attempt.acceptedBy != 0 && !isPaging()) {
+        requestPages(now, stream);
+      }
     }
   }
 
@@ -306,10 +357,15 @@ public final class Joining implements Streams.Owner {
 
   /** Handles a page whose members have been applied, and asks for the next one. */
   public void page(long now, long stream, Page page) {
-    if (!attempts.containsKey(stream)) {
+    Attempt attempt = attempts.get(stream);
+    if (attempt == null) {
       stats.drop(SwimStats.Drop.UNEXPECTED);
     } else if (page.last() == 0) {
+      if (list.activeCount() < attempt.members) {
+        storm.begin(now); // a busy seed sends only a few
+      }
       end(now, stream);
+      requestWaitingPages(now);
     } else {
       outbox.frame(now, stream, List.of(new PageRequest(page.last())));
     }

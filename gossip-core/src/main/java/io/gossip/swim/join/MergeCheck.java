@@ -49,6 +49,11 @@ final class MergeCheck {
     return isOpen && !isOwn(seed) && !(wasAlone && page.stream().anyMatch(this::isOwn));
   }
 
+  /** Returns whether this node was alone, and has got to know the seed through another join. */
+  boolean cameWithOtherSeed(long seed) {
+    return wasAlone && isOwn(seed);
+  }
+
   private boolean isOwn(Message message) {
     return message instanceof Update.Alive record && isOwn(record.handle());
   }

@@ -31,7 +31,7 @@ final class Pages {
    */
   private static final int SEED_BURST_BYTES = 300_000;
 
-  private static final int SEED_BURST_AT_START = 16_000;
+  private static final int SEED_BURST_AT_START = 64_000;
 
   /**
    * Bytes of a page from a member that is not a seed. It sends small pages with pauses between
@@ -80,6 +80,11 @@ final class Pages {
   /** Starts with a small budget, because a thousand other nodes may start together with a seed. */
   void begin(long now) {
     seedBudget.spend(now, SEED_BURST_BYTES - SEED_BURST_AT_START);
+  }
+
+  /** Returns whether this node is a seed, whose pages do not count against the bandwidth cap. */
+  boolean isSeed() {
+    return seeds.isSeed();
   }
 
   /** Returns whether one more joiner can get its first page soon. A seed accepts it in any case. */

@@ -267,8 +267,14 @@ public final class SeedList {
     }
   }
 
-  /** Returns whether this node itself answers at one of its seeds, or a source lists it. */
+  /**
+   * Returns whether this node itself answers at one of its seeds, a source lists it, or it has no
+   * seeds and so waits to be asked.
+   */
   boolean isSeed() {
+    if (contacts.isEmpty() && seeds.sources().isEmpty()) {
+      return true;
+    }
     for (SeedContact contact : contacts) {
       if (contact.includesThisNode(list.self().address())) {
         return true;

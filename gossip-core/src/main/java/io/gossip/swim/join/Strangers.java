@@ -68,6 +68,9 @@ public final class Strangers {
 
   /** Returns the addresses of the processes that this node has lately stayed apart from. */
   public List<InetSocketAddress> addresses(long now) {
+    if (apart.isEmpty()) {
+      return List.of();
+    }
     apart.entrySet().removeIf(each -> isOver(now, each.getKey(), each.getValue()));
     return apart.values().stream()
         .filter(each -> now - each.since >= REPORTED_AFTER_NANOS)

@@ -4,6 +4,7 @@ import io.gossip.wire.PacketWriter;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +126,17 @@ public final class Dissemination {
   public void remove(long handle) {
     forget(membership.get(handle), membership);
     forget(state.get(handle), state);
+  }
+
+  /** Removes the matching rumors, except those that still have to be broadcast. */
+  void removeUnlessUrgent(Predicate<Update> matches) {
+    for (RumorQueue queue : List.of(membership, state)) {
+      for (Rumor rumor : queue.all()) {
+        if (!queue.urgent.contains(rumor.subject()) && matches.test(rumor.update())) {
+          queue.remove(rumor);
+        }
+      }
+    }
   }
 
   /** Returns whether a rumor with the state of this member waits. */

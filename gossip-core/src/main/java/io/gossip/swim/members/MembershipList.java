@@ -5,12 +5,14 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.swim.Sharing;
+import io.gossip.wire.Update;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +74,11 @@ public final class MembershipList {
     return viewHash;
   }
 
+  /** A number that grows with each change of the view. */
+  public long version() {
+    return version;
+  }
+
   /** The parts of the view hash, by the first bits of the handles. */
   public long[] sums(int bits) {
     return tree.sums(bits, active);
@@ -103,7 +110,7 @@ public final class MembershipList {
   }
 
   /** The number of active members in this node's zone. They have the lowest indexes. */
-  int nearCount() {
+  public int nearCount() {
     return near;
   }
 
@@ -153,6 +160,18 @@ public final class MembershipList {
     return byId.find(id);
   }
 
+  /**
+   * The process that an update is about. It is found without the hash that gives the handle of a
+   * record.
+   */
+  public @Nullable Peer subjectOf(Update update) {
+    if (update instanceof Update.Alive alive) {
+      Peer peer = find(alive.id());
+      return peer != null && peer.member.generation() == alive.generation() ? peer : null;
+    }
+    return find(update.handle());
+  }
+
   /** The active member that listens at this address. */
   @Nullable
   public Peer activeAt(InetSocketAddress address) {
@@ -192,13 +211,18 @@ public final class MembershipList {
    * highest.
    */
   public List<Peer> following(Peer from, int count) {
+    return following(from, count, peer -> true);
+  }
+
+  /** The same, of the members that are eligible. */
+  public List<Peer> following(Peer from, int count, Predicate<Peer> eligible) {
     List<Peer> following = new ArrayList<>(count);
     for (int pass = 0; pass < 2; pass++) {
       for (Peer next : pass == 0 ? kept(from.handle) : kept(0)) {
         if (next == from || following.size() == count) {
           return following;
         }
-        if (next.isActive()) {
+        if (next.isActive() && eligible.test(next)) {
           following.add(next);
         }
       }

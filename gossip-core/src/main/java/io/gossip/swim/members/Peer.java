@@ -317,6 +317,11 @@ public final class Peer {
     return Protocol.hasBroadcasts(member.protocol());
   }
 
+  /** Returns whether the member answers filters of views. */
+  public boolean hasViewFilters() {
+    return Protocol.hasViewFilters(member.protocol());
+  }
+
   public int incarnation() {
     return member.incarnation();
   }

@@ -63,6 +63,11 @@ public final class PeerSelector {
     return chosen;
   }
 
+  /** Picks up to {@code count} other active members of this node's zone. */
+  public List<Peer> pickNear(int count, Predicate<Peer> eligible) {
+    return pick(0, list.nearCount(), count, eligible);
+  }
+
   private List<Peer> pick(int from, int to, int count, Predicate<Peer> eligible) {
     return to - from <= SMALL
         ? pickFromAll(from, to, count, eligible)

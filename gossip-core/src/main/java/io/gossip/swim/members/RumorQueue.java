@@ -2,6 +2,7 @@ package io.gossip.swim.members;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +31,10 @@ final class RumorQueue {
 
   @Nullable Rumor get(long subject) {
     return bySubject.get(subject);
+  }
+
+  List<Rumor> all() {
+    return List.copyOf(inOrder);
   }
 
   int size() {

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The actions that are due at a certain time, soonest first. Actions for the same time run in the
- * order in which they were set. None is ever cancelled: each one finds out whether it is still
- * needed.
+ * order in which they were set. Each one finds out whether it is still needed; it is only cancelled
+ * so that an idle node sleeps longer.
  */
 public final class Timers {
 
@@ -38,8 +38,10 @@ public final class Timers {
   private final PriorityQueue<Timer> queue = new PriorityQueue<>();
   private long sequence;
 
-  public void at(long due, Scope scope, Action action) {
-    queue.add(new Timer(due, sequence++, scope, action));
+  public Timer at(long due, Scope scope, Action action) {
+    Timer timer = new Timer(due, sequence++, scope, action);
+    queue.add(timer);
+    return timer;
   }
 
   /** Sets an action that runs in all phases of this node. */
@@ -55,6 +57,16 @@ public final class Timers {
   /** Sets an action that runs as long as this node is a member and does not leave. */
   public void whileStaying(long due, Action action) {
     at(due, Scope.WHILE_STAYING, action);
+  }
+
+  /**
+   * Removes a timer if it is the next one. A search for any other would cost more than running it.
+   */
+  public void cancelIfNext(Timer timer) {
+    Timer head = queue.peek();
+    if (head != null && head.sequence == timer.sequence) {
+      queue.remove();
+    }
   }
 
   public int size() {

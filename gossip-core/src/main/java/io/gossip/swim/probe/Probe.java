@@ -4,6 +4,7 @@ import io.gossip.membership.Evidence;
 import io.gossip.membership.MemberStatus;
 import io.gossip.swim.members.CompactTrailEntry.Note;
 import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.Timers;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,9 @@ final class Probe {
 
   /** Whether a cut between this node and the target was possible when the probe began. */
   boolean mayMeetCut;
+
+  /** The end of the wait for the direct answer; {@code null} if nothing follows it. */
+  Timers.@Nullable Timer directTimer;
 
   /** Whether the direct answer is late. */
   boolean late;

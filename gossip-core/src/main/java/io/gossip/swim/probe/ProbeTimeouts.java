@@ -62,7 +62,15 @@ public final class ProbeTimeouts {
   }
 
   /** Returns how long a member's direct answer may take before relays are asked. */
-  long direct(long now, Peer target) {
+  long direct(long now, Probe.Kind kind, Peer target) {
+    // A process whose kernel has just closed a link is gone, however slow it or this node has been.
+    boolean hasEnded = kind == Probe.Kind.URGENT && target.hasClosedLinkSince(now);
+    return hasEnded
+        ? Math.min(direct(now, target), roundTrips.repeatAfter(target))
+        : direct(now, target);
+  }
+
+  private long direct(long now, Peer target) {
     long timeout = roundTrips.timeout(target);
     return isAlone(now) ? timeout : health.scale(timeout);
   }

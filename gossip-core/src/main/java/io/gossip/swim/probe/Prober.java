@@ -189,8 +189,11 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
     pings.add(probe.nonce, this);
     stats.add(Counter.PROBES);
     if (kind != Probe.Kind.LAST_LOOK && kind != Probe.Kind.GREETING) {
-      timers.whileStaying(
-          now + times.direct(now, target), then -> directTimedOut(then, probe.nonce));
+      probe.directTimer =
+          timers.at(
+              now + times.direct(now, kind, target),
+              Timers.Scope.WHILE_STAYING,
+              then -> directTimedOut(then, probe.nonce));
     }
     timers.whileStaying(now + probe.window, then -> timedOut(then, probe.nonce));
     paths.ping(now, probe);
@@ -235,6 +238,9 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   private void remove(Probe probe) {
     probes.remove(probe.nonce);
     pings.remove(probe.nonce);
+    if (probe.directTimer != null) {
+      timers.cancelIfNext(probe.directTimer);
+    }
   }
 
   @Override
@@ -360,13 +366,13 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   }
 
   /**
-   * Handles another process at the target's address. After a sign that the target's process has
-   * ended, this may be the restarted member, which will soon announce itself.
+   * Handles another process at the target's address. If it is found for the first time, it may be
+   * the restarted member, which will soon announce itself.
    */
   private void replaced(long now, Probe probe) {
     remove(probe);
     probe.target.setInFinalProbe(false);
-    if (probe.kind == Probe.Kind.URGENT) {
+    if (probe.kind == Probe.Kind.URGENT || probe.kind == Probe.Kind.ROUND) {
       timers.whileStaying(now + SUCCESSOR_NANOS, then -> checkAgain(then, probe.target.handle));
     } else {
       suspicions.wrongIdentity(now, probe.target);

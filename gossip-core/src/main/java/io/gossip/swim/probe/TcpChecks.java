@@ -85,6 +85,9 @@ public final class TcpChecks {
 
   /** Returns the members that no connection reaches. */
   public List<Peer> blocked() {
+    if (checks.isEmpty()) {
+      return List.of();
+    }
     return checks.values().stream()
         .filter(check -> check.failures >= FAILURES && check.member.isActive())
         .map(check -> check.member)

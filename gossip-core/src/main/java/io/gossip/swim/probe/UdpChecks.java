@@ -108,6 +108,9 @@ public final class UdpChecks {
 
   /** Returns the members whose path is blocked. */
   public List<Blocked> blocked() {
+    if (checks.isEmpty()) {
+      return List.of();
+    }
     return checks.values().stream()
         .filter(check -> check.isBlocked && check.member.isActive())
         .map(check -> new Blocked(check.member, check.member.lastHeard() > check.since))
@@ -116,7 +119,8 @@ public final class UdpChecks {
 
   /** Returns whether no member at all answers over UDP, so that the cause is at this node. */
   public boolean isBlockedForAll() {
-    return checks.values().stream().filter(check -> check.since > lastAnswer).count() > 1
+    return !checks.isEmpty()
+        && checks.values().stream().filter(check -> check.since > lastAnswer).count() > 1
         && checks.values().stream()
             .filter(check -> check.isBlocked)
             .findFirst()

@@ -16,9 +16,12 @@ import io.gossip.swim.suspicion.SuspicionTerms;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -88,6 +91,11 @@ public final class WatchLinks implements Streams.Owner {
 
   private final Map<Long, Link> links = new LinkedHashMap<>(); // by stream
   private final Map<Long, Pause> pauses = new LinkedHashMap<>(); // by handle
+  private long firstTick;
+  private boolean isArmed;
+  private long viewSeen;
+  private int incomingSeen;
+  private int targetCount;
 
   public WatchLinks(
       EngineContext context,
@@ -123,13 +131,13 @@ public final class WatchLinks implements Streams.Owner {
     return links.size();
   }
 
-  /** Returns the number of open links. */
+  /** Returns the number of open links, up to the number that there should be. */
   public int up() {
     int up = 0;
     for (Link link : links.values()) {
       up += link.up ? 1 : 0;
     }
-    return up;
+    return Math.min(up, wanted);
   }
 
   /** Returns the number of links that there should be. */
@@ -146,20 +154,37 @@ public final class WatchLinks implements Streams.Owner {
    * together.
    */
   public void begin(long now) {
-    if (wanted > 0) {
-      timers.whileStaying(now + random.nextLong(TEND_NANOS), this::tick);
+    firstTick = now + (wanted > 0 ? random.nextLong(TEND_NANOS) : 0);
+  }
+
+  /**
+   * Sets the timer for the next look at the links, unless all are as they should be. It has to be
+   * called after every input.
+   */
+  public void arm(long now) {
+    boolean isUpToDate =
+        list.version() == viewSeen
+            && incomingLinks.size() == incomingSeen
+            && links.size() == targetCount;
+    if (!isArmed && wanted > 0 && !isUpToDate) {
+      isArmed = true;
+      timers.whileStaying(
+          now + TEND_NANOS - Math.floorMod(now - firstTick, TEND_NANOS), this::tick);
     }
   }
 
   private void tick(long now) {
-    timers.whileStaying(now + TEND_NANOS, this::tick);
+    isArmed = false;
+    viewSeen = list.version();
+    incomingSeen = incomingLinks.size();
     updateLinks(now);
     incomingLinks.closeDeparted();
   }
 
   /** Closes links to members that no longer follow this node, and opens those that are missing. */
   private void updateLinks(long now) {
-    List<Peer> following = list.following(list.self(), wanted);
+    List<Peer> following = targets();
+    targetCount = following.size();
     links
         .entrySet()
         .removeIf(
@@ -180,6 +205,16 @@ public final class WatchLinks implements Streams.Owner {
         open(now, target);
       }
     }
+  }
+
+  /**
+   * Returns the members to watch. For each one in an unreachable zone there is a further one, so
+   * that the members on this side of a cut watch each other.
+   */
+  private List<Peer> targets() {
+    Set<Peer> targets = new LinkedHashSet<>(list.following(list.self(), wanted));
+    targets.addAll(list.following(list.self(), wanted, peer -> !hold.holds(peer)));
+    return new ArrayList<>(targets);
   }
 
   private boolean isLinked(Peer target) {

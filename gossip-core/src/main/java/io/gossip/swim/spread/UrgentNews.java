@@ -112,14 +112,25 @@ public final class UrgentNews {
     List<Update> urgent = updates;
     while (!urgent.isEmpty() && list.activeCount() > 1) {
       int count = broadcasts.countFitting(urgent);
-      News news = News.of(urgent.subList(0, count));
-      if (broadcasts.hasRoomFor(now, news) && budget(news).take(now, 1)) {
-        broadcasts.begin(now, news, 0);
-      } else {
-        stats.add(Counter.BROADCASTS_CAPPED);
-      }
+      tryBroadcast(now, urgent.subList(0, count));
       urgent = urgent.subList(count, urgent.size());
     }
+  }
+
+  boolean isEnabled() {
+    return isEnabled;
+  }
+
+  /** Broadcasts updates that fit one packet, and returns whether the limits have allowed that. */
+  boolean tryBroadcast(long now, List<Update> updates) {
+    News news = News.of(updates);
+    boolean isAllowed = broadcasts.hasRoomFor(now, news) && budget(news).take(now, 1);
+    if (isAllowed) {
+      broadcasts.begin(now, news, 0);
+    } else {
+      stats.add(Counter.BROADCASTS_CAPPED);
+    }
+    return isAllowed;
   }
 
   /**
@@ -157,7 +168,7 @@ public final class UrgentNews {
     }
     News news = News.of(own);
     TokenBucket budget = budget(news);
-    if (isSame && budget.has(now, 1) && list.withoutBroadcasts() == 0) {
+    if (isSame && !rumors.isEmpty() && budget.has(now, 1) && list.withoutBroadcasts() == 0) {
       own.forEach(rumors::cameByBroadcast);
     }
     budget.spend(now, 1);
@@ -176,7 +187,7 @@ public final class UrgentNews {
    * Returns the same news or later one from this node's view; {@code null} if the view is behind.
    */
   private @Nullable Update ownVersion(Update update) {
-    Peer peer = list.find(update.handle());
+    Peer peer = list.subjectOf(update);
     if (peer == null) {
       return null;
     }

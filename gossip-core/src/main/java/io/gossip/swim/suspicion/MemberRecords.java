@@ -15,6 +15,7 @@ import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingEvents;
 import io.gossip.swim.members.ProbeOrder;
+import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.Tombstones;
 import io.gossip.swim.members.Tombstones.Tombstone;
 import io.gossip.swim.members.Trails;
@@ -40,6 +41,7 @@ public final class MemberRecords {
    */
   private static final long APART_MILLIS = 60_000;
 
+  private final Storm storm;
   private final LocalMember self;
   private final IdConflictCheck idConflict;
   private final MembershipList list;
@@ -58,6 +60,7 @@ public final class MemberRecords {
 
   public MemberRecords(
       EngineContext context,
+      Storm storm,
       LocalMember self,
       IdConflictCheck idConflict,
       Tombstones tombstones,
@@ -68,6 +71,7 @@ public final class MemberRecords {
       Signatures signatures,
       PacketOrigin source,
       Trails trails) {
+    this.storm = storm;
     this.self = self;
     this.idConflict = idConflict;
     this.list = context.list();
@@ -230,7 +234,7 @@ public final class MemberRecords {
               : new MembershipEvent.Joined(peer.member, previous.member));
     }
     order.add(peer.handle);
-    if (spread) {
+    if (spread && storm.allowsRumor(now)) {
       rumors.add(peer.alive(), false);
     }
     return peer;

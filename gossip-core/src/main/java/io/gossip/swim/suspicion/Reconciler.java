@@ -14,7 +14,7 @@ import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingEvents;
 import io.gossip.swim.members.ProbeOrder;
-import io.gossip.swim.members.Timers;
+import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.VersionedState;
 import io.gossip.swim.transmit.Signatures;
 import io.gossip.wire.Signature;
@@ -40,10 +40,8 @@ public final class Reconciler {
     GAP
   }
 
-  private static final long FIRST_SEED_NANOS = 100_000_000L;
-
+  private final Storm storm;
   private final LocalMember self;
-  private final Timers timers;
   private final MembershipList list;
   private final MemberRecords records;
   private final ReturnChecks returns;
@@ -59,6 +57,7 @@ public final class Reconciler {
 
   public Reconciler(
       EngineContext context,
+      Storm storm,
       LocalMember self,
       MemberRecords records,
       ReturnChecks returns,
@@ -68,8 +67,8 @@ public final class Reconciler {
       PacketOrigin source,
       RemoteSuspicions remoteSuspicions,
       Convergence convergence) {
+    this.storm = storm;
     this.self = self;
-    this.timers = context.timers();
     this.list = context.list();
     this.records = records;
     this.returns = returns;
@@ -113,15 +112,6 @@ public final class Reconciler {
       return Outcome.NONE;
     }
     throw new AssertionError(update);
-  }
-
-  /**
-   * Broadcasts the record and the state of a member that has joined through this node. An
-   * additional seed does so only if the broadcast of the first one does not come.
-   */
-  public void admitted(long now, Peer joiner, boolean isAdditional) {
-    timers.whileStaying(
-        now + (isAdditional ? FIRST_SEED_NANOS : 0), then -> rumors.markUrgent(joiner.handle));
   }
 
   /** Takes back a member that was declared dead and has answered at its announced address. */
@@ -168,7 +158,7 @@ public final class Reconciler {
         if (update.hops() > 0) {
           convergence.came(update.hops());
         }
-        if (spread) {
+        if (spread && storm.allowsRumor(now)) {
           peer.spreadState(rumors, update.hops() == 0 ? 0 : update.hops() + 1);
         }
         return Outcome.NONE;

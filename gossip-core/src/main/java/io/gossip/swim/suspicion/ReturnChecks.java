@@ -73,6 +73,9 @@ public final class ReturnChecks implements PendingPings.Sender, StreamPings.Call
    * @param known the member that this node has under the record's id
    */
   boolean areNeeded(Update.Alive update, @Nullable Peer known) {
+    if (known == null ? tombstones.size() == 0 : known.status() != MemberStatus.DEAD) {
+      return false; // the usual case, which needs no hash for the handle
+    }
     long handle = update.handle();
     if (source.isOtherThan(handle)) {
       return false;
@@ -83,11 +86,9 @@ public final class ReturnChecks implements PendingPings.Sender, StreamPings.Call
           && end.status() == MemberStatus.DEAD
           && Integer.compareUnsigned(update.incarnation(), end.incarnation()) > 0;
     }
-    boolean isNewer =
-        handle == known.handle
-            ? Integer.compareUnsigned(update.incarnation(), known.incarnation()) > 0
-            : update.generation() > known.member.generation();
-    return isNewer && known.status() == MemberStatus.DEAD;
+    return handle == known.handle
+        ? Integer.compareUnsigned(update.incarnation(), known.incarnation()) > 0
+        : update.generation() > known.member.generation();
   }
 
   /** Returns whether a check is needed before a higher incarnation brings this member back. */

@@ -7,6 +7,7 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.HashTree;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
+import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.Tombstones;
 import io.gossip.swim.probe.Prober;
 import io.gossip.swim.suspicion.Reconciler;
@@ -67,6 +68,7 @@ public final class AntiEntropy {
   /** The members with handles from {@code from} to {@code to}, both included. */
   private record Range(long from, long to) {}
 
+  private final Storm storm;
   private final long interval;
   private final MembershipList list;
   private final Tombstones tombstones;
@@ -110,6 +112,7 @@ public final class AntiEntropy {
 
   public AntiEntropy(
       EngineContext context,
+      Storm storm,
       Tombstones tombstones,
       RepliesToDeparted repliesToDeparted,
       Signatures signatures,
@@ -117,6 +120,7 @@ public final class AntiEntropy {
       Prober prober,
       Joining joining,
       Outbox outbox) {
+    this.storm = storm;
     this.interval = context.config().syncInterval().toNanos();
     this.list = context.list();
     this.tombstones = tombstones;
@@ -170,6 +174,9 @@ public final class AntiEntropy {
 
   private boolean isTime(long now, Peer peer) {
     boolean isChanging = now - list.lastChange() < interval;
+    if (isChanging && storm.isOn(now) && peer.hasViewFilters()) {
+      return false; // CatchUp finds the differences with fewer bytes
+    }
     return now - lastSync >= interval
         && !(peer.handle == partner && now - partnerHeard < interval)
         && (!isChanging || now - lastSync >= CHANGING_VIEW_INTERVALS * interval || isFarFromDone());
@@ -296,12 +303,16 @@ public final class AntiEntropy {
     applyComparison(now, from, comparison);
   }
 
-  /** Handles records that a member offers: applies or fetches what is new here. */
-  public void offer(long now, Peer from, Offer offer) {
+  /**
+   * Handles records that a member offers: applies or fetches those that are new here, and returns
+   * their number.
+   */
+  public int offer(long now, Peer from, Offer offer) {
     rememberPartner(now, from);
     Comparison comparison = compare(now, from);
     comparison.with(offer);
     applyComparison(now, from, comparison);
+    return comparison.differences();
   }
 
   private Comparison compare(long now, Peer with) {

@@ -315,9 +315,15 @@ public final class Outbox {
 
   /** Writes a frame for which the caller has a budget of its own, and returns its bytes. */
   public int frameOutsideCap(long stream, List<? extends Message> messages) {
-    // Frames are rare and large. A permanent buffer for them would take most of this node's memory.
-    PacketWriter frames = new PacketWriter(Limits.FRAME_BYTES);
-    frames.begin(header(false), Limits.FRAME_BYTES);
+    // Frames are rare, and some are large. A permanent buffer for them would take most of this
+    // node's memory.
+    int size = PacketWriter.OVERHEAD;
+    for (int i = 0; i < messages.size(); i++) {
+      size += PacketWriter.sizeOf(messages.get(i));
+    }
+    int capacity = Math.min(size, Limits.FRAME_BYTES);
+    PacketWriter frames = new PacketWriter(capacity);
+    frames.begin(header(false), capacity);
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (mustStayOnMachine(message)) {

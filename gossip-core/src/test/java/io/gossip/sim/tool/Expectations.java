@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class Expectations {
   private static final String FORMS =
       "expected update, updates, false, deaths, crashes, bytes, packets, views, events, counter,"
-          + " members or old";
+          + " copies, members or old";
 
   private static final List<String> MOMENTS =
       List.of(
@@ -44,6 +44,7 @@ final class Expectations {
       case "crashes" -> crashes(words);
       case "bytes" -> bytes(words);
       case "packets" -> packets(words);
+      case "copies" -> copies(words);
       case "views" -> views(words);
       case "events" -> events(words);
       case "counter" -> counter(words);
@@ -184,6 +185,19 @@ final class Expectations {
           Format.decimal(mean, 2),
           "< " + Format.decimal(limit, 2),
           mean < limit);
+    };
+  }
+
+  /** Reads {@code copies of news at most 2}. */
+  private static Expectation copies(StatementReader words) {
+    double limit = words.expect("of", "news", "at", "most").decimal();
+    return world -> {
+      double copies = world.eventCounts().copiesOfNews();
+      return new Outcome(
+          "copies of each piece of news",
+          Format.decimal(copies, 2),
+          "≤ " + Format.decimal(limit, 2),
+          copies <= limit);
     };
   }
 

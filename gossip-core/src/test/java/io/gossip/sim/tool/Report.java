@@ -21,6 +21,8 @@ final class Report {
           Counter.VERDICTS_BRAKED,
           Counter.LAST_LOOKS_SAVED,
           Counter.SYNCS,
+          Counter.BROADCASTS,
+          Counter.DATAGRAMS_SENT,
           Counter.RUMORS_DROPPED,
           Counter.ROUNDS_CAPPED);
 
@@ -52,6 +54,10 @@ final class Report {
     deaths(world, table);
     views(world, table);
     traffic(world.traffic(), table);
+    double copies = world.eventCounts().copiesOfNews();
+    if (!Double.isNaN(copies)) {
+      table.row("copies of each piece of news", Format.decimal(copies, 2));
+    }
     for (Map.Entry<String, Integer> kind : world.eventCounts().events().entrySet()) {
       table.row("events " + kind.getKey(), kind.getValue().toString());
     }

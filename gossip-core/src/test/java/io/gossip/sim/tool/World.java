@@ -63,6 +63,7 @@ final class World {
     zero = sim.time();
     measuring = true;
     traffic.begin(nodeSlots);
+    eventCounts.begin();
     scenario.groups().forEach((name, who) -> groups.put(name, choose(who, true)));
     moment("start");
   }

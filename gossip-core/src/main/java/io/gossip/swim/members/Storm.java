@@ -1,0 +1,58 @@
+package io.gossip.swim.members;
+
+import io.gossip.swim.TokenBucket;
+import io.gossip.wire.Update;
+
+/**
+ * Notices that more members start or change than rumors carry well. A rumor reaches each member a
+ * dozen times. So in a storm, this node spreads no rumors of new members or of the state of others,
+ * and fetches what it lacks instead (ADR 52). News of whether members are alive spreads as always.
+ */
+public final class Storm {
+  private static final int NEWS_AT_ONCE = 16;
+  private static final int NEWS_PER_SECOND = 16;
+
+  /** A storm lasts this much longer than its news, so that the last ones reach all members. */
+  private static final long AFTERMATH_NANOS = 2_000_000_000L;
+
+  private final MembershipList list;
+  private final Dissemination rumors;
+  private final TokenBucket news = new TokenBucket(NEWS_AT_ONCE, NEWS_PER_SECOND);
+  private long end = Long.MIN_VALUE;
+
+  public Storm(EngineContext context) {
+    this.list = context.list();
+    this.rumors = context.rumors();
+  }
+
+  public boolean isOn(long now) {
+    return now < end;
+  }
+
+  /** Counts a new member or a new state, and returns whether to spread it as a rumor. */
+  public boolean allowsRumor(long now) {
+    if (!news.take(now, 1)) {
+      begin(now);
+    }
+    return !isOn(now);
+  }
+
+  /**
+   * Begins a storm, or prolongs it. Members of protocol version 1 depend on rumors, so there is
+   * none beside them.
+   */
+  public void begin(long now) {
+    if (!list.self().hasViewFilters() || list.withoutBroadcasts() > 0) {
+      return;
+    }
+    if (!isOn(now)) {
+      rumors.removeUnlessUrgent(this::canBeFetched);
+    }
+    end = now + AFTERMATH_NANOS;
+  }
+
+  private boolean canBeFetched(Update update) {
+    boolean isNewMember = update instanceof Update.Alive alive && alive.incarnation() == 0;
+    return (isNewMember || update instanceof Update.State) && update.handle() != list.self().handle;
+  }
+}
