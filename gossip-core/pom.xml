@@ -22,6 +22,8 @@
     <attack>--seconds 60</attack>
     <!-- With -Pbench: what exec:exec@simulate is told, and what its JVM is given. -->
     <simulate>--help</simulate>
+    <memberlist.rounds>11</memberlist.rounds>
+    <memberlist.encrypted>false</memberlist.encrypted>
     <simulate.jvm>-Xmx4g</simulate.jvm>
     <spread>--seed 1</spread>
     <experiment>SelfCheck --help</experiment>
@@ -367,6 +369,13 @@
                 <configuration>
                   <skip>false</skip>
                   <commandlineArgs>-classpath %classpath io.gossip.bench.ClusterBenchmark ${cluster}</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>memberlist</id>
+                <configuration>
+                  <skip>false</skip>
+                  <commandlineArgs>-classpath %classpath io.gossip.bench.MemberlistComparison ${memberlist.rounds} ${memberlist.encrypted}</commandlineArgs>
                 </configuration>
               </execution>
               <execution>

@@ -42,7 +42,7 @@ public final class ClusterBenchmark {
   /**
    * Arguments: {@code --members 64 --rounds 5 --only
    * changes,rest,messages,deaths,pauses,knowledge,silent --encrypted true --signed true --tls
-   * true}.
+   * true}. The part {@code kills} is the half of {@code deaths} that kills processes.
    */
   public static void main(String[] args) {
     int members = 64;
@@ -91,6 +91,8 @@ public final class ClusterBenchmark {
       }
       if (parts.contains("deaths")) {
         stopped();
+      }
+      if (parts.contains("deaths") || parts.contains("kills")) {
         killed();
       }
       if (parts.contains("pauses")) {
@@ -224,15 +226,18 @@ public final class ClusterBenchmark {
     for (int round = 0; round < rounds; round++) {
       try (ChildNode child = newChild("killed-" + round)) {
         cluster.settle(members + 1);
-        Cluster.pause(3_000);
         cluster.expectDeath(child.id());
         long begin = System.nanoTime();
         child.kill();
         times.add(cluster.await(begin, LONG, other -> !Cluster.has(other, child.id())));
-        say("killed process: " + times + " s, " + cluster.describeDetection(child.id(), begin));
+        say(
+            "killed process: "
+                + times.get(round)
+                + " s, "
+                + cluster.describeDetection(child.id(), begin));
       }
-      cluster.settle(members);
     }
+    cluster.settle(members);
     table.times("killed process (kill -9) removed by all", times, 0.075);
   }
 

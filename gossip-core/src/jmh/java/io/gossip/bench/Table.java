@@ -56,7 +56,17 @@ final class Table {
       return middle;
     }
     String last = time(sorted[sorted.length - 1]);
-    return middle + " (" + time(sorted[0]) + " to " + last + ", " + sorted.length + " times)";
+    String percentile =
+        sorted.length < 100 ? "" : ", 99 % " + time(sorted[(99 * sorted.length + 99) / 100 - 1]);
+    return middle
+        + " ("
+        + time(sorted[0])
+        + " to "
+        + last
+        + percentile
+        + ", "
+        + sorted.length
+        + " times)";
   }
 
   private static String time(double seconds) {
@@ -67,7 +77,7 @@ final class Table {
   }
 
   private static String trim(double target) {
-    String text = String.format(Locale.ROOT, "%.2f", target);
+    String text = String.format(Locale.ROOT, "%.3f", target);
     return text.replaceAll("\\.?0+$", "");
   }
 

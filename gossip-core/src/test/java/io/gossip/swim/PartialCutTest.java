@@ -78,6 +78,24 @@ class PartialCutTest {
   }
 
   @Test
+  void aKillDuringACutIsFoundWithinASecondWhereverItsWatchersAre() {
+    Seeds.each(
+        170,
+        seed -> {
+          Simulation sim = zones(seed, each(8, "a", "b", "c"));
+          List<SimNode> cutOff = new ArrayList<>(in(sim, "c").subList(1, 8));
+          cutAllBut(sim, 1, "c");
+          sim.run(Duration.ofSeconds(20));
+          SimNode killed = cutOff.remove(Math.floorMod(seed, cutOff.size()));
+
+          sim.crash(killed);
+          sim.run(Duration.ofSeconds(1));
+
+          assertThat(cutOff).allSatisfy(node -> assertThat(node.status(killed)).isEqualTo(DEAD));
+        });
+  }
+
+  @Test
   void memberKilledDuringACutIsFoundOnItsSideMeanwhileAndByAllAfterwards() {
     Seeds.each(
         5,

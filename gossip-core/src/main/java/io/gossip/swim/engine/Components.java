@@ -272,6 +272,7 @@ public final class Components {
     prober =
         new Prober(
             context,
+            storm,
             new ProbeTurns(context, order, hold),
             suspicions,
             terms,

@@ -355,6 +355,9 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     Peer peer = records.apply(now, joiner.record, true);
     List<Message> answer = new ArrayList<>();
     if (peer != null) {
+      if (!peer.address().equals(joiner.record.address())) {
+        answer.add(peer.alive()); // a process with the same id and generation has just joined
+      }
       peer.setEchoed(true);
       peer.heard(now);
       records.takesAddress(now, peer);

@@ -43,6 +43,9 @@ public final class Convergence {
 
   private static final int MAX_DOUBLINGS = 2;
 
+  /** The class of 32 ms. It may stand for any shorter lag. */
+  private static final int LAST_SHORT_CLASS = 5;
+
   /** The class of 2 s. From there on, a lag needs {@link #MIN_LACKING} samples that show it. */
   private static final int FIRST_LONG_CLASS = 11;
 
@@ -174,7 +177,7 @@ public final class Convergence {
     int sampled = 0;
     int holds = 0;
     for (Peer peer : list.all()) {
-      if (peer.isActive()) {
+      if (peer.isActive() && wasThereAtChange(peer)) {
         sampled += peer.answer() == Answer.NONE ? 0 : 1;
         holds += peer.answer() == Answer.HOLDS ? 1 : 0;
       }
@@ -240,7 +243,9 @@ public final class Convergence {
     while (supported < CLASSES && sum(samples, 0, supported + 1) < MIN_SAMPLES) {
       supported++; // too few samples up to this class show nothing
     }
-    return supported == CLASSES || supported > first + MAX_DOUBLINGS || !isSeen(supported)
+    return supported == CLASSES
+            || supported > Math.max(first + MAX_DOUBLINGS, LAST_SHORT_CLASS)
+            || !isSeen(supported)
         ? null
         : Duration.ofMillis(1L << supported);
   }

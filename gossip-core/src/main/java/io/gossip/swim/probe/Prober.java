@@ -13,6 +13,7 @@ import io.gossip.swim.members.LocalHealth;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingPings;
+import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.suspicion.CrashQuorum;
@@ -45,6 +46,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
    */
   private static final int MAX_FINAL_PROBE_STEPS = 20;
 
+  private final Storm storm;
   private final SwimConfig config;
   private final MembershipList list;
   private final ProbeTurns turns;
@@ -66,6 +68,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
 
   public Prober(
       EngineContext context,
+      Storm storm,
       ProbeTurns turns,
       Suspicions suspicions,
       SuspicionTerms terms,
@@ -77,6 +80,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
       ProbePaths paths,
       Introductions introductions,
       PacketSizeProbes packetSizeProbes) {
+    this.storm = storm;
     this.config = context.config();
     this.list = context.list();
     this.turns = turns;
@@ -366,13 +370,13 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   }
 
   /**
-   * Handles another process at the target's address. If it is found for the first time, it may be
-   * the restarted member, which will soon announce itself.
+   * Handles another process at the target's address. After a sign that the target's process has
+   * ended, and in a storm, this may be the restarted member, which will soon announce itself.
    */
   private void replaced(long now, Probe probe) {
     remove(probe);
     probe.target.setInFinalProbe(false);
-    if (probe.kind == Probe.Kind.URGENT || probe.kind == Probe.Kind.ROUND) {
+    if (probe.kind == Probe.Kind.URGENT || (probe.kind == Probe.Kind.ROUND && storm.isOn(now))) {
       timers.whileStaying(now + SUCCESSOR_NANOS, then -> checkAgain(then, probe.target.handle));
     } else {
       suspicions.wrongIdentity(now, probe.target);
