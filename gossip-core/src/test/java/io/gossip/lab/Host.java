@@ -216,7 +216,7 @@ public final class Host {
       Class<?> main,
       List<String> arguments,
       Consumer<String> listener) {
-    List<String> command = netnsCommand();
+    List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // Many small processes start at once: these options make the start cheap, not long runs fast.
     command.addAll(List.of("-Xmx64m", "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
@@ -224,7 +224,18 @@ public final class Host {
     command.addAll(options);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(arguments);
-    return new HostProcess(process, command, environment, lab.output(process), listener);
+    return start(process, command, environment, listener);
+  }
+
+  /** Starts any program; the other parameters are those of {@link #java}. */
+  public HostProcess start(
+      String process,
+      List<String> command,
+      Map<String, String> environment,
+      Consumer<String> listener) {
+    List<String> all = netnsCommand();
+    all.addAll(command);
+    return new HostProcess(process, all, environment, lab.output(process), listener);
   }
 
   private List<String> netnsCommand() {

@@ -117,7 +117,12 @@ public final class Lab implements AutoCloseable {
 
   /** Creates a firewall between two groups of hosts. It is open at first. */
   public Firewall firewall(Cluster one, Cluster other) {
-    return new Firewall("firewall" + ++firewalls, one.hosts(), other.hosts());
+    return firewall(one.hosts(), other.hosts());
+  }
+
+  /** Does the same for hosts without nodes. */
+  public Firewall firewall(List<Host> one, List<Host> other) {
+    return new Firewall("firewall" + ++firewalls, one, other);
   }
 
   /** Creates a name server in the {@link #LAN}. Hosts use it after {@link Host#asks}. */
