@@ -13,6 +13,7 @@ import io.gossip.wire.MessageType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests clusters in which many members start or change at once. */
@@ -56,6 +57,20 @@ class StormTest {
           assertThat(sent(sim.run(Duration.ofSeconds(5)), MessageType.STATE))
               .isLessThan(2 * 100 * 99);
         });
+  }
+
+  @Test
+  void signedStatesThatAreLargerThanABurstOfPacketsArrive() {
+    Map<String, String> state = new TreeMap<>();
+    for (int key = 0; key < 8; key++) {
+      state.put("key" + key, "x".repeat(1_000));
+    }
+
+    new Simulation(1)
+        .signing()
+        .initialState(state)
+        .nodes(16)
+        .runUntilConverged(Duration.ofSeconds(30));
   }
 
   @Test

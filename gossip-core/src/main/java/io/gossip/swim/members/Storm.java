@@ -1,6 +1,7 @@
 package io.gossip.swim.members;
 
 import io.gossip.swim.TokenBucket;
+import io.gossip.wire.PacketWriter;
 import io.gossip.wire.Update;
 
 /**
@@ -11,6 +12,9 @@ import io.gossip.wire.Update;
 public final class Storm {
   private static final int NEWS_AT_ONCE = 16;
   private static final int NEWS_PER_SECOND = 16;
+
+  /** Larger news counts several times. */
+  private static final int BYTES_OF_ONE = 400;
 
   /** A storm lasts this much longer than its news, so that the last ones reach all members. */
   private static final long AFTERMATH_NANOS = 2_000_000_000L;
@@ -30,8 +34,9 @@ public final class Storm {
   }
 
   /** Counts a new member or a new state, and returns whether to spread it as a rumor. */
-  public boolean allowsRumor(long now) {
-    if (!news.take(now, 1)) {
+  public boolean allowsRumor(long now, Update update) {
+    int weight = 1 + PacketWriter.sizeOf(update) / BYTES_OF_ONE;
+    if (!news.take(now, weight)) {
       begin(now);
     }
     return !isOn(now);

@@ -234,7 +234,7 @@ public final class MemberRecords {
               : new MembershipEvent.Joined(peer.member, previous.member));
     }
     order.add(peer.handle);
-    if (spread && storm.allowsRumor(now)) {
+    if (spread && storm.allowsRumor(now, update)) {
       rumors.add(peer.alive(), false);
     }
     return peer;

@@ -158,7 +158,7 @@ public final class Reconciler {
         if (update.hops() > 0) {
           convergence.came(update.hops());
         }
-        if (spread && storm.allowsRumor(now)) {
+        if (spread && storm.allowsRumor(now, update)) {
           peer.spreadState(rumors, update.hops() == 0 ? 0 : update.hops() + 1);
         }
         return Outcome.NONE;

@@ -242,14 +242,17 @@ public final class Outbox {
 
   /**
    * Sends messages to a member in at most {@code packets} datagrams. After the first datagram, the
-   * bandwidth cap must have room for each.
+   * bandwidth cap must have room for each. But a state that counts only as a whole is not cut off:
+   * the next attempt would end at the same place.
    *
    * @return the number of messages sent, counted from the first of the list
    */
   public int sendAll(long now, Peer to, List<? extends Message> messages, int packets) {
     int sent = 0;
-    for (int packet = 0; packet < packets && sent < messages.size(); packet++) {
-      if (packet > 0 && !hasRoom(now)) {
+    for (int packet = 0; sent < messages.size(); packet++) {
+      if (packet > 0
+          && (packet >= packets || !hasRoom(now))
+          && !continuesReset(messages.get(sent))) {
         break;
       }
       int before = sent;
@@ -263,6 +266,10 @@ public final class Outbox {
       flush(now, to.address());
     }
     return sent;
+  }
+
+  private static boolean continuesReset(Message message) {
+    return message instanceof Update.State state && state.target() > 0 && state.from() > 0;
   }
 
   /**

@@ -61,6 +61,9 @@ final class TrafficMeters {
     if (type.code() >= MessageType.LEASE_ENTRY.code()) {
       return "table"; // most applications never have leases or requests for a status
     }
+    if (type == MessageType.VIEW_FILTER) {
+      return tag(MessageType.DIGEST); // it is a short form of one
+    }
     return type.code() < MessageType.RANGE.code() ? tag(type) : tag(type).split("-", 2)[0];
   }
 
