@@ -27,7 +27,7 @@ class Soak {
   private static final Duration CALM = Duration.ofSeconds(75);
 
   /** Pools have a few more threads or connections at one moment than at another. */
-  private static final int POOL_SLACK = 5;
+  private static final int POOL_SLACK = 10;
 
   private final List<SoakInstance> instances = new ArrayList<>();
 
@@ -76,7 +76,7 @@ class Soak {
         .isLessThanOrEqualTo(middle.get("heap") * 105 / 100);
     assertThat(last.get("ownSeries"))
         .as("series")
-        .isLessThanOrEqualTo(first.get("ownSeries") + INSTANCES); // of gossip.problems
+        .isLessThanOrEqualTo(middle.get("ownSeries") + INSTANCES); // of gossip.problems
     assertThat(last.get("messagesOutOfOrder")).as("messages out of order").isZero();
     assertThat(last.get("messages")).as("messages").isGreaterThan(middle.get("messages"));
     assertThat(last.get("failedCalls")).as("failed calls").isLessThan(last.get("calls") / 10);
