@@ -115,6 +115,23 @@ class StormTest {
   }
 
   @Test
+  void aMemberThatLeavesAtAnyMomentOfItsJoinIsNotTakenForDead() {
+    Simulation sim = Clusters.grown(1, 8);
+    List<SimNode> members = List.copyOf(sim.nodes());
+    for (int micros = 0; micros < 8_000; micros += 200) {
+      SimNode joiner = sim.add();
+      sim.run(Duration.ofNanos(micros * 1_000L));
+
+      joiner.leave();
+      sim.run(Duration.ofMillis(10)).stop(joiner);
+      sim.run(Duration.ofSeconds(3));
+
+      assertThat(members)
+          .allSatisfy(node -> assertThat(node.status(joiner)).isIn(null, MemberStatus.LEFT));
+    }
+  }
+
+  @Test
   void aCrashInAStormIsKnownWithinASecond() {
     Seeds.each(
         3,

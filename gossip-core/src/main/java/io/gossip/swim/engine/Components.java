@@ -341,7 +341,8 @@ public final class Components {
             signatures,
             source,
             new ExtensionHost.Channels(broadcasts, streams, outbox));
-    leaving = new Leaving(context, self, incomingLinks, new Announcement(config, broadcasts));
+    leaving =
+        new Leaving(context, joining, self, incomingLinks, new Announcement(config, broadcasts));
     stateBroadcast = new Announcement(config, broadcasts);
     reconnecting =
         new Reconnecting(

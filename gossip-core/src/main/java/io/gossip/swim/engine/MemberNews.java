@@ -3,6 +3,7 @@ package io.gossip.swim.engine;
 import io.gossip.membership.MemberStatus;
 import io.gossip.swim.diagnosis.DeathClaims;
 import io.gossip.swim.members.CompactTrailEntry.Note;
+import io.gossip.swim.members.Dissemination;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Isolation;
 import io.gossip.swim.members.MembershipList;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberNews {
 
   private final MembershipList list;
+  private final Dissemination rumors;
   private final Isolation isolation;
   private final Suspicions suspicions;
   private final Reconciler reconciler;
@@ -44,6 +46,7 @@ final class MemberNews {
       DeathClaims deathClaims,
       Outbox outbox) {
     this.list = context.list();
+    this.rumors = context.rumors();
     this.isolation = isolation;
     this.suspicions = suspicions;
     this.reconciler = reconciler;
@@ -124,6 +127,12 @@ final class MemberNews {
     } else if (outcome == Reconciler.Outcome.GAP && sender != null && sender.isActive()) {
       antiEntropy.fillGap(now, sender, update.handle());
     }
+  }
+
+  /** Applies and broadcasts the leave of a joiner, which knows too few members to tell them. */
+  void leftWhileJoining(long now, Update leave) {
+    update(now, null, leave);
+    rumors.markUrgent(leave.handle());
   }
 
   /**

@@ -191,6 +191,8 @@ final class StreamReceiver {
         news.page(now, update);
       } else if (links.owns(stream)) {
         news.update(now, null, update);
+      } else if (update instanceof Update.Left && admission.withdraw(stream, update.handle())) {
+        news.leftWhileJoining(now, update);
       } else {
         stats.drop(Drop.UNEXPECTED);
       }

@@ -447,6 +447,12 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     return joiners.size();
   }
 
+  /** Ends the join on this stream if it is that of this process, and returns whether it was. */
+  public boolean withdraw(long stream, long handle) {
+    Joiner joiner = joiners.get(stream);
+    return joiner != null && joiner.record.handle() == handle && remove(stream) != null;
+  }
+
   public void closed(long stream) {
     remove(stream);
   }

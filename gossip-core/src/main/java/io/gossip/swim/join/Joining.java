@@ -259,7 +259,9 @@ public final class Joining implements Streams.Owner {
   @Override
   public void connected(long now, long stream) {
     Attempt attempt = attempts.get(stream);
-    if (attempt != null) {
+    if (attempt != null && self.isLeaving()) {
+      end(now, stream);
+    } else if (attempt != null) {
       List<Message> request = new ArrayList<>();
       request.add(new Join(attempt.nonce, isConnected(), OptionalLong.of(attempt.lead.via)));
       attempt.isConnected = true;
@@ -437,6 +439,16 @@ public final class Joining implements Streams.Owner {
   }
 
   // Ending
+
+  /** Tells the seeds that are being asked that this node leaves. They are not in its view yet. */
+  public void leave(long now) {
+    attempts.forEach(
+        (stream, attempt) -> {
+          if (attempt.isConnected) {
+            outbox.frame(now, stream, List.of(list.self().left()));
+          }
+        });
+  }
 
   /** Handles a seed that has refused the stream itself, before it read the request. */
   public void declined(long now, long stream, String reason) {

@@ -1,6 +1,7 @@
 package io.gossip.swim.spread;
 
 import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.join.Joining;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Timers;
@@ -10,6 +11,7 @@ import io.gossip.swim.suspicion.LocalMember;
 /** The leave of this node. It tells the members by a broadcast and over watch links. */
 public final class Leaving {
 
+  private final Joining joining;
   private final MembershipList list;
   private final Timers timers;
   private final LocalMember self;
@@ -18,9 +20,11 @@ public final class Leaving {
 
   public Leaving(
       EngineContext context,
+      Joining joining,
       LocalMember self,
       IncomingWatchLinks incomingLinks,
       Announcement announcement) {
+    this.joining = joining;
 
     this.list = context.list();
     this.timers = context.timers();
@@ -33,6 +37,7 @@ public final class Leaving {
   public void begin(long now, long deadline) {
     self.leave(now);
     incomingLinks.leave(now);
+    joining.leave(now);
     announcement.begin(now, list.self().left());
     timers.always(deadline, then -> self.enter(Phase.LEFT));
   }
