@@ -22,6 +22,7 @@ import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.probe.IncomingWatchLinks;
+import io.gossip.wire.Message;
 import io.gossip.wire.Message.Watch;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +82,41 @@ class WatchingTest {
         .extracting(Accusation::evidence)
         .containsOnly(Evidence.REFUSED);
     assertThat(sim.falseDeaths()).isEmpty();
+  }
+
+  @Test
+  void aPortThatClosesJustAfterTheLinksStillShowsTheCrash() {
+    SingleNodeHarness harness = new SingleNodeHarness();
+    Actor killed = harness.members(3).get(0);
+    harness.advanceTime(Duration.ofSeconds(1));
+    long link = lastStreamTo(harness, killed);
+    harness.swim.connected(harness.now(), link);
+    harness.react();
+    Effect.Wrote request = (Effect.Wrote) harness.effects().get(0);
+    killed.writes(link, new Message.Ack(((Watch) request.messages().get(0)).nonce(), 0));
+    killed.answers = false;
+
+    harness.swim.closed(harness.now(), link, StreamEnd.CLOSED);
+    long tooEarly = lastStreamTo(harness, killed);
+    harness.swim.reached(harness.now(), tooEarly);
+    harness.swim.closed(harness.now(), tooEarly, StreamEnd.FAILED);
+    harness.swim.closed(harness.now(), lastStreamTo(harness, killed), StreamEnd.REFUSED);
+    harness.advanceTime(Duration.ofMillis(60));
+
+    assertThat(((Suspected) harness.events().get(0)).accusations())
+        .extracting(Accusation::evidence)
+        .containsExactly(Evidence.REFUSED);
+  }
+
+  private static long lastStreamTo(SingleNodeHarness harness, Actor member) {
+    harness.react();
+    long stream = 0;
+    for (Effect effect : harness.effects()) {
+      if (effect instanceof Effect.Connected opened && opened.to().equals(member.address)) {
+        stream = opened.stream();
+      }
+    }
+    return stream;
   }
 
   @Test

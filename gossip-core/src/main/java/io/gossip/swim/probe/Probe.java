@@ -67,6 +67,7 @@ final class Probe {
 
   boolean streamAsked;
   boolean streamPending;
+  boolean streamRepeated;
 
   Probe(Kind kind, long nonce, Peer target, long now, long window) {
     this.kind = kind;
@@ -83,6 +84,18 @@ final class Probe {
    */
   boolean isExhausted() {
     return widened && silentRelays.isEmpty() && !streamPending;
+  }
+
+  /**
+   * Returns whether the ping over TCP has to be repeated. A kernel closes the sockets of a killed
+   * process one by one, so its port may accept a connection after its links have ended, and then
+   * reset it.
+   */
+  boolean mayHaveConnectedTooEarly(Evidence found) {
+    return kind == Kind.URGENT
+        && !late
+        && !streamRepeated
+        && (found == Evidence.UNANSWERED || found == Evidence.SILENT);
   }
 
   /** Returns whether the target has ended a suspicion, here or elsewhere, since the probe began. */

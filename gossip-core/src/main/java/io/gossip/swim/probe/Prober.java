@@ -327,6 +327,10 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
       packetSizeProbes.probeAnswered(now, probe.target);
     } else if (evidence == Evidence.WRONG_IDENTITY) {
       replaced(now, probe);
+    } else if (probe.mayHaveConnectedTooEarly(evidence)) {
+      probe.streamRepeated = true;
+      probe.streamAsked = false;
+      paths.stream(now, probe, this);
     } else {
       probe.streamEvidence = config.has(Rule.KERNEL_EVIDENCE) ? evidence : Evidence.UNANSWERED;
       failIfExhausted(now, probe);
