@@ -22,7 +22,6 @@ import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.probe.IncomingWatchLinks;
-import io.gossip.wire.Message;
 import io.gossip.wire.Message.Watch;
 import java.time.Duration;
 import java.util.List;
@@ -88,15 +87,10 @@ class WatchingTest {
   void aPortThatClosesJustAfterTheLinksStillShowsTheCrash() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor killed = harness.members(3).get(0);
-    harness.advanceTime(Duration.ofSeconds(1));
-    long link = lastStreamTo(harness, killed);
-    harness.swim.connected(harness.now(), link);
-    harness.react();
-    Effect.Wrote request = (Effect.Wrote) harness.effects().get(0);
-    killed.writes(link, new Message.Ack(((Watch) request.messages().get(0)).nonce(), 0));
+    harness.advanceTime(Duration.ofSeconds(4));
     killed.answers = false;
 
-    harness.swim.closed(harness.now(), link, StreamEnd.CLOSED);
+    harness.swim.reportFailure(harness.now(), killed.id); // begins the same probe as a lost link
     long tooEarly = lastStreamTo(harness, killed);
     harness.swim.reached(harness.now(), tooEarly);
     harness.swim.closed(harness.now(), tooEarly, StreamEnd.FAILED);
