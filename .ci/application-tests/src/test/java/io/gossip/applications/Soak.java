@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -69,17 +70,21 @@ class Soak {
   private static void assertHasNotGrown(
       Map<String, Long> first, Map<String, Long> middle, Map<String, Long> last) {
     for (String level : List.of("threads", "descriptors")) {
-      assertThat(last.get(level)).as(level).isLessThanOrEqualTo(first.get(level) + POOL_SLACK);
+      assertThat(last.get(level)).as(level).isLessThanOrEqualTo(figure(first, level) + POOL_SLACK);
     }
     assertThat(last.get("heap"))
         .as("live heap")
-        .isLessThanOrEqualTo(middle.get("heap") * 105 / 100);
+        .isLessThanOrEqualTo(figure(middle, "heap") * 105 / 100);
     assertThat(last.get("ownSeries"))
         .as("series")
-        .isLessThanOrEqualTo(middle.get("ownSeries") + INSTANCES); // of gossip.problems
+        .isLessThanOrEqualTo(figure(middle, "ownSeries") + INSTANCES); // of gossip.problems
     assertThat(last.get("messagesOutOfOrder")).as("messages out of order").isZero();
     assertThat(last.get("messages")).as("messages").isGreaterThan(middle.get("messages"));
-    assertThat(last.get("failedCalls")).as("failed calls").isLessThan(last.get("calls") / 10);
+    assertThat(last.get("failedCalls")).as("failed calls").isLessThan(figure(last, "calls") / 10);
+  }
+
+  private static long figure(Map<String, Long> figures, String name) {
+    return Objects.requireNonNull(figures.get(name), name);
   }
 
   private List<Map<String, Long>> figuresWhenCalm(Lab lab, SoakFaults faults) {
