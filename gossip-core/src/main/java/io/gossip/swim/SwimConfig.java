@@ -33,8 +33,7 @@ import java.util.Set;
  * @param watchLinks number of members to which this node keeps an open TCP connection, so that it
  *     learns at once when their processes end; they are the next ones in the ring of handles; 0 for
  *     none; 3 (ours)
- * @param suspicionMultiplier α: the shortest suspicion is α · max(1, log10 n) · probeInterval. A
- *     host that is silent to two members has one probeInterval less, but at least α of them; 2
+ * @param suspicionMultiplier α: the shortest suspicion is α · max(1, log10 n) · probeInterval; 2
  *     (ours; memberlist has 4)
  * @param suspicionMaxMultiplier β: the longest suspicion is β times the shortest; 6 (Lifeguard)
  * @param confirmations number of confirmations that shorten a suspicion to the minimum; 2

@@ -2,7 +2,6 @@ package io.gossip.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.MembershipEvent.Failed;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
@@ -57,27 +56,6 @@ class DetectionTest {
     assertThat(times.get(times.size() / 2))
         .as("median of %s", times)
         .isLessThan(Duration.ofSeconds(7));
-  }
-
-  @Test
-  void aHostThatIsSilentToTwoAccusersIsRemovedASecondSooner() {
-    assertThat(firstDeathAfterSuspicion(64))
-        .isBetween(Duration.ofMillis(3_100), Duration.ofMillis(3_200));
-  }
-
-  @Test
-  void aSmallClusterGivesASilentHostItsWholeTime() {
-    assertThat(firstDeathAfterSuspicion(8))
-        .isBetween(Duration.ofMillis(2_500), Duration.ofMillis(2_600));
-  }
-
-  private static Duration firstDeathAfterSuspicion(int nodes) {
-    Simulation sim = grown(1, nodes);
-    SimNode victim = sim.node(5);
-    sim.silence(victim);
-    sim.nodes().subList(0, 2).forEach(caller -> caller.reportFailure(victim.id()));
-    sim.runUntilConverged(Duration.ofSeconds(20));
-    return sim.node(0).events(MembershipEvent.Failed.class, victim).get(0).detection();
   }
 
   @Test

@@ -19,8 +19,7 @@ import java.util.List;
  *   <li>UNRESPONSIVE: an accuser has reached the host. So the process is paused, and accusers that
  *       found only silence are probably cut off from it. Lifeguard's formula applies, but the time
  *       is never shorter than a floor.
- *   <li>SILENT: not even the host answers. The shortest time applies, or an even shorter one if two
- *       accusers have found this.
+ *   <li>SILENT: not even the host answers. The shortest time applies.
  *   <li>UNANSWERED, REFUSED, WRONG_IDENTITY: Lifeguard's formula applies. Evidence of a crash does
  *       not shorten the timer, but is {@linkplain #crashObservers counted}: with enough of it the
  *       member is declared dead at once.
@@ -40,7 +39,6 @@ public final class Suspicion {
   private final int crashObservers;
   private final long startedAt;
   private final List<Update.Charge> charges = new ArrayList<>(2);
-  private long whenVanished;
   private long runsFrom;
   private boolean atMinimum;
   private boolean leftToAccusers;
@@ -70,16 +68,10 @@ public final class Suspicion {
     this.incarnation = incarnation;
     this.expected = expected;
     this.min = min;
-    this.whenVanished = min;
     this.max = Math.max(min, max);
     this.unresponsiveFloor = unresponsiveFloor;
     this.startedAt = now;
     this.runsFrom = now;
-  }
-
-  /** Sets the duration for a member whose host has been silent to two accusers. */
-  public void shortenIfVanished(long duration) {
-    whenVanished = Math.min(min, duration);
   }
 
   /** Adds an accusation; returns whether it is news that other members must be told. */
@@ -223,7 +215,6 @@ public final class Suspicion {
     return switch (timing()) {
       case HOST_REACHED -> Math.max(byAccusers(), unresponsiveFloor);
       case BY_ACCUSERS -> byAccusers();
-      case HOST_SILENT -> !atMinimum && isSilentToSeveral() ? whenVanished : min;
       default -> min;
     };
   }
@@ -263,10 +254,6 @@ public final class Suspicion {
     return evidence.showsCrash()
         ? crashObservers() < crashObservers
         : evidence == Evidence.UNRESPONSIVE && !hasEvidence(Evidence.UNRESPONSIVE);
-  }
-
-  private boolean isSilentToSeveral() {
-    return charges.stream().filter(charge -> charge.evidence() == Evidence.SILENT).count() > 1;
   }
 
   private boolean hasEvidence(Evidence evidence) {

@@ -70,23 +70,14 @@ public final class SuspicionTerms {
       min = Math.max(min, BLOCKED_TCP_FLOOR);
     }
     long floor = config.unresponsiveFloor().toNanos();
-    Suspicion suspicion =
-        new Suspicion(
-            now,
-            incarnation,
-            confirmations,
-            (long) min,
-            (long) (min * config.suspicionMaxMultiplier()),
-            proxy.isThere() ? Math.min(floor, PROXIED_FLOOR) : floor,
-            crashQuorum.rememberedObservers());
-    if (falseSilentStreams == 0 && !isDoubtful(now)) {
-      // The time grows with the cluster so that a refutation can spread, and a broadcast needs
-      // less.
-      long interval = config.probeInterval().toNanos();
-      suspicion.shortenIfVanished(
-          (long) Math.max(config.suspicionMultiplier() * interval, min - interval));
-    }
-    return suspicion;
+    return new Suspicion(
+        now,
+        incarnation,
+        confirmations,
+        (long) min,
+        (long) (min * config.suspicionMaxMultiplier()),
+        proxy.isThere() ? Math.min(floor, PROXIED_FLOOR) : floor,
+        crashQuorum.rememberedObservers());
   }
 
   /** Records that a suspicion has proved to be wrong. */
