@@ -24,7 +24,6 @@ import io.gossip.wire.Message.Join;
 import io.gossip.wire.Message.JoinAccepted;
 import io.gossip.wire.Message.JoinRefused;
 import io.gossip.wire.Message.Page;
-import io.gossip.wire.Message.PageRequest;
 import io.gossip.wire.Proof;
 import io.gossip.wire.RefusalReason;
 import java.net.InetSocketAddress;
@@ -59,9 +58,6 @@ public final class Joining implements Streams.Owner {
    */
   private static final long SLOW_NANOS = 1_000_000_000L;
 
-  /** How long a seed is not asked for the members while another one sends them. */
-  private static final long OTHER_PAGES_NANOS = 250_000_000L;
-
   /**
    * The reason to ask at an address.
    *
@@ -84,14 +80,6 @@ public final class Joining implements Streams.Owner {
     final MergeCheck merge;
     boolean isConnected;
 
-    /** The handle of the member that has accepted this node; 0 before that. */
-    long acceptedBy;
-
-    /** The number of active members that it knew then. */
-    int members;
-
-    boolean isPaging;
-
     Attempt(Lead lead, long nonce, long since, MergeCheck merge) {
       this.lead = lead;
       this.nonce = nonce;
@@ -100,7 +88,6 @@ public final class Joining implements Streams.Owner {
     }
   }
 
-  private final Storm storm;
   private final SwimConfig config;
   private final LocalMember self;
   private final MembershipList list;
@@ -111,6 +98,7 @@ public final class Joining implements Streams.Owner {
   private final RandomGenerator random;
   private final SwimStats stats;
   private final Output output;
+  private final PageRequests pages;
   private final Map<Long, Attempt> attempts = new LinkedHashMap<>();
   private final Map<InetSocketAddress, Lead> waiting = new LinkedHashMap<>();
 
@@ -121,7 +109,6 @@ public final class Joining implements Streams.Owner {
       Signatures signatures,
       Streams streams,
       Outbox outbox) {
-    this.storm = storm;
     this.config = context.config();
     this.self = self;
     this.list = context.list();
@@ -132,6 +119,7 @@ public final class Joining implements Streams.Owner {
     this.random = context.random();
     this.stats = context.stats();
     this.output = context.output();
+    this.pages = new PageRequests(context, storm, outbox, this::end);
   }
 
   /** Returns how many attempts are under way. */
@@ -298,42 +286,10 @@ public final class Joining implements Streams.Owner {
       reportIfMerge(attempt, by, List.of());
       end(now, stream); // a virtual address: repair compares the views
     } else {
-      attempt.acceptedBy = by;
-      attempt.members = answer.members();
-      if (attempt.lead.contact != null && isPaging()) {
-        timers.always(now + OTHER_PAGES_NANOS, then -> requestPages(then, stream));
-      } else {
-        requestPages(now, stream);
-      }
-    }
-  }
-
-  private boolean isPaging() {
-    return attempts.values().stream().anyMatch(attempt -> attempt.isPaging);
-  }
-
-  /** Asks for the members, unless another seed has just sent them. */
-  private void requestPages(long now, long stream) {
-    Attempt attempt = attempts.get(stream);
-    if (attempt == null || attempt.isPaging) {
-      return;
-    }
-    if (attempt.merge.cameWithOtherSeed(attempt.acceptedBy)
-        && attempt.members <= list.activeCount()) {
-      end(now, stream);
-    } else {
-      attempt.isPaging = true;
-      outbox.frame(now, stream, List.of(new PageRequest(0)));
-    }
-  }
-
-  /** Goes on with the seeds that have waited for the pages of another one. */
-  private void requestWaitingPages(long now) {
-    for (long stream : List.copyOf(attempts.keySet())) {
-      Attempt attempt = attempts.get(stream);
-      if (attempt != null && attempt.acceptedBy != 0 && !isPaging()) {
-        requestPages(now, stream);
-      }
+      pages.add(
+          now,
+          stream,
+          new PageRequests.Source(by, answer.members(), contact != null, attempt.merge));
     }
   }
 
@@ -359,17 +315,10 @@ public final class Joining implements Streams.Owner {
 
   /** Handles a page whose members have been applied, and asks for the next one. */
   public void page(long now, long stream, Page page) {
-    Attempt attempt = attempts.get(stream);
-    if (attempt == null) {
-      stats.drop(SwimStats.Drop.UNEXPECTED);
-    } else if (page.last() == 0) {
-      if (list.activeCount() < attempt.members) {
-        storm.begin(now); // a busy seed sends only a few
-      }
-      end(now, stream);
-      requestWaitingPages(now);
+    if (attempts.containsKey(stream)) {
+      pages.applied(now, stream, page);
     } else {
-      outbox.frame(now, stream, List.of(new PageRequest(page.last())));
+      stats.drop(SwimStats.Drop.UNEXPECTED);
     }
   }
 
@@ -452,7 +401,7 @@ public final class Joining implements Streams.Owner {
 
   /** Handles a seed that has refused the stream itself, before it read the request. */
   public void declined(long now, long stream, String reason) {
-    Attempt attempt = attempts.remove(stream);
+    Attempt attempt = remove(stream);
     if (attempt != null) {
       reportProblem(attempt, reason);
       askWaiting(now);
@@ -461,7 +410,7 @@ public final class Joining implements Streams.Owner {
 
   @Override
   public void closed(long now, long stream, StreamEnd end) {
-    Attempt attempt = attempts.remove(stream);
+    Attempt attempt = remove(stream);
     if (attempt != null) {
       if (end == StreamEnd.REFUSED) {
         reportProblem(attempt, "connection refused");
@@ -483,9 +432,14 @@ public final class Joining implements Streams.Owner {
   }
 
   private void end(long now, long stream) {
-    attempts.remove(stream);
+    remove(stream);
     streams.close(stream);
     askWaiting(now);
+  }
+
+  private @Nullable Attempt remove(long stream) {
+    pages.forget(stream);
+    return attempts.remove(stream);
   }
 
   private void reportProblem(Attempt attempt, String problem) {

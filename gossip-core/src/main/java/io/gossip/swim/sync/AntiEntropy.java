@@ -343,10 +343,8 @@ public final class AntiEntropy {
       return; // the next repair finds the same differences
     }
     List<Message> messages = new ArrayList<>();
-    int each = Digests.entriesIn(outbox.room(to));
-    for (int i = 0; i < comparison.wanted.size(); i += each) {
-      messages.add(new Fetch(slice(comparison.wanted, i, each)));
-    }
+    Digests.slices(comparison.wanted, outbox.room(to))
+        .forEach(slice -> messages.add(new Fetch(slice)));
     boolean hasRoom = outbox.hasRoom(now);
     for (Message news : comparison.news) {
       if (hasRoom || news instanceof Update.Left) { // a leave is small, and does not wait
@@ -359,10 +357,9 @@ public final class AntiEntropy {
     } else {
       offered.addAll(comparison.outdated);
     }
-    int most = Math.min(offered.size(), OFFERS_PER_PACKET * each * datagramsAtOnce);
-    for (int i = 0; i < most; i += each) {
-      messages.add(new Offer(slice(offered, i, each)));
-    }
+    Digests.slices(offered, outbox.room(to)).stream()
+        .limit((long) OFFERS_PER_PACKET * datagramsAtOnce)
+        .forEach(slice -> messages.add(new Offer(slice)));
     answer(now, to, messages);
   }
 
@@ -376,10 +373,6 @@ public final class AntiEntropy {
       messages.add(question);
     }
     outbox.sendAll(now, to, messages, PACKETS_PER_ANSWER);
-  }
-
-  private static List<DigestEntry> slice(List<DigestEntry> entries, int from, int most) {
-    return List.copyOf(entries.subList(from, Math.min(entries.size(), from + most)));
   }
 
   /**

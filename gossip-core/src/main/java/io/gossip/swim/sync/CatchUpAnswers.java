@@ -118,10 +118,8 @@ public final class CatchUpAnswers implements PendingPings.Sender {
     List<DigestEntry> offered = affordable(now, missing);
     List<Message> messages = new ArrayList<>();
     messages.add(new Message.Ack(filter.nonce(), to.state.version()));
-    int each = Digests.entriesIn(outbox.room(to));
-    for (int i = 0; i < offered.size(); i += each) {
-      messages.add(new Message.Offer(offered.subList(i, Math.min(offered.size(), i + each))));
-    }
+    Digests.slices(offered, outbox.room(to))
+        .forEach(slice -> messages.add(new Message.Offer(slice)));
     outbox.sendAll(now, to, messages, MAX_PACKETS);
   }
 

@@ -54,6 +54,16 @@ final class Digests {
     return Math.min(MAX_ENTRIES, room / LARGEST_ENTRY_BYTES);
   }
 
+  /** Cuts entries into lists that each fit a packet of this size. */
+  static List<List<DigestEntry>> slices(List<DigestEntry> entries, int packetBytes) {
+    int each = entriesIn(packetBytes);
+    List<List<DigestEntry>> slices = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i += each) {
+      slices.add(List.copyOf(entries.subList(i, Math.min(entries.size(), i + each))));
+    }
+    return slices;
+  }
+
   /** Returns the entry of a member in a digest or an offer. */
   static DigestEntry entry(Peer peer) {
     return new DigestEntry(peer.handle, peer.incarnation(), peer.member.stateVersion());
