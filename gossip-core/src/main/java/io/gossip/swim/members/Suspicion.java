@@ -167,7 +167,7 @@ public final class Suspicion {
   }
 
   /** Returns whether there are as many accusers as the suspicion waits for. */
-  boolean isConfirmed() {
+  public boolean isConfirmed() {
     return charges.size() > expected;
   }
 

@@ -14,6 +14,7 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.Storm;
+import io.gossip.swim.members.Suspicion;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.suspicion.CrashQuorum;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class Prober implements PendingPings.Sender, StreamPings.Caller, FinalProbes {
 
   private static final int MAX_EXTRA_PROBES = 64;
+  private static final int REMINDER_INTERVALS = 5;
   private static final long SUCCESSOR_NANOS = 500_000_000L;
   private static final long FINAL_PROBE_STEP_NANOS = 100_000_000L;
 
@@ -447,7 +449,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
       return;
     }
     if (probe.kind == Probe.Kind.LAST_LOOK) {
-      suspicions.finalProbeFailed(now, target);
+      suspicions.finalProbeFailed(now, target, probe.relaysAsked > 0 && probe.relaysNacked == 0);
       return;
     }
     if (isRefusalOutdated(now, probe)) {
@@ -462,7 +464,29 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
       verify(now, target);
       return;
     }
+    boolean isFirstAccuser = target.suspicion() == null;
     suspicions.accused(now, target, probe.evidence());
+    Suspicion begun = target.suspicion();
+    if (isFirstAccuser && begun != null) {
+      remindLater(now, target, begun);
+    }
+  }
+
+  /**
+   * Pings a suspect now and then while no other member confirms this node's accusation. The
+   * accusation may have been lost, and then no refutation would come.
+   */
+  private void remindLater(long now, Peer target, Suspicion begun) {
+    timers.whileStaying(
+        now + REMINDER_INTERVALS * config.probeInterval().toNanos(),
+        then -> {
+          if (list.find(target.handle) == target
+              && target.suspicion() == begun
+              && begun.hasOneAccuser()) {
+            probeAgain(then, target);
+            remindLater(then, target, begun);
+          }
+        });
   }
 
   /**

@@ -34,6 +34,9 @@ final class DeathChecks {
   /** The same time when final probes last longer, because suspicions have proved wrong lately. */
   private static final long ACCUSERS_FIRST_IN_DOUBT = 2_500_000_000L;
 
+  /** For how many isolation holds a final probe that reaches no relay is repeated. */
+  private static final int HOLDS_WITHOUT_RELAYS = 4;
+
   private static final int MEMBERS_A_TURN = 8;
   private static final int MAX_TURNS_OF_OTHERS = 40;
 
@@ -105,25 +108,32 @@ final class DeathChecks {
    * Returns the reason why this node may be wrong about a member that did not answer the final
    * probe; {@code null} if there is none.
    */
-  @Nullable Note reasonForDoubt(long now, Suspicion running) {
+  @Nullable Note reasonForDoubt(long now, Suspicion running, boolean wereRelaysSilent) {
     if (isolation.putsOffDeaths(now, list.activeCount())) {
       return Note.THIS_NODE_ISOLATED;
     } else if (isolation.graceUntil() > now) {
       return Note.JUST_PAUSED;
     }
-    return needsAnotherFinalProbe(now, running) ? Note.IN_DOUBT : null;
+    return needsAnotherFinalProbe(now, running, wereRelaysSilent) ? Note.IN_DOUBT : null;
   }
 
   /**
-   * Returns whether a final probe that got no answer is to be repeated. It is if no other member
-   * confirms the only accuser and this node has reason to doubt itself. That ends after the time
+   * Returns whether a final probe that got no answer is to be repeated. It is if this node has
+   * reason to doubt itself, and no other member confirms the only accuser. That ends after the time
    * for which this node would put off deaths if it heard no other member.
+   *
+   * <p>If not even a relay has answered, the probe says little about its target. Then it is
+   * repeated for longer, and one confirmation is not enough: it may come from the same bad network.
    */
-  private boolean needsAnotherFinalProbe(long now, Suspicion running) {
-    return health.isPoor()
-        && running.hasOneAccuser()
-        && now - running.startedAt() < config.deafHold().toNanos()
-        && !isolation.isConsideredAlone(now, list.activeCount());
+  private boolean needsAnotherFinalProbe(long now, Suspicion running, boolean wereRelaysSilent) {
+    if (!health.isPoor() || isolation.isConsideredAlone(now, list.activeCount())) {
+      return false;
+    }
+    long age = now - running.startedAt();
+    long hold = config.deafHold().toNanos();
+    return wereRelaysSilent && !running.isConfirmed()
+        ? age / HOLDS_WITHOUT_RELAYS < hold
+        : running.hasOneAccuser() && age < hold;
   }
 
   /**

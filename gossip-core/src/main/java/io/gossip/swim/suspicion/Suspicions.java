@@ -275,7 +275,7 @@ public final class Suspicions {
     if (config.has(Rule.LAST_LOOK)) {
       finalProbes.beginFinalProbe(now, peer);
     } else {
-      finalProbeFailed(now, peer);
+      finalProbeFailed(now, peer, false);
     }
   }
 
@@ -355,8 +355,10 @@ public final class Suspicions {
   /**
    * Handles a final probe that found nothing: this node declares the member dead, unless it has a
    * reason to wait.
+   *
+   * @param wereRelaysSilent whether relays were asked, and none of them has reported
    */
-  public void finalProbeFailed(long now, Peer peer) {
+  public void finalProbeFailed(long now, Peer peer, boolean wereRelaysSilent) {
     Suspicion running = peer.suspicion();
     if (running == null) {
       return;
@@ -366,7 +368,7 @@ public final class Suspicions {
       arm(peer, running.deadline());
       return;
     }
-    Note doubt = deathChecks.reasonForDoubt(now, running);
+    Note doubt = deathChecks.reasonForDoubt(now, running, wereRelaysSilent);
     if (doubt == null
         && !crashQuorum.isProven(now, running)
         && !isCutExcluded(now, peer, running)) {

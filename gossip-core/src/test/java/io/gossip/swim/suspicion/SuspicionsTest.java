@@ -109,9 +109,9 @@ class SuspicionsTest {
     Member refuted = member.member.with(MemberStatus.ALIVE, 1);
     components.suspicions.alive(due, member, refuted);
     components.suspicions.accused(due + 1, member, Evidence.SILENT);
-    components.suspicions.finalProbeFailed(due + 2, member);
+    components.suspicions.finalProbeFailed(due + 2, member, false);
     assertThat(member.status()).isEqualTo(MemberStatus.SUSPECT);
-    components.suspicions.finalProbeFailed(deadline(member), member);
+    components.suspicions.finalProbeFailed(deadline(member), member, false);
     assertThat(member.status()).isEqualTo(MemberStatus.DEAD);
   }
 }
