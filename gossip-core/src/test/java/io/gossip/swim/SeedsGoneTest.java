@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests clusters whose listed seeds are gone for good, while members start again at their
@@ -75,15 +77,16 @@ class SeedsGoneTest {
     Seeds.each(5, seed -> leaverIsBack(seed, setup -> setup.sealing(keys)));
   }
 
-  @Test
-  void oneRemainingMemberBringsAllOthersBack() {
+  @ParameterizedTest
+  @ValueSource(ints = {10, 25, 40})
+  void oneRemainingMemberBringsAllOthersBack(int secondsAway) {
     Seeds.each(
         5,
         seed -> {
           Simulation sim = withoutItsSeed(seed, 12, setup -> setup);
           List<SimNode> others = List.copyOf(sim.nodes().subList(1, 11));
           others.forEach(sim::crash);
-          sim.run(Duration.ofSeconds(40));
+          sim.run(Duration.ofSeconds(secondsAway));
           others.forEach(sim::restart);
           sim.runUntilConverged(LONGEST);
         });

@@ -11,7 +11,10 @@ import io.gossip.swim.probe.Prober;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message.Ping;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +34,9 @@ public final class Reconnecting {
   /** The time in which a new process can join by itself. */
   private static final long JOINING_NANOS = 1_000_000_000L;
 
+  /** For so many rounds, members that have just come are not expected to know the departed ones. */
+  private static final int ROUNDS_AS_NEWCOMER = 15;
+
   private final long interval;
   private final MembershipList list;
   private final Prober prober;
@@ -43,6 +49,9 @@ public final class Reconnecting {
 
   /** The addresses tried in the last round. Answers of new processes count only from these. */
   private final Set<InetSocketAddress> tried = new LinkedHashSet<>();
+
+  /** The number of members that were alive in each of the last rounds in which some were not. */
+  private final Deque<Integer> aliveCounts = new ArrayDeque<>();
 
   private boolean isInHurry;
 
@@ -76,10 +85,24 @@ public final class Reconnecting {
   void tick(long now) {
     tried.clear();
     List<Peer> departed = new ArrayList<>(list.departedByAddress());
-    double share = (double) departed.size() / list.activeCount();
+    double share = (double) departed.size() / countSearchers(!departed.isEmpty());
     int count = (int) share + (random.nextDouble() < share - (int) share ? 1 : 0);
     trySome(now, departed, count);
     arm(now);
+  }
+
+  /** Returns the number of members that share the search. Those that return know nothing of it. */
+  private int countSearchers(boolean haveSomeDeparted) {
+    int suspects = list.zones().suspects();
+    if (!haveSomeDeparted && suspects == 0) {
+      aliveCounts.clear();
+      return list.activeCount();
+    }
+    if (aliveCounts.size() == ROUNDS_AS_NEWCOMER) {
+      aliveCounts.removeFirst();
+    }
+    aliveCounts.add(Math.max(1, list.activeCount() - suspects));
+    return Collections.min(aliveCounts);
   }
 
   /**
