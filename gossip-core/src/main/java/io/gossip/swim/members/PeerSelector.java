@@ -15,6 +15,9 @@ public final class PeerSelector {
   private static final int SMALL = 32;
   private static final int TRIES_PER_PEER = 8;
 
+  /** In a large cluster, many more tries still cost less than a search of all members. */
+  private static final int MEMBERS_PER_RARE_TRY = 16;
+
   private final MembershipList list;
   private final RandomGenerator random;
   private final double crossZoneShare;
@@ -35,10 +38,14 @@ public final class PeerSelector {
    * enough, it searches all members.
    */
   public List<Peer> pickRare(int count, Predicate<Peer> eligible) {
-    List<Peer> chosen = pick(count, eligible);
-    return chosen.size() < count && list.activeCount() > SMALL
-        ? pickFromAll(0, list.activeCount(), count, eligible)
-        : chosen;
+    int all = list.activeCount();
+    if (all <= SMALL) {
+      return pick(count, eligible);
+    }
+    List<Peer> chosen =
+        pickByTrying(
+            0, all, count, Math.max(TRIES_PER_PEER * count, all / MEMBERS_PER_RARE_TRY), eligible);
+    return chosen.size() < count ? pickFromAll(0, all, count, eligible) : chosen;
   }
 
   /**
@@ -71,7 +78,7 @@ public final class PeerSelector {
   private List<Peer> pick(int from, int to, int count, Predicate<Peer> eligible) {
     return to - from <= SMALL
         ? pickFromAll(from, to, count, eligible)
-        : pickByTrying(from, to, count, eligible);
+        : pickByTrying(from, to, count, TRIES_PER_PEER * count, eligible);
   }
 
   /**
@@ -122,9 +129,10 @@ public final class PeerSelector {
     return pool.subList(0, wanted);
   }
 
-  private List<Peer> pickByTrying(int from, int to, int count, Predicate<Peer> eligible) {
+  private List<Peer> pickByTrying(
+      int from, int to, int count, int mostTries, Predicate<Peer> eligible) {
     List<Peer> chosen = new ArrayList<>(count);
-    for (int tries = TRIES_PER_PEER * count; tries > 0 && chosen.size() < count; tries--) {
+    for (int tries = mostTries; tries > 0 && chosen.size() < count; tries--) {
       Peer peer = list.active(from + random.nextInt(to - from));
       if (peer != list.self() && eligible.test(peer) && !chosen.contains(peer)) {
         chosen.add(peer);
