@@ -322,6 +322,9 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
     if (evidence != null && evidence != Evidence.REFUSED && outcome.isHostThere()) {
       hold.answered(now, probe.target); // at least its host did
     }
+    if (evidence == Evidence.REFUSED) {
+      hold.refused(now, probe.target);
+    }
     probe.streamPending = false;
     if (evidence == null) {
       suspicions.heardDirectly(now, probe.target, Note.STREAMED);

@@ -9,6 +9,7 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.RoundTrips;
 import io.gossip.swim.members.Streams;
+import io.gossip.swim.members.Suspicion;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.suspicion.PartitionHold;
@@ -37,6 +38,13 @@ import org.jspecify.annotations.Nullable;
 public final class WatchLinks implements Streams.Owner {
 
   private static final long TEND_NANOS = 1_000_000_000L;
+
+  /**
+   * When a process has ended, the members behind it may have ended too, and lost their watchers.
+   */
+  private static final long HURRIED_TEND_NANOS = 50_000_000L;
+
+  private static final long HURRY_NANOS = 2_000_000_000L;
   private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
   private static final int LONGEST_PAUSE = 5; // doublings: 32 s
 
@@ -92,7 +100,8 @@ public final class WatchLinks implements Streams.Owner {
   private final Map<Long, Link> links = new LinkedHashMap<>(); // by stream
   private final Map<Long, Pause> pauses = new LinkedHashMap<>(); // by handle
   private long firstTick;
-  private boolean isArmed;
+  private long tickDue = Long.MAX_VALUE;
+  private long hurryUntil = Long.MIN_VALUE;
   private long viewSeen;
   private int incomingSeen;
   private int targetCount;
@@ -166,15 +175,22 @@ public final class WatchLinks implements Streams.Owner {
         list.version() == viewSeen
             && incomingLinks.size() == incomingSeen
             && links.size() == targetCount;
-    if (!isArmed && wanted > 0 && !isUpToDate) {
-      isArmed = true;
-      timers.whileStaying(
-          now + TEND_NANOS - Math.floorMod(now - firstTick, TEND_NANOS), this::tick);
+    if (wanted == 0 || isUpToDate) {
+      return;
+    }
+    long period = now < hurryUntil ? HURRIED_TEND_NANOS : TEND_NANOS;
+    long due = now + period - Math.floorMod(now - firstTick, period);
+    if (due < tickDue) {
+      tickDue = due;
+      timers.whileStaying(due, this::tick);
     }
   }
 
   private void tick(long now) {
-    isArmed = false;
+    if (now < tickDue) {
+      return;
+    }
+    tickDue = Long.MAX_VALUE;
     viewSeen = list.version();
     incomingSeen = incomingLinks.size();
     updateLinks(now);
@@ -209,12 +225,19 @@ public final class WatchLinks implements Streams.Owner {
 
   /**
    * Returns the members to watch. For each one in an unreachable zone there is a further one, so
-   * that the members on this side of a cut watch each other.
+   * that the members on this side of a cut watch each other. The same holds for each one whose
+   * crash still waits for a second observer.
    */
   private List<Peer> targets() {
     Set<Peer> targets = new LinkedHashSet<>(list.following(list.self(), wanted));
-    targets.addAll(list.following(list.self(), wanted, peer -> !hold.holds(peer)));
+    targets.addAll(
+        list.following(list.self(), wanted, peer -> !hold.holds(peer) && !wasFoundCrashed(peer)));
     return new ArrayList<>(targets);
+  }
+
+  private static boolean wasFoundCrashed(Peer peer) {
+    Suspicion running = peer.suspicion();
+    return running != null && running.isFoundHere();
   }
 
   private boolean isLinked(Peer target) {
@@ -293,6 +316,9 @@ public final class WatchLinks implements Streams.Owner {
       }
     }
     if (link.up || how == StreamEnd.REFUSED) {
+      if (link.target.isActive()) {
+        hurryUntil = now + HURRY_NANOS;
+      }
       prober.urgent(now, link.target);
     }
   }

@@ -57,6 +57,7 @@ public final class PartitionHold {
   private final PeerSelector selector;
   private final SwimStats stats;
   private final ZoneReachability zones;
+  private final MassCrash massCrash;
   private final List<Peer> questions = new ArrayList<>();
   private int heldZones;
 
@@ -77,6 +78,7 @@ public final class PartitionHold {
     this.trails = trails;
     this.selector = selector;
     this.stats = context.stats();
+    this.massCrash = new MassCrash(context.config());
     this.zones = new ZoneReachability(context.config(), context.list());
   }
 
@@ -119,7 +121,6 @@ public final class PartitionHold {
   boolean showsCrash(long now, Peer peer) {
     long suspectedAt = suspectedAt(now, peer);
     return mustHaveEnded(now, peer)
-        || zones.haveMostCrashed(now, peer)
         || (permitsDeath(now, peer, suspectedAt) && !mayBeCutOff(now, peer, suspectedAt));
   }
 
@@ -141,7 +142,24 @@ public final class PartitionHold {
 
   /** Returns whether a refused connection shows a crash without a check of the zone. */
   public boolean mustHaveEnded(long now, Peer peer) {
-    return zones.of(peer) == null || peer.hasClosedLinkSince(now - ANSWERS_COUNT_FOR * interval);
+    return zones.of(peer) == null
+        || peer.hasClosedLinkSince(now - ANSWERS_COUNT_FOR * interval)
+        || isInMassCrash(now, peer);
+  }
+
+  /**
+   * Returns whether so many members have just been killed that a refusal by this one shows a crash
+   * too.
+   */
+  boolean isInMassCrash(long now, Peer peer) {
+    return (massCrash.isOn(now) && !covers(peer)) || zones.haveMostCrashed(now, peer);
+  }
+
+  /** Notes that the host of a member has refused the connection of a probe. */
+  public void refused(long now, Peer peer) {
+    if (peer.status() != MemberStatus.LEFT && !covers(peer)) {
+      massCrash.refused(now, peer);
+    }
   }
 
   /**
@@ -306,6 +324,10 @@ public final class PartitionHold {
   private void conclude(long now, Zone zone) {
     if (isolation.graceUntil() > now || isolation.putsOffDeaths(now, list.activeCount())) {
       scheduleCheck(zone, now + interval); // this node may be cut off itself
+      return;
+    }
+    if (massCrash.isOn(now)) {
+      probeSome(now, zone); // its members may be among the victims
       return;
     }
     Zone region = zone.region;

@@ -89,7 +89,8 @@ public final class Suspicions {
     if (!peer.isActive()) {
       return;
     }
-    if (isolation.putsOffAccusation(now, peer, list.activeCount())) {
+    boolean isVictim = evidence == Evidence.REFUSED && hold.isInMassCrash(now, peer);
+    if (!isVictim && isolation.putsOffAccusation(now, peer, list.activeCount())) {
       stats.add(Counter.VERDICTS_HELD);
       return;
     }

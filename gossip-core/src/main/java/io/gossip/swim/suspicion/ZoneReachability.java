@@ -132,22 +132,36 @@ final class ZoneReachability {
 
   /**
    * Returns whether so many members of the peer's zone have crashed recently that few are left.
-   * Then the members that refuse connections have crashed as well.
+   * Then the members that refuse connections have crashed as well. Crashes that still wait for a
+   * second observer count too.
    */
   boolean haveMostCrashed(long now, Peer peer) {
     Zone zone = of(peer);
-    int crashed = 0;
-    for (int i = 0; zone != null && i < list.departedCount(); i++) {
-      Peer gone = list.departed(i);
-      crashed +=
-          gone.status() == MemberStatus.DEAD
-                  && now - gone.since <= CRASH_COUNTS_FOR * interval
-                  && CrashQuorum.hasCrashEvidence(gone.charges())
-                  && isIn(zone, gone)
-              ? 1
-              : 0;
+    if (zone == null) {
+      return false;
     }
-    return zone != null && crashed >= zone.size();
+    int dead = recentCrashes(now, zone);
+    // The first check is cheap, and usually fails.
+    return areMost(zone, dead, zone.suspects)
+        && areMost(zone, dead, zone.suspects - silentMembers(zone));
+  }
+
+  private static boolean areMost(Zone zone, int dead, int accused) {
+    return dead + accused >= Math.max(LEAST_MEMBERS, zone.size() - accused);
+  }
+
+  private int recentCrashes(long now, Zone zone) {
+    int crashed = 0;
+    for (int i = 0; i < list.departedCount(); i++) {
+      Peer gone = list.departed(i);
+      if (gone.status() == MemberStatus.DEAD
+          && now - gone.since <= CRASH_COUNTS_FOR * interval
+          && CrashQuorum.hasCrashEvidence(gone.charges())
+          && isIn(zone, gone)) {
+        crashed++;
+      }
+    }
+    return crashed;
   }
 
   /**

@@ -1,0 +1,70 @@
+package io.gossip.swim;
+
+import static io.gossip.swim.ZonedClusters.each;
+import static io.gossip.swim.ZonedClusters.in;
+import static io.gossip.swim.ZonedClusters.zones;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.sim.Seeds;
+import io.gossip.sim.Simulation;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests kills of so many processes that most of them had no watcher that survives. */
+class MassKillTest {
+
+  @ParameterizedTest
+  @CsvSource({"3,24,0,24", "6,24,0,22", "15,15,13,13", "0,30,0,27"})
+  void survivorsRemoveAllVictimsWithinSeconds(int inA, int inB, int killedInA, int killedInB) {
+    String[] places =
+        IntStream.range(0, inA + inB).mapToObj(i -> i < inA ? "a" : "b").toArray(String[]::new);
+    Seeds.each(
+        3,
+        seed -> {
+          Simulation sim = zones(seed, places);
+
+          in(sim, "a").subList(0, killedInA).forEach(sim::crash);
+          in(sim, "b").subList(0, killedInB).forEach(sim::crash);
+
+          sim.runUntilConverged(Duration.ofSeconds(5));
+          assertThat(sim.falseDeaths()).isEmpty();
+        });
+  }
+
+  @Test
+  void aZoneBehindARefusingFirewallOutlastsAMassKillOnThisSide() {
+    Seeds.each(
+        3,
+        seed -> {
+          Simulation sim = zones(seed, each(14, "a", "b"));
+          sim.faults().reject(in(sim, "a"), in(sim, "b"));
+          sim.run(Duration.ofSeconds(20));
+
+          in(sim, "a").subList(0, 10).forEach(sim::crash);
+          sim.run(Duration.ofSeconds(40));
+
+          assertThat(in(sim, "a"))
+              .allSatisfy(node -> assertThat(node.view().members()).hasSize(4 + 14));
+        });
+  }
+
+  @Test
+  void aFirewallThatBeginsTenSecondsAfterAMassKillShowsNoCrash() {
+    Seeds.each(
+        3,
+        seed -> {
+          Simulation sim = zones(seed, each(5, "a", "b", "c", "c", "c", "c"));
+          in(sim, "c").forEach(sim::crash);
+          sim.run(Duration.ofSeconds(10));
+
+          sim.faults().reject(in(sim, "a"), in(sim, "b"));
+          sim.run(Duration.ofSeconds(40));
+
+          assertThat(sim.running())
+              .allSatisfy(node -> assertThat(node.view().members()).hasSize(10));
+        });
+  }
+}
