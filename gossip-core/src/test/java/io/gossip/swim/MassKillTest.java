@@ -1,10 +1,12 @@
 package io.gossip.swim;
 
 import static io.gossip.swim.ZonedClusters.each;
+import static io.gossip.swim.ZonedClusters.events;
 import static io.gossip.swim.ZonedClusters.in;
 import static io.gossip.swim.ZonedClusters.zones;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.MembershipEvent;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.Simulation;
 import java.time.Duration;
@@ -16,21 +18,41 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests kills of so many processes that most of them had no watcher that survives. */
 class MassKillTest {
 
+  private static Simulation twoZones(long seed, int inA, int inB) {
+    return zones(
+        seed,
+        IntStream.range(0, inA + inB).mapToObj(i -> i < inA ? "a" : "b").toArray(String[]::new));
+  }
+
   @ParameterizedTest
   @CsvSource({"3,24,0,24", "6,24,0,22", "15,15,13,13", "0,30,0,27"})
   void survivorsRemoveAllVictimsWithinSeconds(int inA, int inB, int killedInA, int killedInB) {
-    String[] places =
-        IntStream.range(0, inA + inB).mapToObj(i -> i < inA ? "a" : "b").toArray(String[]::new);
     Seeds.each(
         3,
         seed -> {
-          Simulation sim = zones(seed, places);
+          Simulation sim = twoZones(seed, inA, inB);
 
           in(sim, "a").subList(0, killedInA).forEach(sim::crash);
           in(sim, "b").subList(0, killedInB).forEach(sim::crash);
 
           sim.runUntilConverged(Duration.ofSeconds(5));
           assertThat(sim.falseDeaths()).isEmpty();
+        });
+  }
+
+  @Test
+  void twoSurvivorsThatHearEachOtherAreNeverIsolated() {
+    Seeds.each(
+        3,
+        seed -> {
+          Simulation sim = twoZones(seed, 2, 20);
+
+          in(sim, "b").forEach(sim::crash);
+          sim.runUntilConverged(Duration.ofSeconds(5));
+
+          assertThat(sim.running())
+              .allSatisfy(
+                  node -> assertThat(events(node, MembershipEvent.Isolated.class)).isEmpty());
         });
   }
 

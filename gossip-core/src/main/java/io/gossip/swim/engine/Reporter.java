@@ -112,7 +112,7 @@ final class Reporter {
     if (list.activeCount() > 1) {
       boolean isolated =
           isSilentTooLong(now)
-              || hold.mostAreSuspect()
+              || (hold.mostAreSuspect() && (before == Phase.ISOLATED || !hold.findsMassCrash(now)))
               || (before == Phase.ISOLATED && !isolation.hasHeardSince(isolatedAt));
       return hadJoined && isolated ? Phase.ISOLATED : Phase.JOINED;
     }

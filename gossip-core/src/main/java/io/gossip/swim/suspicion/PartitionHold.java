@@ -155,6 +155,13 @@ public final class PartitionHold {
     return (massCrash.isOn(now) && !covers(peer)) || zones.haveMostCrashed(now, peer);
   }
 
+  /**
+   * Returns whether this node is finding one crash after the other, which explains many suspects.
+   */
+  public boolean findsMassCrash(long now) {
+    return massCrash.isOn(now);
+  }
+
   /** Notes that the host of a member has refused the connection of a probe. */
   public void refused(long now, Peer peer) {
     if (peer.status() != MemberStatus.LEFT && !covers(peer)) {
