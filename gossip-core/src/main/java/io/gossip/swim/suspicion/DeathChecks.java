@@ -131,9 +131,10 @@ final class DeathChecks {
     }
     long age = now - running.startedAt();
     long hold = config.deafHold().toNanos();
-    return wereRelaysSilent && !running.isConfirmed()
-        ? age / HOLDS_WITHOUT_RELAYS < hold
-        : running.hasOneAccuser() && age < hold;
+    if (wereRelaysSilent && !running.isConfirmed()) {
+      return age / HOLDS_WITHOUT_RELAYS < hold;
+    }
+    return running.hasOneAccuser() && age < hold;
   }
 
   /**
