@@ -41,9 +41,26 @@ class MassKillTest {
   }
 
   @Test
-  void twoSurvivorsThatHearEachOtherAreNeverIsolated() {
+  void survivorsThatSignRemoveAllVictimsWithinSeconds() {
     Seeds.each(
         3,
+        seed -> {
+          Simulation sim = new Simulation(seed).signing();
+          IntStream.range(0, 22).forEach(i -> sim.start(sim.spec(i).inZone(i < 2 ? "a" : "b")));
+          sim.runUntilConverged(Duration.ofSeconds(20));
+          sim.run(Duration.ofSeconds(10));
+
+          in(sim, "b").forEach(sim::crash);
+
+          sim.runUntilConverged(Duration.ofSeconds(5));
+          assertThat(sim.falseDeaths()).isEmpty();
+        });
+  }
+
+  @Test
+  void twoSurvivorsThatHearEachOtherAreNeverIsolated() {
+    Seeds.each(
+        12,
         seed -> {
           Simulation sim = twoZones(seed, 2, 20);
 

@@ -2,7 +2,6 @@ package io.gossip.swim.suspicion;
 
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Suspicion;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -37,10 +36,15 @@ final class MassCrash {
   void refused(long now, Peer peer) {
     ended.add(peer);
     ended.removeIf(each -> !each.hasClosedLinkSince(now - TOGETHER_INTERVALS * interval));
-    Suspicion running = peer.suspicion();
-    boolean isNews = peer.isActive() && (running == null || !running.isFoundHere());
-    if (ended.size() >= CLOSED_LINKS || (isOn(now) && isNews)) {
+    if (ended.size() >= CLOSED_LINKS) {
       ended.clear();
+      end = now + QUIET_INTERVALS * interval;
+    }
+  }
+
+  /** Notes that this node has found the crash of one more member. */
+  void crashFound(long now) {
+    if (isOn(now)) {
       end = now + QUIET_INTERVALS * interval;
     }
   }

@@ -169,6 +169,11 @@ public final class PartitionHold {
     }
   }
 
+  /** Notes that this node has found the crash of one more member. */
+  void crashFound(long now) {
+    massCrash.crashFound(now);
+  }
+
   /**
    * Returns whether the member's zone permits that the member is declared dead. Enough members of
    * the zone must have answered since the member was suspected. If not, a check of the zone begins.

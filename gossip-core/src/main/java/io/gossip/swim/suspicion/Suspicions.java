@@ -99,10 +99,17 @@ public final class Suspicions {
     }
     boolean refused = evidence == Evidence.REFUSED && !hold.showsCrash(now, peer);
     Evidence found = refused ? Evidence.UNANSWERED : evidence;
-    accuse(now, peer, peer.incarnation(), List.of(ownCharge(peer, found)));
+    List<Update.Charge> own = List.of(ownCharge(peer, found));
+    boolean news = accuse(now, peer, peer.incarnation(), own);
     Suspicion running = peer.suspicion();
-    if (refused && running != null) {
+    if (running == null) {
+      return;
+    }
+    if (refused) {
       running.recordRefusalHere();
+    } else if (!news && found.showsCrash()) {
+      // The first accusation may have gone only to members that have crashed too.
+      tellAndJudge(now, peer, running, own);
     }
   }
 
@@ -165,7 +172,10 @@ public final class Suspicions {
         trails.accused(now, peer, charge, running);
       }
       if (charge.accuser() == list.self().handle && charge.evidence().showsCrash()) {
-        news |= running.recordCrashFoundHere();
+        if (running.recordCrashFoundHere()) {
+          news = true;
+          hold.crashFound(now);
+        }
       }
     }
     if (begun) {
@@ -179,13 +189,18 @@ public final class Suspicions {
     if (!news && !begun) {
       return false;
     }
+    tellAndJudge(now, peer, running, charges);
+    return true;
+  }
+
+  /** Spreads a suspicion with its latest accusations, and ends it if they prove a crash. */
+  private void tellAndJudge(long now, Peer peer, Suspicion running, List<Update.Charge> charges) {
     rumors.add(peer.suspected(), crashQuorum.isFirstToTell(peer, charges));
     if (crashQuorum.isProven(now, running)) {
-      declareDead(now, peer, incarnation, running.charges(), Note.PROVEN);
+      declareDead(now, peer, running.incarnation(), running.charges(), Note.PROVEN);
     } else {
       arm(peer, Math.max(now, running.deadline()));
     }
-    return true;
   }
 
   /** Suspects a member without an accusation, because its whole zone is cut off. */
