@@ -26,6 +26,9 @@ final class Absences {
    */
   private static final long LONG_RETURN_NANOS = 240_000_000_000L;
 
+  /** About so many greet a member that is back. It would otherwise have to answer all at once. */
+  private static final int GREETERS = 64;
+
   private final MembershipList list;
   private final Timers timers;
   private final MessageOutput output;
@@ -85,7 +88,9 @@ final class Absences {
     }
     MembershipList.Return back = list.takeReturn();
     if (back != null && back.awayNanos() > SHORT_NANOS) {
-      greet(now, back.member());
+      if (isGreeterOf(back.member())) {
+        greet(now, back.member());
+      }
       if (back.awayNanos() > LONG_RETURN_NANOS) {
         reportOnce(now);
       }
@@ -99,6 +104,11 @@ final class Absences {
         && isolatedSince == Peer.NEVER) {
       isolatedSince = now;
     }
+  }
+
+  private boolean isGreeterOf(Peer member) {
+    return Long.remainderUnsigned(list.self().handle ^ member.handle, list.activeCount())
+        < GREETERS;
   }
 
   private void greetAny(long now, int count) {

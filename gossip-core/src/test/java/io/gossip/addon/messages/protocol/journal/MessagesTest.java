@@ -70,6 +70,18 @@ class MessagesTest {
   }
 
   @Test
+  void onlySomeOfALargeClusterCompareJournalsWithAMemberThatIsBack() {
+    Simulation sim = Clusters.grown(1, 200).run(ofSeconds(5));
+    SimNode paused = sim.node(50);
+    long before = paused.stats().received(MessageType.JOURNAL_ROOT);
+
+    sim.pause(paused, ofSeconds(8));
+    sim.run(ofSeconds(12));
+
+    assertThat(paused.stats().received(MessageType.JOURNAL_ROOT) - before).isBetween(40L, 90L);
+  }
+
+  @Test
   void burstArrivesUnderLossAndWhatExceedsItIsRefused() {
     inClustersOf(
         20,
