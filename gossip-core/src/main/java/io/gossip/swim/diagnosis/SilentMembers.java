@@ -86,9 +86,11 @@ final class SilentMembers {
             + " s ("
             + Names.of(cut.keySet())
             + "): "
-            + (zones.isEmpty()
-                ? "the network may be cut"
-                : "zone " + Names.first(zones) + " is cut off"),
+            + switch (zones.size()) {
+              case 0 -> "the network may be cut";
+              case 1 -> "zone " + Names.first(zones) + " is cut off";
+              default -> "zones " + Names.first(zones) + " are cut off";
+            },
         "Restore the network to their hosts, and they return by themselves. If the hosts are gone"
             + " for good, this ends after gossip.swim.dead-retention");
   }

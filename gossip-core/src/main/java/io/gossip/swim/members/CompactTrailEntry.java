@@ -210,7 +210,7 @@ public record CompactTrailEntry(
       case THIS_NODE_ISOLATED -> "put off: this node hears no other member";
       case ZONE_SILENT -> "put off: its whole zone is silent";
       case IN_DOUBT ->
-          "put off: this node has reason to doubt itself, and no other member confirms it";
+          "put off: this node has reason to doubt itself, and too few other members confirm it";
       case FINAL_PROBE_FAILED -> "several pings on all paths got no answer within " + time();
       case HEARD -> "a packet came from it" + afterSuspicion();
       case RELAYED -> "it answered a relay" + afterSuspicion();

@@ -385,6 +385,14 @@ class DiagnosisTest {
   }
 
   @Test
+  void cutOfTwoZonesNamesBoth() {
+    Watched cluster = new Watched(ZonedClusters.zones(1, ZonedClusters.each(4, "a", "b", "c")));
+    ZonedClusters.cut(cluster.sim, "a");
+    cluster.run(20);
+    assertThat(text(cluster.sim.node(0))).contains("zones b, c are cut off");
+  }
+
+  @Test
   void cutOfASmallZoneIsReportedEvenAfterItsMembersAreDeclaredDead() {
     Seeds.each(
         SEEDS,

@@ -3,6 +3,7 @@ package io.gossip.spring.event;
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
+import io.gossip.membership.OneLine;
 import java.util.List;
 
 /** An event about a whole zone or region. */
@@ -33,5 +34,15 @@ public abstract class GossipZoneEvent extends GossipNodeEvent {
    */
   public List<Member> members() {
     return members;
+  }
+
+  @Override
+  public String toString() {
+    return getClass().getSimpleName()
+        + "["
+        + OneLine.of(zone)
+        + ", seen from "
+        + view().self().id()
+        + "]";
   }
 }

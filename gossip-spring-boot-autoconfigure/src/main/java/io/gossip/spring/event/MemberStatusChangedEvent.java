@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.service.ServiceStatus;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,5 +37,14 @@ public final class MemberStatusChangedEvent extends GossipMemberEvent {
   /** Returns the status now; {@code null} if there is no service. */
   public @Nullable ServiceStatus to() {
     return to;
+  }
+
+  @Override
+  public String toString() {
+    return super.toString()
+        + " from "
+        + Objects.toString(from, "no service")
+        + " to "
+        + Objects.toString(to, "no service");
   }
 }

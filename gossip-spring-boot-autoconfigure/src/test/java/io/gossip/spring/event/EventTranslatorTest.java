@@ -109,6 +109,8 @@ class EventTranslatorTest {
             event -> {
               assertThat(event.zone()).isEqualTo("eu");
               assertThat(event.members()).containsExactly(suspect);
+              assertThat(event)
+                  .hasToString("GossipZoneUnreachableEvent[eu, seen from %s]", SELF.id());
             });
     List<GossipEvent> healed =
         translator.translate(new MembershipEvent.ZoneReachable(SELF, "eu", List.of(STOCK)), view);
@@ -149,7 +151,9 @@ class EventTranslatorTest {
     assertThat(translator.translate(new MembershipEvent.Updated(STOCK, bare), view))
         .filteredOn(MemberStatusChangedEvent.class::isInstance)
         .first()
-        .satisfies(event -> assertThat(((MemberStatusChangedEvent) event).from()).isNull());
+        .satisfies(event -> assertThat(((MemberStatusChangedEvent) event).from()).isNull())
+        .asString()
+        .endsWith(" from no service to UP");
   }
 
   @Test
