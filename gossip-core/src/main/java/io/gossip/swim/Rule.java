@@ -41,7 +41,10 @@ public enum Rule {
   /** No member is declared dead while there is unread input that might refute it (ours). */
   DRAIN_FIRST,
 
-  /** A packet from a suspected member ends the suspicion on this node (ours). */
+  /**
+   * A packet from a suspected member ends the suspicion on this node, and an only accuser keeps
+   * asking for one (ours).
+   */
   LIFE_EVIDENCE,
 
   /**

@@ -470,7 +470,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
     boolean isFirstAccuser = target.suspicion() == null;
     suspicions.accused(now, target, probe.evidence());
     Suspicion begun = target.suspicion();
-    if (isFirstAccuser && begun != null) {
+    if (isFirstAccuser && begun != null && config.has(Rule.LIFE_EVIDENCE)) {
       remindLater(now, target, begun);
     }
   }
