@@ -8,6 +8,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.members.Peer;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +27,7 @@ class MassCrashTest {
             1,
             0,
             MemberStatus.ALIVE,
-            new InetSocketAddress("127.0.0.1", 7000 + number),
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 7000 + number),
             "",
             new ProtocolRange(1, 1),
             0,
