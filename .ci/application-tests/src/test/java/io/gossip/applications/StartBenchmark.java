@@ -2,6 +2,7 @@ package io.gossip.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.lab.Lab;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +10,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prints what the node adds to the start of an empty web application. It runs only when it is
- * named.
+ * Prints what a node with encryption adds to the start of an empty web application. It runs only
+ * when it is named.
  */
 class StartBenchmark {
 
@@ -26,7 +27,7 @@ class StartBenchmark {
     Map<String, Long> with = new LinkedHashMap<>();
     Map<String, Long> without = new LinkedHashMap<>();
     for (int run = 0; run < RUNS; run++) {
-      keepLeast(with, withJvmDefaults.start("with"));
+      keepLeast(with, withJvmDefaults.start("with", "--gossip.encryption.keys=" + Lab.KEY));
       keepLeast(without, withJvmDefaults.start("without", "--gossip.enabled=false"));
     }
     assertThat(with).isNotEmpty().containsOnlyKeys(without.keySet());
