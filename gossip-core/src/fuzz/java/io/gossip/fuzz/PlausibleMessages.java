@@ -23,6 +23,7 @@ import io.gossip.wire.StatusAnswer;
 import io.gossip.wire.StatusRequest;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
+import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.net.InetSocketAddress;
@@ -119,7 +120,10 @@ final class PlausibleMessages {
               nonce(choices), choices.of(RefusalReason.values()), generation(choices), "");
       case BUSY -> new Message.Busy(nonce(choices), List.of(address(choices), address(choices)));
       case PAGE_REQUEST -> new Message.PageRequest(choices.below(3) == 0 ? 0 : anyHandle(choices));
-      case PAGE -> new Message.Page(choices.below(3) == 0 ? 0 : anyHandle(choices));
+      case PAGE ->
+          new Message.Page(
+              choices.below(3) == 0 ? 0 : anyHandle(choices),
+              List.of(new UnreachableZone(choices.of(ZONES), choices.below(8), age(choices))));
       case INTRODUCTION ->
           new Message.Introduction(
               nonce(choices),

@@ -97,7 +97,7 @@ final class MessageReader {
               in.text(Limits.DETAIL_BYTES));
       case BUSY -> new Message.Busy(in.int64(), addresses(in, Limits.ALTERNATIVES));
       case PAGE_REQUEST -> new Message.PageRequest(in.int64());
-      case PAGE -> new Message.Page(in.int64());
+      case PAGE -> new Message.Page(in.int64(), UnreachableZone.readAll(in));
       case INTRODUCTION ->
           new Message.Introduction(
               in.int64(), in.address(), sums(in), addresses(in, Limits.INTRODUCED));

@@ -23,7 +23,6 @@ final class MessageRules {
           WRONG_TARGET,
           JOIN,
           PAGE_REQUEST,
-          PAGE,
           INTRODUCTION_ANSWER,
           TABLE_ROOT,
           TABLE_PAGE,
@@ -55,6 +54,7 @@ final class MessageRules {
       case JOIN_REFUSED -> refusal((Message.JoinRefused) message);
       case BUSY ->
           addresses(((Message.Busy) message).alternatives(), Limits.ALTERNATIVES, "alternatives");
+      case PAGE -> UnreachableZone.violation(((Message.Page) message).unreachable());
       case INTRODUCTION -> introduction((Message.Introduction) message);
       case RANGE -> range((Message.Range) message);
       case RANGE_ACK ->

@@ -123,7 +123,11 @@ final class MessageWriter {
       }
       case BUSY -> busy((Message.Busy) message, to);
       case PAGE_REQUEST -> to.int64(((Message.PageRequest) message).after());
-      case PAGE -> to.int64(((Message.Page) message).last());
+      case PAGE -> {
+        Message.Page page = (Message.Page) message;
+        to.int64(page.last());
+        UnreachableZone.writeAll(page.unreachable(), to);
+      }
       case INTRODUCTION -> introduction((Message.Introduction) message, to);
       case INTRODUCTION_ANSWER -> {
         Message.IntroductionAnswer answer = (Message.IntroductionAnswer) message;

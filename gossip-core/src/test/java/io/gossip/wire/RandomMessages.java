@@ -1,6 +1,7 @@
 package io.gossip.wire;
 
 import io.gossip.membership.Evidence;
+import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import java.net.InetSocketAddress;
@@ -75,7 +76,7 @@ public final class RandomMessages {
               text(0, Limits.DETAIL_BYTES));
       case BUSY -> new Message.Busy(random.nextLong(), addresses());
       case PAGE_REQUEST -> new Message.PageRequest(random.nextLong());
-      case PAGE -> new Message.Page(random.nextLong());
+      case PAGE -> new Message.Page(random.nextLong(), unreachableZones());
       case INTRODUCTION ->
           new Message.Introduction(
               random.nextLong(),
@@ -269,6 +270,18 @@ public final class RandomMessages {
       charges.add(new Update.Charge(handle(), any(Evidence.values()), signature()));
     }
     return charges;
+  }
+
+  private List<UnreachableZone> unreachableZones() {
+    List<UnreachableZone> zones = new ArrayList<>();
+    for (int i = random.nextInt(3); i > 0; i--) {
+      zones.add(
+          new UnreachableZone(
+              text(1, Member.MAX_ZONE_BYTES),
+              random.nextInt(Integer.MAX_VALUE),
+              random.nextLong(Limits.MAX_AGE_MILLIS + 1)));
+    }
+    return zones;
   }
 
   private List<InetSocketAddress> addresses() {

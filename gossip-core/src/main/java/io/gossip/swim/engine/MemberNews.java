@@ -15,6 +15,7 @@ import io.gossip.swim.sync.AntiEntropy;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.Signatures;
 import io.gossip.wire.Header;
+import io.gossip.wire.Message.Page;
 import io.gossip.wire.Update;
 import org.jspecify.annotations.Nullable;
 
@@ -148,5 +149,10 @@ final class MemberNews {
         prober.urgent(now, subject);
       }
     }
+  }
+
+  /** Applies what a page says about zones, after its members. */
+  void pageEnded(long now, Page page) {
+    suspicions.unreachableAtSeed(now, page.unreachable());
   }
 }

@@ -237,6 +237,9 @@ final class StreamReceiver {
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (message instanceof Page page) {
+        if (joining.owns(stream)) {
+          news.pageEnded(now, page);
+        }
         joining.page(now, stream, page);
       } else if (message instanceof PageRequest request) {
         admission.pageRequested(now, stream, request.after());

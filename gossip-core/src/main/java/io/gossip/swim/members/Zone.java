@@ -48,6 +48,9 @@ public final class Zone {
   /** The time at which it got its state. */
   public long since;
 
+  /** The time at which its latest hold ends or has ended. */
+  public long holdEnds;
+
   /** The number of times that its state was checked since it was asked. */
   public int checksDone;
 
@@ -96,6 +99,11 @@ public final class Zone {
   /** Returns the number of its members, this node included. */
   public int size() {
     return members + (own ? 1 : 0);
+  }
+
+  /** Returns whether it is known to be cut off, whether its hold has ended or not. */
+  public boolean isUnreachable() {
+    return state == State.HELD || state == State.GIVEN_UP;
   }
 
   public boolean mostAreSuspect() {

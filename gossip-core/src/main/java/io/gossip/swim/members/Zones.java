@@ -2,6 +2,8 @@ package io.gossip.swim.members;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
+import io.gossip.wire.Limits;
+import io.gossip.wire.UnreachableZone;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -107,13 +109,27 @@ public final class Zones {
   public List<String> unreachable() {
     List<String> names = new ArrayList<>();
     for (Zone zone : byName.values()) {
-      if (zone.members > 0
-          && (zone.state == Zone.State.HELD || zone.state == Zone.State.GIVEN_UP)) {
+      if (zone.members > 0 && zone.isUnreachable()) {
         names.add(zone.name);
       }
     }
     names.sort(null);
     return List.copyOf(names);
+  }
+
+  /** Returns what a joining node is told of the zones that are cut off. */
+  public List<UnreachableZone> describeUnreachable(long now) {
+    List<UnreachableZone> described = new ArrayList<>();
+    for (Zone zone : byName.values()) {
+      if (zone.isUnreachable()
+          && zone.suspects > 0
+          && described.size() < Limits.UNREACHABLE_ZONES) {
+        long millis = Math.max(0, zone.holdEnds - now) / 1_000_000;
+        described.add(
+            new UnreachableZone(zone.name, zone.suspects, Math.min(millis, Limits.MAX_AGE_MILLIS)));
+      }
+    }
+    return described;
   }
 
   /** Returns the number of suspected members, whether they have a zone or not. */

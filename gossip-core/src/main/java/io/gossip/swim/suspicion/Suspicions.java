@@ -21,6 +21,7 @@ import io.gossip.swim.members.Suspicion;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.transmit.Signatures;
+import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.List;
@@ -140,6 +141,11 @@ public final class Suspicions {
    */
   boolean believesDeath(long now, Peer peer, List<Update.Charge> charges) {
     return CrashQuorum.hasCrashEvidence(charges) || hold.believesDeath(now, peer);
+  }
+
+  /** Handles the zones that are cut off at a member that has sent this node its view. */
+  public void unreachableAtSeed(long now, List<UnreachableZone> zones) {
+    zones.forEach(zone -> hold.unreachableAtSeed(now, zone));
   }
 
   /**

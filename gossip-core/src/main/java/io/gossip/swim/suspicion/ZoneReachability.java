@@ -76,15 +76,18 @@ final class ZoneReachability {
 
   boolean isAnyZoneHeld(Zone region) {
     for (Zone zone : list.zones().all()) {
-      if (zone.region == region && isGivenUpOrHeld(zone)) {
+      if (zone.region == region && zone.isUnreachable()) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean isGivenUpOrHeld(Zone zone) {
-    return zone.state == State.HELD || zone.state == State.GIVEN_UP;
+  /** Returns whether neither the zone, nor its region, nor one of its zones is cut off. */
+  boolean isOutsideKnownCuts(Zone zone) {
+    return !zone.isUnreachable()
+        && !(zone.region != null && zone.region.isUnreachable())
+        && !isAnyZoneHeld(zone);
   }
 
   /**
@@ -119,11 +122,7 @@ final class ZoneReachability {
   List<Zone> others(Peer peer) {
     List<Zone> others = new ArrayList<>();
     for (Zone zone : list.zones().all()) {
-      if (!isGivenUpOrHeld(zone)
-          && !(zone.region != null && isGivenUpOrHeld(zone.region))
-          && !isAnyZoneHeld(zone)
-          && canBeCutOff(zone)
-          && !isIn(zone, peer)) {
+      if (isOutsideKnownCuts(zone) && canBeCutOff(zone) && !isIn(zone, peer)) {
         others.add(zone);
       }
     }
