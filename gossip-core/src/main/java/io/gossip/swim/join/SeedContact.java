@@ -48,6 +48,7 @@ final class SeedContact {
   private final Map<InetSocketAddress, Integer> selfAnswers = new LinkedHashMap<>();
   private List<InetSocketAddress> addresses = List.of();
   private boolean lookedUp;
+  private boolean wasAnsweredByMember;
   private long resolvedAt = Peer.NEVER;
   private @Nullable Boolean reachable;
   private long lastContact = Peer.NEVER;
@@ -121,6 +122,7 @@ final class SeedContact {
   /** Records that another member has answered at this address. */
   void answeredByMember(long now, InetSocketAddress address) {
     selfAnswers.remove(address);
+    wasAnsweredByMember = true;
     answered(now);
   }
 
@@ -183,6 +185,15 @@ final class SeedContact {
         member == null ? reachable : Boolean.TRUE,
         last == Peer.NEVER ? null : Duration.ofNanos(now - last),
         member == null ? problem : null);
+  }
+
+  /** Returns whether another member has answered at one of the addresses, or is known there. */
+  boolean hasLedToOtherMember(MembershipList list) {
+    return wasAnsweredByMember
+        || addresses.stream()
+            .anyMatch(
+                address ->
+                    list.activeAt(address) != null && !address.equals(list.self().address()));
   }
 
   /** Returns the member at one of the seed's addresses; it may be this node. */

@@ -58,6 +58,12 @@ public final class SeedList {
   private final Output output;
   private final List<SeedContact> contacts;
 
+  /**
+   * Whether a seed has ever led to another member. Until then the members that have joined this
+   * node may all have other seeds, so it cannot leave the asking to them.
+   */
+  private boolean hasMetASeed;
+
   private long nextTick = Peer.NEVER;
   private long restartCheckAt = Long.MIN_VALUE;
   private long restartExpectedUntil = Long.MIN_VALUE;
@@ -160,6 +166,7 @@ public final class SeedList {
     if (self.isLeaving() || self.isInConflict()) {
       return;
     }
+    hasMetASeed = hasMetASeed || contacts.stream().anyMatch(each -> each.hasLedToOtherMember(list));
     for (SeedContact contact : contacts) {
       if (contact.lookUpAt <= now) {
         boolean asks = contact.askAt <= now;
@@ -167,7 +174,7 @@ public final class SeedList {
           contact.askAt = now + pauseAfter(contact);
         }
         contact.lookUpAt = nextLookUp(now, contact);
-        if (all || isChosenToAsk()) {
+        if (all || !hasMetASeed || isChosenToAsk()) {
           contact.asksAll |= asks;
           output.resolve(contact.seed);
         }

@@ -122,6 +122,26 @@ class SeedListTest {
   }
 
   @Test
+  void nodeThatOthersHaveJoinedFindsItsOwnLateSeedWithinOnePause() {
+    Seeds.each(
+        3,
+        seed -> {
+          Simulation sim = new Simulation(seed).seeds(1);
+          Seed second = new Seed(Simulation.address(1).getHostString(), Simulation.PORT);
+          sim.start(sim.spec(1));
+          for (int i = 2; i < 30; i++) {
+            sim.start(sim.spec(i).withSeeds(List.of(second)));
+          }
+          sim.run(Duration.ofSeconds(20));
+
+          sim.start(sim.spec(0));
+
+          sim.runUntilConverged(Duration.ofSeconds(50));
+          assertThat(sim.node(0).view().members()).hasSize(30);
+        });
+  }
+
+  @Test
   void knownMemberBehindAVirtualAddressIsNotAskedForItsView() {
     InetSocketAddress virtual = addresses(1).get(0);
     record = List.of(virtual);
