@@ -108,6 +108,8 @@ final class PlausibleMessages {
       case FETCH -> new Message.Fetch(entries(choices, -1));
       case VIEW_FILTER ->
           new ViewFilter(nonce(choices), 0, anyHandle(choices), List.of(choices.nextLong()));
+      case UNREACHABLE_ZONE ->
+          new UnreachableZone(choices.of(ZONES), choices.below(8), age(choices));
       case OFFER -> new Message.Offer(entries(choices, 0));
       case JOIN ->
           new Message.Join(
@@ -120,10 +122,7 @@ final class PlausibleMessages {
               nonce(choices), choices.of(RefusalReason.values()), generation(choices), "");
       case BUSY -> new Message.Busy(nonce(choices), List.of(address(choices), address(choices)));
       case PAGE_REQUEST -> new Message.PageRequest(choices.below(3) == 0 ? 0 : anyHandle(choices));
-      case PAGE ->
-          new Message.Page(
-              choices.below(3) == 0 ? 0 : anyHandle(choices),
-              List.of(new UnreachableZone(choices.of(ZONES), choices.below(8), age(choices))));
+      case PAGE -> new Message.Page(choices.below(3) == 0 ? 0 : anyHandle(choices));
       case INTRODUCTION ->
           new Message.Introduction(
               nonce(choices),

@@ -6,6 +6,7 @@ import io.gossip.membership.ProtocolRange;
 import io.gossip.wire.Header;
 import io.gossip.wire.Message;
 import io.gossip.wire.RefusalReason;
+import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.io.ByteArrayOutputStream;
@@ -182,6 +183,7 @@ public final class Seeds {
         new Message.Fetch(entries),
         new Message.Offer(entries),
         new ViewFilter(1, 0, -1, List.of(0L)),
+        new UnreachableZone("z1", 3, 0),
         new Message.Join(1),
         new Message.JoinAccepted(1, 64),
         new Message.JoinRefused(1, RefusalReason.CONFLICT, 0, "b is alive"),

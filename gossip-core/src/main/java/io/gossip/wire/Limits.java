@@ -35,9 +35,6 @@ public final class Limits {
   /** Alternatives named in a {@link Message.Busy}. */
   public static final int ALTERNATIVES = 8;
 
-  /** Unreachable zones named in a {@link Message.Page}. */
-  public static final int UNREACHABLE_ZONES = 64;
-
   /** The most members, and the most addresses of seeds, in an introduction. */
   public static final int INTRODUCED = 256;
 

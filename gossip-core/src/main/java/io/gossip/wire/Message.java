@@ -25,6 +25,7 @@ public sealed interface Message
         Message.Fetch,
         Message.Offer,
         ViewFilter,
+        UnreachableZone,
         Message.Join,
         Message.JoinAccepted,
         Message.JoinRefused,
@@ -178,15 +179,8 @@ public sealed interface Message
    * Begins a page of members, whose {@link Update}s follow in the same frame.
    *
    * @param last handle of the last member on the page; 0 if no page follows
-   * @param unreachable the zones that the sender takes for cut off
    */
-  record Page(long last, List<UnreachableZone> unreachable) implements Message {
-
-    /** Creates a page of a sender that reaches all zones. */
-    public Page(long last) {
-      this(last, List.of());
-    }
-  }
+  record Page(long last) implements Message {}
 
   /**
    * Asks a process at a remembered address whether it belongs to the sender's cluster.

@@ -79,6 +79,7 @@ final class MessageReader {
       case DIGEST -> new Message.Digest(in.int64(), in.int64(), digestEntries(in));
       case FETCH -> new Message.Fetch(digestEntries(in));
       case VIEW_FILTER -> new ViewFilter(in.int64(), in.int64(), in.int64(), sums(in));
+      case UNREACHABLE_ZONE -> UnreachableZone.read(in);
       case OFFER -> new Message.Offer(digestEntries(in));
       case JOIN ->
           new Message.Join(
@@ -97,7 +98,7 @@ final class MessageReader {
               in.text(Limits.DETAIL_BYTES));
       case BUSY -> new Message.Busy(in.int64(), addresses(in, Limits.ALTERNATIVES));
       case PAGE_REQUEST -> new Message.PageRequest(in.int64());
-      case PAGE -> new Message.Page(in.int64(), UnreachableZone.readAll(in));
+      case PAGE -> new Message.Page(in.int64());
       case INTRODUCTION ->
           new Message.Introduction(
               in.int64(), in.address(), sums(in), addresses(in, Limits.INTRODUCED));

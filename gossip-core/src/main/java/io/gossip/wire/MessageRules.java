@@ -23,6 +23,7 @@ final class MessageRules {
           WRONG_TARGET,
           JOIN,
           PAGE_REQUEST,
+          PAGE,
           INTRODUCTION_ANSWER,
           TABLE_ROOT,
           TABLE_PAGE,
@@ -48,13 +49,13 @@ final class MessageRules {
       case DIGEST -> digest((Message.Digest) message);
       case FETCH -> entries(((Message.Fetch) message).entries(), -1);
       case VIEW_FILTER -> viewFilter((ViewFilter) message);
+      case UNREACHABLE_ZONE -> ((UnreachableZone) message).violation();
       case OFFER -> entries(((Message.Offer) message).entries(), 0);
       case JOIN_ACCEPTED ->
           ((Message.JoinAccepted) message).members() < 0 ? "a negative count of members" : null;
       case JOIN_REFUSED -> refusal((Message.JoinRefused) message);
       case BUSY ->
           addresses(((Message.Busy) message).alternatives(), Limits.ALTERNATIVES, "alternatives");
-      case PAGE -> UnreachableZone.violation(((Message.Page) message).unreachable());
       case INTRODUCTION -> introduction((Message.Introduction) message);
       case RANGE -> range((Message.Range) message);
       case RANGE_ACK ->

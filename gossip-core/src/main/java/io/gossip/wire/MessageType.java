@@ -22,6 +22,7 @@ public enum MessageType {
   FETCH(34),
   OFFER(35),
   VIEW_FILTER(36),
+  UNREACHABLE_ZONE(37),
   JOIN(48),
   JOIN_ACCEPTED(49),
   JOIN_REFUSED(50),
@@ -103,6 +104,8 @@ public enum MessageType {
       return OFFER;
     } else if (message instanceof ViewFilter) {
       return VIEW_FILTER;
+    } else if (message instanceof UnreachableZone) {
+      return UNREACHABLE_ZONE;
     } else if (message instanceof Message.Join) {
       return JOIN;
     } else if (message instanceof Message.JoinAccepted) {

@@ -97,6 +97,7 @@ final class MessageWriter {
       }
       case FETCH -> entries(((Message.Fetch) message).entries(), to);
       case VIEW_FILTER -> viewFilter((ViewFilter) message, to);
+      case UNREACHABLE_ZONE -> ((UnreachableZone) message).write(to);
       case OFFER -> entries(((Message.Offer) message).entries(), to);
       case JOIN -> {
         Message.Join join = (Message.Join) message;
@@ -123,11 +124,7 @@ final class MessageWriter {
       }
       case BUSY -> busy((Message.Busy) message, to);
       case PAGE_REQUEST -> to.int64(((Message.PageRequest) message).after());
-      case PAGE -> {
-        Message.Page page = (Message.Page) message;
-        to.int64(page.last());
-        UnreachableZone.writeAll(page.unreachable(), to);
-      }
+      case PAGE -> to.int64(((Message.Page) message).last());
       case INTRODUCTION -> introduction((Message.Introduction) message, to);
       case INTRODUCTION_ANSWER -> {
         Message.IntroductionAnswer answer = (Message.IntroductionAnswer) message;

@@ -23,7 +23,7 @@ public final class Protocol {
   /** The version that has added leases, and requests for a status. */
   private static final int WITH_REGISTRY = 5;
 
-  /** The version that has added filters of views. */
+  /** The version that has added filters of views, and news of unreachable zones. */
   private static final int WITH_VIEW_FILTERS = 6;
 
   /** The versions that can be read. */
@@ -56,6 +56,11 @@ public final class Protocol {
 
   /** Returns whether a member answers a {@link ViewFilter}. */
   public static boolean hasViewFilters(ProtocolRange versions) {
+    return versions.max() >= WITH_VIEW_FILTERS;
+  }
+
+  /** Returns whether a member reads an {@link UnreachableZone}. */
+  public static boolean hasUnreachableZones(ProtocolRange versions) {
     return versions.max() >= WITH_VIEW_FILTERS;
   }
 

@@ -56,12 +56,6 @@ class GoldenVectorsTest {
   }
 
   @Test
-  void pageWithAZoneIsWrittenAndReadAsDocumented() throws MalformedPacketException {
-    UnreachableZone zone = new UnreachableZone("eu/c", 9, 120_000);
-    check("PAGE_WITH_ZONE", Samples.HEADER, new Message.Page(0, List.of(zone)));
-  }
-
-  @Test
   void signedUpdatesAreWrittenAndReadAsDocumented() throws MalformedPacketException {
     for (Map.Entry<String, Update> sample : Samples.signed().entrySet()) {
       check(sample.getKey(), Samples.HEADER, sample.getValue());
@@ -104,7 +98,6 @@ class GoldenVectorsTest {
     for (MessageType type : MessageType.values()) {
       names.add(type.name());
     }
-    names.add("PAGE_WITH_ZONE");
     names.addAll(Samples.signed().keySet());
     names.addAll(STATEMENTS);
     assertThat(VECTORS.keySet()).containsExactlyElementsOf(names);

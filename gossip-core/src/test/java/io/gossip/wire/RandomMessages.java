@@ -63,6 +63,11 @@ public final class RandomMessages {
               random.nextLong() >>> 1,
               -1,
               random.longs(1 + random.nextInt(20)).boxed().toList());
+      case UNREACHABLE_ZONE ->
+          new UnreachableZone(
+              text(1, Member.MAX_ZONE_BYTES),
+              random.nextInt(Integer.MAX_VALUE),
+              random.nextLong(Limits.MAX_AGE_MILLIS + 1));
       case OFFER -> new Message.Offer(entries(0));
       case JOIN ->
           new Message.Join(
@@ -76,7 +81,7 @@ public final class RandomMessages {
               text(0, Limits.DETAIL_BYTES));
       case BUSY -> new Message.Busy(random.nextLong(), addresses());
       case PAGE_REQUEST -> new Message.PageRequest(random.nextLong());
-      case PAGE -> new Message.Page(random.nextLong(), unreachableZones());
+      case PAGE -> new Message.Page(random.nextLong());
       case INTRODUCTION ->
           new Message.Introduction(
               random.nextLong(),
@@ -270,18 +275,6 @@ public final class RandomMessages {
       charges.add(new Update.Charge(handle(), any(Evidence.values()), signature()));
     }
     return charges;
-  }
-
-  private List<UnreachableZone> unreachableZones() {
-    List<UnreachableZone> zones = new ArrayList<>();
-    for (int i = random.nextInt(3); i > 0; i--) {
-      zones.add(
-          new UnreachableZone(
-              text(1, Member.MAX_ZONE_BYTES),
-              random.nextInt(Integer.MAX_VALUE),
-              random.nextLong(Limits.MAX_AGE_MILLIS + 1)));
-    }
-    return zones;
   }
 
   private List<InetSocketAddress> addresses() {

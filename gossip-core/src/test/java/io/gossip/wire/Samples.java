@@ -87,6 +87,7 @@ final class Samples {
             List.of(new Message.DigestEntry(ALICE, 5, 0), new Message.DigestEntry(BOB, 200, 7))),
         ViewFilter.of(
             NONCE, 0, -1, new long[] {ViewHash.of(ALICE, 5, 0), ViewHash.of(BOB, 200, 7)}),
+        new UnreachableZone("eu/c", 9, 120_000),
         new Message.Join(NONCE),
         new Message.JoinAccepted(NONCE, 64),
         new Message.JoinRefused(

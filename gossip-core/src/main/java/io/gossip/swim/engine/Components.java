@@ -64,6 +64,7 @@ import io.gossip.swim.suspicion.ConfirmationPolicy;
 import io.gossip.swim.suspicion.CrashQuorum;
 import io.gossip.swim.suspicion.DepartedCleanup;
 import io.gossip.swim.suspicion.IdConflictCheck;
+import io.gossip.swim.suspicion.InheritedHolds;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.suspicion.MemberRecords;
 import io.gossip.swim.suspicion.PartitionHold;
@@ -115,6 +116,7 @@ public final class Components {
 
   public final Trails trails;
   final PartitionHold hold;
+  final InheritedHolds inheritedHolds;
   final IdConflictCheck idConflict;
   public final Suspicions suspicions;
   final DepartedCleanup departedCleanup;
@@ -209,6 +211,7 @@ public final class Components {
 
     trails = new Trails(config, list, health, source);
     hold = new PartitionHold(context, isolation, health, trails, selector);
+    inheritedHolds = new InheritedHolds(context, hold);
     CrashQuorum crashQuorum = new CrashQuorum(list, isolation, confirmationPolicy);
     proxy = new StreamProxy(list, output);
     SuspicionTerms terms = new SuspicionTerms(config, list, isolation, crashQuorum, proxy);
@@ -360,6 +363,7 @@ public final class Components {
             context,
             isolation,
             suspicions,
+            inheritedHolds,
             reconciler,
             signatures,
             prober,

@@ -9,13 +9,14 @@ import io.gossip.swim.members.Isolation;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.probe.Prober;
+import io.gossip.swim.suspicion.InheritedHolds;
 import io.gossip.swim.suspicion.Reconciler;
 import io.gossip.swim.suspicion.Suspicions;
 import io.gossip.swim.sync.AntiEntropy;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.Signatures;
 import io.gossip.wire.Header;
-import io.gossip.wire.Message.Page;
+import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class MemberNews {
   private final Dissemination rumors;
   private final Isolation isolation;
   private final Suspicions suspicions;
+  private final InheritedHolds inheritedHolds;
   private final Reconciler reconciler;
   private final Signatures signatures;
   private final Prober prober;
@@ -40,6 +42,7 @@ final class MemberNews {
       EngineContext context,
       Isolation isolation,
       Suspicions suspicions,
+      InheritedHolds inheritedHolds,
       Reconciler reconciler,
       Signatures signatures,
       Prober prober,
@@ -50,6 +53,7 @@ final class MemberNews {
     this.rumors = context.rumors();
     this.isolation = isolation;
     this.suspicions = suspicions;
+    this.inheritedHolds = inheritedHolds;
     this.reconciler = reconciler;
     this.signatures = signatures;
     this.prober = prober;
@@ -130,6 +134,11 @@ final class MemberNews {
     }
   }
 
+  /** Applies the news that a zone is cut off from a member. */
+  void unreachable(long now, UnreachableZone zone) {
+    inheritedHolds.told(now, zone);
+  }
+
   /** Applies and broadcasts the leave of a joiner, which knows too few members to tell them. */
   void leftWhileJoining(long now, Update leave) {
     update(now, null, leave);
@@ -149,10 +158,5 @@ final class MemberNews {
         prober.urgent(now, subject);
       }
     }
-  }
-
-  /** Applies what a page says about zones, after its members. */
-  void pageEnded(long now, Page page) {
-    suspicions.unreachableAtSeed(now, page.unreachable());
   }
 }

@@ -29,6 +29,7 @@ import io.gossip.wire.Packet;
 import io.gossip.wire.PacketReader;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
+import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.net.InetSocketAddress;
@@ -226,6 +227,8 @@ final class Receiver {
       refused(now, from, refusal);
     } else if (sender == null || !sender.isActive()) {
       stats.drop(Drop.UNKNOWN);
+    } else if (message instanceof UnreachableZone zone) {
+      news.unreachable(now, zone);
     } else if (message instanceof PingReq request) {
       relays.requested(now, sender, request);
     } else if (message instanceof RelayedAck ack) {

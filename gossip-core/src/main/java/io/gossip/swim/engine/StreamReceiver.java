@@ -35,6 +35,7 @@ import io.gossip.wire.Message.Watch;
 import io.gossip.wire.Message.WrongTarget;
 import io.gossip.wire.Packet;
 import io.gossip.wire.RefusalReason;
+import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -196,6 +197,8 @@ final class StreamReceiver {
       } else {
         stats.drop(Drop.UNEXPECTED);
       }
+    } else if (message instanceof UnreachableZone zone && joining.owns(stream)) {
+      news.unreachable(now, zone);
     } else if (message instanceof Ping ping) {
       pinged(now, stream, header.sender(), ping);
     } else if (message instanceof Watch watch) {
@@ -237,9 +240,6 @@ final class StreamReceiver {
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (message instanceof Page page) {
-        if (joining.owns(stream)) {
-          news.pageEnded(now, page);
-        }
         joining.page(now, stream, page);
       } else if (message instanceof PageRequest request) {
         admission.pageRequested(now, stream, request.after());

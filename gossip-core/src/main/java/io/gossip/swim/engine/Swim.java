@@ -116,6 +116,7 @@ public final class Swim {
     started = true;
     components.lastMinute.read(now);
     components.self.start(now);
+    components.inheritedHolds.start(now);
     components.self.enter(components.seeds.phaseAlone());
     components.isolation.paused(now);
     components.prober.start(now + config.probeInterval().toNanos() / 2);

@@ -405,7 +405,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     if (joiner.getsAllMembers) {
       page(now, stream, after);
     } else {
-      sendPage(now, stream, pages.sample(now));
+      sendPage(now, stream, joiner, pages.sample(now));
     }
   }
 
@@ -418,13 +418,15 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       if (joiner.waitsForPage) {
         timers.whileMember(next, then -> page(then, stream, after));
       } else {
-        sendPage(now, stream, pages.page(now, after, joiner.pagedSince));
+        sendPage(now, stream, joiner, pages.page(now, after, joiner.pagedSince));
       }
     }
   }
 
   /** The pages of a seed must leave it the bandwidth to tell the others of the joiners. */
-  private void sendPage(long now, long stream, List<Message> page) {
+  private void sendPage(long now, long stream, Joiner joiner, List<Message> page) {
+    page.addAll(
+        list.zones().describeUnreachable(now, config.partitionHold(), joiner.record.protocol()));
     if (pages.isSeed()) {
       outbox.frameOutsideCap(stream, page);
     } else {

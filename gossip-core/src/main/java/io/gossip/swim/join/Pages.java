@@ -143,7 +143,7 @@ final class Pages {
       bytes += add(peer, page);
       last = peer.handle;
     }
-    page.add(0, new Page(more ? last : 0, list.zones().describeUnreachable(now)));
+    page.add(0, new Page(more ? last : 0));
     budget().spend(now, bytes);
     return page;
   }
@@ -151,7 +151,7 @@ final class Pages {
   /** Returns a few random members as the only page. */
   List<Message> sample(long now) {
     List<Message> page = new ArrayList<>();
-    page.add(new Page(0, list.zones().describeUnreachable(now)));
+    page.add(new Page(0));
     int bytes = add(list.self(), page);
     List<Peer> some = selector.pick(SAMPLE, peer -> peer.status() == MemberStatus.ALIVE);
     for (int i = 0; i < some.size() && bytes < PAGE_BYTES; i++) {

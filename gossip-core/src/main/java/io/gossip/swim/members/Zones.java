@@ -2,8 +2,11 @@ package io.gossip.swim.members;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
+import io.gossip.membership.ProtocolRange;
 import io.gossip.wire.Limits;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.UnreachableZone;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Zones {
 
   private static final int SWEEP_ABOVE = 1_000;
+  private static final int MOST_DESCRIBED = 64;
 
   private final String own;
   private final Map<String, Zone> byName = new LinkedHashMap<>();
@@ -117,13 +121,19 @@ public final class Zones {
     return List.copyOf(names);
   }
 
-  /** Returns what a joining node is told of the zones that are cut off. */
-  public List<UnreachableZone> describeUnreachable(long now) {
+  /**
+   * Returns what another member is told of the zones that are cut off. A hold that has ended is
+   * named for as long again, because members that began theirs later may still keep the zone.
+   */
+  public List<UnreachableZone> describeUnreachable(long now, Duration hold, ProtocolRange reader) {
+    if (!Protocol.hasUnreachableZones(reader)) {
+      return List.of();
+    }
     List<UnreachableZone> described = new ArrayList<>();
     for (Zone zone : byName.values()) {
       if (zone.isUnreachable()
-          && zone.suspects > 0
-          && described.size() < Limits.UNREACHABLE_ZONES) {
+          && now - zone.holdEnds < hold.toNanos()
+          && described.size() < MOST_DESCRIBED) {
         long millis = Math.max(0, zone.holdEnds - now) / 1_000_000;
         described.add(
             new UnreachableZone(zone.name, zone.suspects, Math.min(millis, Limits.MAX_AGE_MILLIS)));

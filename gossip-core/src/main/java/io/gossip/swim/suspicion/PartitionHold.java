@@ -19,7 +19,6 @@ import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.members.Zone;
 import io.gossip.swim.members.Zone.State;
-import io.gossip.wire.UnreachableZone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,9 +30,10 @@ import java.util.List;
  *
  * <p>A zone is checked when three of its members are suspected, and before one of them is declared
  * dead, unless a member has just answered a probe. The check probes some of its other members. If
- * too few answer, the zone is cut off. Each node decides this for itself, and only a joining node
- * is told. Other packets do not count as answers: a cut may work in one direction only. Suspicions
- * with evidence of a crash do not count as silence: a kernel that refuses a connection does answer.
+ * too few answer, the zone is cut off. Each node decides this for itself, unless it has started
+ * during the cut ({@link InheritedHolds}). Other packets do not count as answers: a cut may work in
+ * one direction only. Suspicions with evidence of a crash do not count as silence: a kernel that
+ * refuses a connection does answer.
  *
  * <p>A member that is suspected only because of its zone has status SUSPECT and no {@link
  * Suspicion}.
@@ -59,7 +59,6 @@ public final class PartitionHold {
   private final SwimStats stats;
   private final ZoneReachability zones;
   private final MassCrash massCrash;
-  private final InheritedHolds inherited;
   private final List<Peer> questions = new ArrayList<>();
   private int heldZones;
 
@@ -81,7 +80,6 @@ public final class PartitionHold {
     this.selector = selector;
     this.stats = context.stats();
     this.massCrash = new MassCrash(context.config());
-    this.inherited = new InheritedHolds(context.config());
     this.zones = new ZoneReachability(context.config(), context.list());
   }
 
@@ -277,23 +275,15 @@ public final class PartitionHold {
   }
 
   /**
-   * Handles a zone that is cut off at the seed of this node. If the seed suspects all members that
-   * this node knows there, they are suspects at once, so that no call goes to them. Their answers
-   * end that, because this node may reach what its seed does not.
+   * Holds a zone that has never answered this node, because another member suspects all of it.
+   * Probes follow at once: this node may reach what the other one does not.
    */
-  void unreachableAtSeed(long now, UnreachableZone told) {
-    Zone zone = list.zones().named(told.name());
-    if (hold == 0 || (zone != null && zone.answeredAt != Peer.NEVER)) {
-      return;
-    }
-    inherited.add(now, told);
-    if (zone != null
-        && zone.members == told.suspects()
-        && zone.lastAnswer == Peer.NEVER
+  void presumeUnreachable(long now, Zone zone, long holdEnds) {
+    if (zone.lastAnswer == Peer.NEVER
         && zones.canBeCutOff(zone)
         && zones.isOutsideKnownCuts(zone)) {
       zone.enter(State.ASKED, now);
-      declareUnreachable(now, zone);
+      declareUnreachable(now, zone, holdEnds);
       addQuestions(zone, ASKED_AT_A_TIME, true);
     }
   }
@@ -382,7 +372,7 @@ public final class PartitionHold {
       if (region != null && mayRegionBeCutOff(now, zone, region)) {
         scheduleCheck(zone, now + interval + interval / 10);
       } else {
-        declareUnreachable(now, zone);
+        declareUnreachable(now, zone, now + hold);
       }
     } else if (last) {
       zone.enter(State.CONNECTED, now);
@@ -393,7 +383,6 @@ public final class PartitionHold {
 
   private void markConnected(long now, Zone zone) {
     zone.answeredAt = now;
-    inherited.forget(zone);
     zone.enter(State.CONNECTED, now);
     questions.addAll(
         zones.suspectsThatRefused(zone, MOST_REFUSING)); // a refusal proves a crash now
@@ -418,15 +407,14 @@ public final class PartitionHold {
     return true;
   }
 
-  private void declareUnreachable(long now, Zone zone) {
-    zone.holdEnds = inherited.endOfHold(now, zone);
+  private void declareUnreachable(long now, Zone zone, long holdEnds) {
     List<Member> suspects = new ArrayList<>(zone.members);
     for (Peer peer : list.all()) {
       if (peer.isActive()
           && zones.isIn(zone, peer)
           && !ZoneReachability.isCrashed(peer)
           && !zone.hasAnswerOf(peer.handle)) {
-        trails.cutOff(now, peer, zone.holdEnds - now);
+        trails.cutOff(now, peer, holdEnds - now);
         peer.endSuspicion();
         rumors.removeSuspicion(peer.handle);
         if (peer.status() == MemberStatus.ALIVE) {
@@ -437,7 +425,8 @@ public final class PartitionHold {
     }
     zone.enter(State.HELD, now);
     heldZones++;
-    scheduleCheck(zone, Math.min(now + interval, zone.holdEnds));
+    zone.holdEnds = holdEnds;
+    scheduleCheck(zone, Math.min(now + interval, holdEnds));
     // Silent relays in this zone have made this node's local health worse, so it is reset.
     health.add(Integer.MIN_VALUE);
     stats.add(Counter.ZONES_HELD);
@@ -510,7 +499,6 @@ public final class PartitionHold {
     heldZones -= zone.state == State.HELD ? 1 : 0;
     zone.answeredAt = now;
     zone.backAt = now;
-    inherited.forget(zone);
     zone.enter(State.CONNECTED, now);
     List<Member> back = new ArrayList<>(zone.members);
     for (Peer peer : list.all()) {

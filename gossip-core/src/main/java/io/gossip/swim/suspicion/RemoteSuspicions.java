@@ -74,6 +74,9 @@ public final class RemoteSuspicions {
         < 0) {
       return Outcome.NONE;
     }
+    if (suspicions.isHeldDespite(peer, update.incarnation(), update.charges())) {
+      return Outcome.NONE;
+    }
     List<Update.Charge> charges = accepted(now, peer, update.incarnation(), update.charges());
     if (charges.isEmpty()) {
       return Outcome.NONE;
@@ -151,6 +154,9 @@ public final class RemoteSuspicions {
     if (Precedence.compare(
             update.incarnation(), MemberStatus.DEAD, peer.incarnation(), peer.status())
         <= 0) {
+      return Outcome.NONE;
+    }
+    if (suspicions.isHeldDespite(peer, update.incarnation(), update.charges())) {
       return Outcome.NONE;
     }
     List<Update.Charge> charges = accepted(now, peer, update.incarnation(), update.charges());

@@ -21,7 +21,6 @@ import io.gossip.swim.members.Suspicion;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.transmit.Signatures;
-import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.List;
@@ -143,9 +142,14 @@ public final class Suspicions {
     return CrashQuorum.hasCrashEvidence(charges) || hold.believesDeath(now, peer);
   }
 
-  /** Handles the zones that are cut off at a member that has sent this node its view. */
-  public void unreachableAtSeed(long now, List<UnreachableZone> zones) {
-    zones.forEach(zone -> hold.unreachableAtSeed(now, zone));
+  /**
+   * Returns whether these accusations change nothing, because the member is already suspected with
+   * its zone. Their signatures need not be checked then.
+   */
+  boolean isHeldDespite(Peer peer, int incarnation, List<Update.Charge> charges) {
+    return incarnation == peer.incarnation()
+        && hold.holds(peer)
+        && !CrashQuorum.hasCrashEvidence(charges);
   }
 
   /**

@@ -24,6 +24,7 @@ import io.gossip.wire.Message.Offer;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.Update;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,7 @@ public final class AntiEntropy {
 
   private final Storm storm;
   private final long interval;
+  private final Duration partitionHold;
   private final MembershipList list;
   private final Tombstones tombstones;
   private final RepliesToDeparted repliesToDeparted;
@@ -122,6 +124,7 @@ public final class AntiEntropy {
       Outbox outbox) {
     this.storm = storm;
     this.interval = context.config().syncInterval().toNanos();
+    this.partitionHold = context.config().partitionHold();
     this.list = context.list();
     this.tombstones = tombstones;
     this.repliesToDeparted = repliesToDeparted;
@@ -364,10 +367,13 @@ public final class AntiEntropy {
   }
 
   /**
-   * Sends these messages. If this node began the repair, a ping follows that asks for the view
-   * hash.
+   * Sends these messages, and names the zones that are cut off. If this node began the repair, a
+   * ping follows that asks for the view hash.
    */
   private void answer(long now, Peer to, List<Message> messages) {
+    if (!messages.isEmpty()) {
+      messages.addAll(list.zones().describeUnreachable(now, partitionHold, to.member.protocol()));
+    }
     Ping question = time.question(to);
     if (question != null && !messages.isEmpty()) {
       messages.add(question);

@@ -1,6 +1,7 @@
 package io.gossip.swim.suspicion;
 
 import static io.gossip.membership.MemberStatus.ALIVE;
+import static io.gossip.membership.MemberStatus.DEAD;
 import static io.gossip.membership.MemberStatus.SUSPECT;
 import static io.gossip.swim.ZonedClusters.assertNoDeaths;
 import static io.gossip.swim.ZonedClusters.cut;
@@ -11,8 +12,10 @@ import static io.gossip.swim.ZonedClusters.noZoneIsUnreachable;
 import static io.gossip.swim.ZonedClusters.notIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.sim.CountingSigner;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
+import io.gossip.sim.SimSigner;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimStats.Counter;
@@ -138,6 +141,23 @@ class JoinDuringACutTest {
   }
 
   @Test
+  void oldMembersOfARefilledZoneGoWithAnotherZoneThatWasLostWithThem() {
+    Seeds.each(
+        3,
+        seed -> {
+          Simulation sim = cluster(new Simulation(seed), "a", "a", "a", "b", "c");
+          losePower(sim, "b");
+          List<SimNode> replaced = losePower(sim, "c");
+          sim.run(Duration.ofSeconds(10));
+
+          replaced.forEach(each -> join(sim, "c"));
+
+          sim.runUntilConverged(HOLD.plus(REMOVAL));
+          assertThat(sim.falseDeaths()).isEmpty();
+        });
+  }
+
+  @Test
   void aNewcomerThatReachesTheZoneSeesThatAtOnce() {
     Simulation sim = threeZones(1);
     List<SimNode> far = in(sim, "c");
@@ -166,5 +186,45 @@ class JoinDuringACutTest {
     sim.run(HOLD);
 
     assertNoDeaths(sim);
+  }
+
+  /** Lets zone c be lost for the first node a minute later than for all others. */
+  private static List<SimNode> loseZoneInTwoSteps(Simulation sim) {
+    List<SimNode> far = in(sim, "c");
+    sim.faults().bridge(notIn(sim, "c").subList(1, 8), far);
+    sim.run(HALF);
+    losePower(sim, "c");
+    sim.run(HALF.dividedBy(2));
+    return far;
+  }
+
+  @Test
+  void aMemberThatRanBeforeTheCutKeepsItsOwnHold() {
+    Simulation sim = threeZones(1);
+    List<SimNode> far = loseZoneInTwoSteps(sim);
+
+    sim.run(HALF);
+
+    assertThat(sim.running()).anyMatch(node -> node.status(far.get(0)) == DEAD);
+    assertThat(far).allSatisfy(each -> assertThat(sim.node(0).status(each)).isEqualTo(SUSPECT));
+  }
+
+  @Test
+  void repeatedAccusationsOfHeldMembersCostNoSignatureChecks() {
+    CountingSigner first = new CountingSigner("first");
+    Simulation empty =
+        new Simulation(1)
+            .signing(
+                spec ->
+                    spec.address().equals(Simulation.address(0))
+                        ? first
+                        : SimSigner.of(spec.id().toString()));
+    Simulation sim = cluster(empty, "a", "b", "c");
+    loseZoneInTwoSteps(sim);
+    int before = first.verifications;
+
+    sim.run(HALF);
+
+    assertThat(first.verifications).isEqualTo(before);
   }
 }

@@ -3,17 +3,15 @@ package io.gossip.swim.transmit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.MemberStatus;
+import io.gossip.sim.CountingSigner;
 import io.gossip.sim.Effect;
 import io.gossip.sim.SimSigner;
 import io.gossip.swim.Misconduct;
-import io.gossip.swim.Signer;
 import io.gossip.swim.SingleNodeHarness;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.wire.Message;
-import io.gossip.wire.OwnerKey;
-import io.gossip.wire.Signature;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -27,34 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class VerificationBudgetTest {
 
-  /** Counts the verifications. */
-  private static final class Counting implements Signer {
-    private final SimSigner signer = SimSigner.of("self");
-    int verifications;
-
-    @Override
-    public OwnerKey key() {
-      return signer.key();
-    }
-
-    @Override
-    public Signature sign(byte[] statement) {
-      return signer.sign(statement);
-    }
-
-    @Override
-    public boolean isSignedBy(OwnerKey key, byte[] statement, Signature signature) {
-      verifications++;
-      return signer.isSignedBy(key, statement, signature);
-    }
-
-    @Override
-    public boolean isRequired() {
-      return true;
-    }
-  }
-
-  private final Counting signer = new Counting();
+  private final CountingSigner signer = new CountingSigner("self");
   private final SingleNodeHarness harness =
       new SingleNodeHarness(SwimConfig.lan(), List.of(), signer);
   private final List<Actor> members = new ArrayList<>();

@@ -61,8 +61,8 @@ final class TrafficMeters {
     if (type.code() >= MessageType.LEASE_ENTRY.code()) {
       return "table"; // most applications never have leases or requests for a status
     }
-    if (type == MessageType.VIEW_FILTER) {
-      return tag(MessageType.DIGEST); // it is a short form of one
+    if (type == MessageType.VIEW_FILTER || type == MessageType.UNREACHABLE_ZONE) {
+      return tag(MessageType.DIGEST); // these describe a view too
     }
     return type.code() < MessageType.RANGE.code() ? tag(type) : tag(type).split("-", 2)[0];
   }
