@@ -3,6 +3,9 @@ package io.gossip.samples.chaos;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.gossip.GossipNode;
+import io.gossip.crypto.Key;
+import io.gossip.crypto.Keyring;
+import io.gossip.netty.Encryption;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -53,6 +56,7 @@ public final class OrderServer implements AutoCloseable {
                 .zone(zone)
                 .bindHost(InetAddress.getLoopbackAddress())
                 .bindPort(0)
+                .encryption(encryptionOfCaller())
                 .seeds("127.0.0.1:" + seedPort)
                 .state(
                     Map.of(
@@ -156,5 +160,11 @@ public final class OrderServer implements AutoCloseable {
       server.stop(0);
     }
     threads.shutdown();
+  }
+
+  /** The caller is a Spring application, which takes its key from this variable. */
+  private static @Nullable Encryption encryptionOfCaller() {
+    String key = System.getenv("GOSSIP_ENCRYPTION_KEYS");
+    return key == null || key.isEmpty() ? null : Encryption.with(Keyring.of(Key.ofBase64(key)));
   }
 }
