@@ -33,7 +33,7 @@ class CounterMetersTest {
     int expected =
         CounterMeters.ROWS.size()
             + 2 * EnumSet.range(MessageType.PING, MessageType.INTRODUCTION_ANSWER).size()
-            - 2 // filters of views count as digests
+            - 4 // filters of views and unreachable zones count as digests
             + 2 * List.of("range", "journal", "number", "table").size()
             + io.gossip.swim.SwimStats.Drop.values().length
             + io.gossip.netty.Refusals.Reason.values().length
