@@ -97,7 +97,7 @@ class JoinDuringACutTest {
   }
 
   @Test
-  void soDoesOneWhoseSeedHasJoinedDuringTheCut() {
+  void aNewcomerPassesTheEndOfTheHoldOnToTheNextOne() {
     Simulation sim = threeZones(1);
     losePower(sim, "c");
     sim.run(HALF);
@@ -111,7 +111,7 @@ class JoinDuringACutTest {
   }
 
   @Test
-  void soDoNewcomersThatGetOnlyAFewMembersFromABusySeed() {
+  void newcomersOfABusySeedRemoveALostZoneWithTheOthers() {
     Simulation empty = new Simulation(1).initialState(Map.of("routes", "r".repeat(800)));
     Simulation sim = cluster(empty, "a", "b", "c");
     losePower(sim, "c");
@@ -125,7 +125,7 @@ class JoinDuringACutTest {
   }
 
   @Test
-  void soDoesANewcomerInTheLostZoneItself() {
+  void aNewcomerInTheLostZoneRemovesItsOldMembersWithTheOthers() {
     Seeds.each(
         3,
         seed -> {
