@@ -13,6 +13,7 @@ import static io.gossip.swim.ZonedClusters.notIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.sim.CountingSigner;
+import io.gossip.sim.NodeSpec;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.SimSigner;
@@ -92,6 +93,28 @@ class JoinDuringACutTest {
           join(sim, "a");
 
           sim.runUntilConverged(HOLD.plus(REMOVAL).minusSeconds(joinsAtSecond));
+          assertThat(sim.falseDeaths()).isEmpty();
+        });
+  }
+
+  private static void joinWithHold(Simulation sim, Duration hold) {
+    NodeSpec spec = sim.spec(sim.nodes().size()).inZone("a");
+    sim.start(spec.withConfig(spec.config().toBuilder().partitionHold(hold).build()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20, 90, 600})
+  void aNewcomerWithAnotherHoldRemovesALostZoneNoLaterThanTheOthers(int holdSeconds) {
+    Seeds.each(
+        3,
+        seed -> {
+          Simulation sim = threeZones(seed);
+          losePower(sim, "c");
+          sim.run(HALF);
+
+          joinWithHold(sim, Duration.ofSeconds(holdSeconds));
+
+          sim.runUntilConverged(HALF.plus(REMOVAL));
           assertThat(sim.falseDeaths()).isEmpty();
         });
   }
