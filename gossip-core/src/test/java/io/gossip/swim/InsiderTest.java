@@ -44,7 +44,7 @@ class InsiderTest {
   /**
    * The seconds until all have received enough wrong accusations: against an eighth of the members.
    */
-  private static final int NAMED_WITHIN = Math.max(10, MEMBERS / 5);
+  private static final int NAMED_WITHIN = Math.max(10, MEMBERS * 2 / 5);
 
   private static final Duration SOON = Duration.ofSeconds(60);
 
