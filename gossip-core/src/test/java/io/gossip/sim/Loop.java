@@ -1,6 +1,7 @@
 package io.gossip.sim;
 
 import io.gossip.membership.Member;
+import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.engine.Swim;
@@ -242,10 +243,15 @@ final class Loop {
     }
     bounds.asked(datagram.from());
     datagram.reach(swim, localNow());
-    bounds.answers(
-        () -> InvariantChecker.isMemberAt(datagram.from(), before),
-        checker.mayAnswer(datagram.bytes()));
     Member self = swim.membership().self();
+    // A leave that falls due now goes to all members, also to one that this datagram has announced.
+    boolean beganLeave =
+        self.status() == MemberStatus.LEFT && before.self().status() != MemberStatus.LEFT;
+    bounds.answers(
+        () ->
+            InvariantChecker.isMemberAt(datagram.from(), before)
+                || (beganLeave && InvariantChecker.isMemberAt(datagram.from(), swim.membership())),
+        checker.mayAnswer(datagram.bytes()));
     checker.checkAfterDatagram(before.self(), self, swim.phase());
     if (deathInvariants != null && !checker.isForeignDatagram()) {
       deathInvariants.afterDatagram(checker.messages(), handle(before.self()), handle(self));
