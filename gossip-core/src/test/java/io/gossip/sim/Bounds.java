@@ -109,6 +109,11 @@ final class Bounds {
     answeredBytes = 0;
   }
 
+  /** Takes nothing that is sent from now on as an answer. What was counted is still checked. */
+  void stopCountingAnswers() {
+    sender = null;
+  }
+
   /**
    * Checks the bytes that went back, after the datagram was handled.
    *

@@ -4,6 +4,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Message;
 import java.nio.ByteBuffer;
@@ -243,15 +244,10 @@ final class Loop {
     }
     bounds.asked(datagram.from());
     datagram.reach(swim, localNow());
-    Member self = swim.membership().self();
-    // A leave that falls due now goes to all members, also to one that this datagram has announced.
-    boolean beganLeave =
-        self.status() == MemberStatus.LEFT && before.self().status() != MemberStatus.LEFT;
     bounds.answers(
-        () ->
-            InvariantChecker.isMemberAt(datagram.from(), before)
-                || (beganLeave && InvariantChecker.isMemberAt(datagram.from(), swim.membership())),
+        () -> InvariantChecker.isMemberAt(datagram.from(), before),
         checker.mayAnswer(datagram.bytes()));
+    Member self = swim.membership().self();
     checker.checkAfterDatagram(before.self(), self, swim.phase());
     if (deathInvariants != null && !checker.isForeignDatagram()) {
       deathInvariants.afterDatagram(checker.messages(), handle(before.self()), handle(self));
@@ -319,6 +315,9 @@ final class Loop {
 
   /** Checks a datagram that the process sends. */
   void sends(ByteBuffer datagram) {
+    if (self != null && self.status() != MemberStatus.LEFT && swim.phase() == Phase.LEAVING) {
+      bounds.stopCountingAnswers(); // a leave has fallen due at the end of this turn
+    }
     if (deathInvariants != null) {
       List<Message> messages = checker.read(datagram);
       deathInvariants.sends(localNow(), messages);

@@ -103,10 +103,10 @@ final class SimOutput implements Output {
 
   @Override
   public void send(InetSocketAddress to, ByteBuffer packet) {
-    bounds.sends(world.now(), to, packet.remaining());
     ByteBuffer bytes = copy(packet);
     world.trace('D', node, bytes);
     node.loop().sends(bytes);
+    bounds.sends(world.now(), to, packet.remaining());
     sendSealed(to, cipher == null ? bytes : cipher.seal(to, bytes));
   }
 
