@@ -70,6 +70,7 @@ class RegistryTest {
   void memberThatHasHadAllLeasesAwaitsNoneWhenTheLastOneEnds() {
     GossipNode a = nodes.start("a");
     GossipNode slowKeeper = nodes.start("b");
+    nodes.awaitCluster();
     slowKeeper.update(Map.of("gossip.leases", "1"));
     until(() -> a.leases().isAwaited());
     assertResult(slowKeeper.leases().put("k", FIELDS, LEASE), WriteResult.DONE);

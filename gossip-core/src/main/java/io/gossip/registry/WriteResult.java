@@ -4,7 +4,7 @@ package io.gossip.registry;
 public enum WriteResult {
   /** It is in force, and another member has confirmed it, if there is one. */
   DONE,
-  /** No member has confirmed it in time. It may still take effect. */
+  /** No member has confirmed it in time, or this node has not joined. It may still take effect. */
   UNCONFIRMED,
   /** There is no such lease or member. */
   UNKNOWN,

@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.registry.WriteResult;
+import io.gossip.sim.ActiveFault;
 import io.gossip.sim.SimRegistry;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SwimStats.Drop;
@@ -210,6 +211,20 @@ class LeaseProtocolTest {
     at(0).remove("unknown");
     sim.run(ofSeconds(4));
     assertThat(at(0).results).containsExactly(WriteResult.UNKNOWN, WriteResult.UNCONFIRMED);
+  }
+
+  @Test
+  void writeBeforeTheJoinIsNotConfirmedButReachesAllAfterIt() {
+    start(3);
+    SimRegistry joining = sim.add().registry();
+    ActiveFault cut = sim.faults().isolate(sim.node(3));
+    joining.put("a", 90, FIELDS);
+    sim.run(ofMillis(100));
+    assertThat(joining.results).containsExactly(WriteResult.UNCONFIRMED);
+
+    cut.end();
+    sim.run(ofSeconds(15));
+    assertAllList(1);
   }
 
   @Test
