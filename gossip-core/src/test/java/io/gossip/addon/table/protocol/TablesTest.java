@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -185,6 +186,26 @@ class TablesTest {
   }
 
   @Test
+  void aThousandRevocationsAtOnceReachAllWithinEightSeconds() {
+    Simulation sim = new Simulation(1).assembled(64).run(ofSeconds(3));
+    for (int i = 0; i < 1_000; i++) {
+      sim.node(0).revocations().write(new UUID(i, i).toString(), "1");
+    }
+    sim.run(ofSeconds(8));
+    assertThat(sim.nodes()).map(node -> node.revocations().entries().size()).containsOnly(1_000);
+  }
+
+  @Test
+  void eachTableAddsElevenBytesASecondAtRestOnceItIsUsed() {
+    Simulation sim = new Simulation(1).assembled(64);
+    long unused = bytesASecondAtRest(sim);
+    sim.node(0).settings().write("limit", "5");
+    assertThat(bytesASecondAtRest(sim)).isEqualTo(unused + 11);
+    sim.node(0).revocations().write("token", "1");
+    assertThat(bytesASecondAtRest(sim)).isEqualTo(unused + 22).isEqualTo(121);
+  }
+
+  @Test
   void copiesBeyondTheLimitsAreEqualInWhateverOrderTheyGotTheEntries() {
     AtomicInteger dropped = new AtomicInteger();
     Table one = new Table(TableName.SETTINGS, dropped::incrementAndGet);
@@ -217,6 +238,17 @@ class TablesTest {
     assertThat(PacketWriter.OVERHEAD + PacketWriter.sizeOf(largest) + PacketWriter.sizeOf(range))
         .isLessThanOrEqualTo(Limits.MIN_DATAGRAM_BYTES);
     assertThat(Setting.of(largest).toEntry()).contains(largest);
+  }
+
+  private static long bytesASecondAtRest(Simulation sim) {
+    long before = bytesSent(sim.run(ofSeconds(30)));
+    return Math.round((bytesSent(sim.run(ofSeconds(60))) - before) / 60.0 / sim.nodes().size());
+  }
+
+  private static long bytesSent(Simulation sim) {
+    return sim.nodes().stream()
+        .mapToLong(node -> node.stats().count(SwimStats.Counter.DATAGRAM_BYTES_SENT))
+        .sum();
   }
 
   private static void allHave(Simulation sim, Map<String, String> values, Duration limit) {
