@@ -13,6 +13,7 @@ import java.lang.management.MemoryType;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.stereotype.Component;
 
@@ -57,7 +58,18 @@ record Figures(
     figures.put("failedCalls", load.failedCalls);
     figures.put("messages", load.messages);
     figures.put("messagesOutOfOrder", load.messagesOutOfOrder);
+    figures.putAll(threadsByKind());
     return figures;
+  }
+
+  /** Shows whose threads have come or gone. Those of one pool differ only in their numbers. */
+  private Map<String, Integer> threadsByKind() {
+    Map<String, Integer> counts = new TreeMap<>();
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      String name = thread.getName().replace(node.id().value(), "node");
+      counts.merge("threads:" + name.replaceAll("-?\\d+", "").replace(' ', '-'), 1, Integer::sum);
+    }
+    return counts;
   }
 
   private static long liveHeap() {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /** The application of the {@link Soak} on one host, through all its restarts. */
 final class SoakInstance {
-  private static final Pattern FIGURE = Pattern.compile("(\\w+)=(-?\\d+)");
+  private static final Pattern FIGURE = Pattern.compile("([^{ ]+)=(-?\\d+)");
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final Host host;
