@@ -25,7 +25,8 @@ public final class Host {
   /** The card of each address, in the order in which they were added. */
   private final Map<String, String> addresses = new LinkedHashMap<>();
 
-  private int cards;
+  /** The network of each card. */
+  private final List<String> networks = new ArrayList<>();
 
   /** Creates a host without a network. */
   Host(Lab lab, String name, String namespace) {
@@ -33,6 +34,10 @@ public final class Host {
     this.name = name;
     this.namespace = namespace;
     this.files = Namespaces.create(namespace);
+    setUp();
+  }
+
+  private void setUp() {
     ip("link", "set", "lo", "up");
     write("resolv.conf", "");
     write("hosts", "127.0.0.1 localhost\n::1 localhost\n");
@@ -58,7 +63,8 @@ public final class Host {
    * on.
    */
   public Host connect(String network, String... withAddresses) {
-    String card = "eth" + cards++;
+    String card = "eth" + networks.size();
+    networks.add(network);
     lab.plug(network, name + "-" + card, namespace, card);
     ip("link", "set", card, "up");
     for (String address : withAddresses) {
@@ -111,6 +117,29 @@ public final class Host {
   public Host unplug() {
     ip("link", "set", "eth0", "down");
     return this;
+  }
+
+  /** Pulls the cable of its first card out of the switch. The card does not notice that. */
+  public void pullCable() {
+    lab.setPort(name + "-eth0", "nomaster");
+  }
+
+  /** Puts that cable back. */
+  public void restoreCable() {
+    lab.setPort(name + "-eth0", "master", networks.get(0));
+  }
+
+  /** Ends its processes, and forgets its connections without closing them. It has one card. */
+  public void losePower() {
+    ip("link", "del", "eth0");
+    Namespaces.remove(namespace);
+  }
+
+  /** Starts again after {@link #losePower}, with the same addresses and without any process. */
+  public void boot() {
+    Namespaces.create(namespace);
+    setUp();
+    connect(networks.remove(0), addresses().toArray(new String[0]));
   }
 
   /** Resolves a name from now on without a name server, as in /etc/hosts. */

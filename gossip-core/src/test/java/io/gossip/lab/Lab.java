@@ -184,7 +184,14 @@ public final class Lab implements AutoCloseable {
         ("ip -n " + switches + " link add " + port + " type veth peer name " + card + " netns ")
             .concat(namespace)
             .split(" "));
-    Command.run("ip", "-n", switches, "link", "set", port, "master", network, "up");
+    setPort(port, "master", network, "up");
+  }
+
+  /** Changes a port of a switch, with arguments of {@code ip link set}. */
+  void setPort(String port, String... settings) {
+    List<String> command = new ArrayList<>(List.of("ip", "-n", switches, "link", "set", port));
+    command.addAll(List.of(settings));
+    Command.run(command.toArray(new String[0]));
   }
 
   /**

@@ -74,6 +74,9 @@ final class LabExtension
         context.getRequiredTestClass().getSimpleName()
             + "."
             + context.getRequiredTestMethod().getName();
+    if (context.getParent().flatMap(ExtensionContext::getTestMethod).isPresent()) {
+      scenario += "." + context.getDisplayName().replaceAll("\\W+", "-"); // one of several runs
+    }
     Lab lab = new Lab(Path.of("target", "lab", scenario));
     OPEN.add(lab);
     return lab;

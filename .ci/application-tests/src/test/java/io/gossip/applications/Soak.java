@@ -3,22 +3,24 @@ package io.gossip.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossip.lab.Host;
+import io.gossip.applications.FleetFaults.Event;
+import io.gossip.applications.FleetFaults.Kind;
 import io.gossip.lab.Lab;
 import io.gossip.lab.NetworkLab;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs six applications under faults for {@code -Dsoak.minutes}, two hours by default. Three are
- * never replaced, and must not grow. It runs only when it is named.
+ * One long fleet: runs six applications under faults for {@code -Dsoak.minutes}, two hours by
+ * default. Three are never replaced, and must not grow. It runs only when it is named.
  */
 @NetworkLab
 class Soak {
@@ -40,41 +42,73 @@ class Soak {
   private static final int READINGS = 30;
   private static final Duration BETWEEN_READINGS = Duration.ofSeconds(2);
 
-  private final List<SoakInstance> instances = new ArrayList<>();
+  private static final List<Kind> KINDS =
+      List.of(Kind.PAUSE, Kind.LOSS, Kind.CUT, Kind.REJECTION, Kind.KILL, Kind.DEPLOYMENT);
+
+  /** The members that are killed and deployed. */
+  private static final List<Integer> REPLACEABLE = List.of(1, 3, 5);
+
+  private final long seed = Long.getLong("soak.seed", System.nanoTime());
+  private final Random random = new Random(seed);
+  private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+  private final List<FleetMember> instances = new ArrayList<>();
 
   @Test
   @Timeout(value = 7, unit = TimeUnit.DAYS)
   void applicationsAgreeAndHaveNotGrownAfterManyFaults(Lab lab) {
-    Application application =
-        Application.compile(
-            "soaked.Soaked",
-            Pom.of(Pom.STARTER, Pom.boot("webmvc"), Pom.boot("restclient"), Pom.boot("actuator")));
-    List<Host> hosts = IntStream.range(0, INSTANCES).mapToObj(i -> lab.host("host" + i)).toList();
-    String seeds = hosts.get(0).address() + "," + hosts.get(INSTANCES - 1).address();
-    for (Host host : hosts) {
-      instances.add(
-          new SoakInstance(application, host, instances.size() < INSTANCES / 2 ? "a" : "b", seeds));
-    }
-    long seed = Long.getLong("soak.seed", System.nanoTime());
     System.out.println("The faults follow from -Dsoak.seed=" + seed);
-    SoakFaults faults =
-        new SoakFaults(
-            lab,
-            seed,
-            hosts,
-            instances,
-            List.of(instances.get(1), instances.get(3), instances.get(5)));
+    Fleet fleet = new Fleet(lab, "host", INSTANCES);
+    for (int i = 0; i < INSTANCES; i++) {
+      List<String> command = FleetPrograms.soaked();
+      command.addAll(
+          List.of(
+              "--load.seed=" + (seed + i),
+              "--load.works=QUICK",
+              "--spring.http.clients.connect-timeout=1s",
+              "--spring.http.clients.read-timeout=2s",
+              "--gossip.instance.zone=" + (i < INSTANCES / 2 ? "a" : "b"),
+              "--gossip.settings.keys=soak.*"));
+      fleet.start(Fleet.STOCK, command);
+    }
+    instances.addAll(fleet.members);
+    FleetFaults faults = new FleetFaults(fleet);
     Duration half = Duration.ofMinutes(Long.getLong("soak.minutes", 120)).dividedBy(2);
 
-    List<Map<String, Long>> first = figuresWhenCalm(lab, faults);
-    faults.causeFor(half);
-    List<Map<String, Long>> middle = figuresWhenCalm(lab, faults);
-    faults.causeFor(half);
-    List<Map<String, Long>> last = figuresWhenCalm(lab, faults);
+    List<Map<String, Long>> first = figuresWhenCalm(lab);
+    causeFor(half, faults, lab);
+    List<Map<String, Long>> middle = figuresWhenCalm(lab);
+    causeFor(half, faults, lab);
+    List<Map<String, Long>> last = figuresWhenCalm(lab);
 
+    FleetPromises promises = new FleetPromises(fleet.ledger);
+    assertThat(promises.bookedTwice()).as("booked twice").isEmpty();
+    assertThat(promises.damages()).isEmpty();
     for (int i = 0; i < INSTANCES; i += 2) {
       assertHasNotGrown(first.get(i), middle.get(i), last.get(i));
+      assertThat(fleet.ledger.shareOfFailedCalls(fleet.hosts.get(i).name())).isLessThan(0.1);
     }
+  }
+
+  private void causeFor(Duration time, FleetFaults faults, Lab lab) {
+    long end = System.nanoTime() + time.toNanos();
+    while (System.nanoTime() - end < 0) {
+      Kind kind = KINDS.get(random.nextInt(KINDS.size()));
+      if (!kind.endsProcess()
+          || REPLACEABLE.stream().map(instances::get).allMatch(FleetMember::isReady)) {
+        faults.cause(draw(kind));
+        counts.merge(kind, 1, Integer::sum);
+        lab.pass(Duration.ofSeconds(1));
+      }
+    }
+  }
+
+  /** One fault in ten lasts long enough for members to be declared dead. */
+  private Event draw(Kind kind) {
+    if (kind.endsProcess()) {
+      return new Event(kind, REPLACEABLE.get(random.nextInt(REPLACEABLE.size())), 0);
+    }
+    int member = random.nextInt(kind == Kind.CUT || kind == Kind.REJECTION ? 1 : 0, INSTANCES);
+    return new Event(kind, member, random.nextInt(10) == 0 ? 20 : random.nextInt(1, 5));
   }
 
   private static void assertHasNotGrown(
@@ -90,14 +124,13 @@ class Soak {
         .isLessThanOrEqualTo(figure(first, "ownSeries") + INSTANCES); // of gossip.problems
     assertThat(last.get("messagesOutOfOrder")).as("messages out of order").isZero();
     assertThat(last.get("messages")).as("messages").isGreaterThan(middle.get("messages"));
-    assertThat(last.get("failedCalls")).as("failed calls").isLessThan(figure(last, "calls") / 10);
   }
 
   private static long figure(Map<String, Long> figures, String name) {
     return Objects.requireNonNull(figures.get(name), name);
   }
 
-  private List<Map<String, Long>> figuresWhenCalm(Lab lab, SoakFaults faults) {
+  private List<Map<String, Long>> figuresWhenCalm(Lab lab) {
     figures(); // waits until all are ready
     lab.pass(CALM);
     await().atMost(Duration.ofMinutes(2)).untilAsserted(this::assertAllAgree);
@@ -109,7 +142,7 @@ class Soak {
         keepLowerLevels(figures.get(i), later.get(i));
       }
     }
-    System.out.println("After " + faults);
+    System.out.println("After " + counts);
     figures.forEach(System.out::println);
     return figures;
   }
@@ -138,7 +171,7 @@ class Soak {
 
   /** Asks all at the same moment, because the settings keep changing. */
   private List<Map<String, Long>> figures() {
-    instances.forEach(SoakInstance::askForFigures);
-    return instances.stream().map(SoakInstance::awaitFigures).toList();
+    instances.forEach(FleetMember::pressEnter);
+    return instances.stream().map(FleetMember::awaitFigures).toList();
   }
 }

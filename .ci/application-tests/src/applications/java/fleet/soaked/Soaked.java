@@ -1,5 +1,9 @@
-package soaked;
+package fleet.soaked;
 
+import fleet.Ledger;
+import fleet.Load;
+import fleet.Orders;
+import fleet.ThroughRestClient;
 import io.gossip.spring.message.ClusterMessage;
 import io.gossip.spring.message.ClusterMessages;
 import io.gossip.spring.settings.ClusterSettings;
@@ -11,68 +15,49 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
 /** Calls its own service, publishes messages and writes settings, without end. */
 @SpringBootApplication
 @EnableScheduling
-@RestController
+@Import(Orders.class)
 public class Soaked {
   @ClusterMessage("tick")
   record Tick(String host, long process, long number) {}
 
-  final AtomicLong calls = new AtomicLong();
-  final AtomicLong failedCalls = new AtomicLong();
   final AtomicLong messages = new AtomicLong();
   final AtomicLong messagesOutOfOrder = new AtomicLong();
 
   private final Map<String, Tick> lastTicks = new ConcurrentHashMap<>();
   private final AtomicLong published = new AtomicLong();
   private final String host;
-  private final RestClient client;
   private final ClusterMessages cluster;
   private final ClusterSettings settings;
 
-  Soaked(
-      @Value("${host}") String host,
-      @LoadBalanced RestClient.Builder clients,
-      ClusterMessages cluster,
-      ClusterSettings settings) {
+  Soaked(@Value("${host}") String host, ClusterMessages cluster, ClusterSettings settings) {
     this.host = host;
-    this.client = clients.baseUrl("http://soaked").build();
     this.cluster = cluster;
     this.settings = settings;
   }
 
   public static void main(String[] args) throws Exception {
-    SpringApplication.run(Soaked.class, args).getBean(Figures.class).printForEachLineOfInput();
+    ApplicationContext context = SpringApplication.run(Soaked.class, args);
+    RestClient client = context.getBean(RestClient.Builder.class).build();
+    Ledger.ready();
+    Load.start(new ThroughRestClient(client), context.getEnvironment());
+    context.getBean(Figures.class).printForEachLineOfInput();
   }
 
   @Bean
   @LoadBalanced
   static RestClient.Builder clients(RestClientBuilderConfigurer defaults) {
     return defaults.configure(RestClient.builder());
-  }
-
-  @GetMapping("/host")
-  String host() {
-    return host;
-  }
-
-  @Scheduled(fixedDelay = 200)
-  void call() {
-    calls.incrementAndGet();
-    try {
-      client.get().uri("/host").retrieve().body(String.class);
-    } catch (RuntimeException e) {
-      failedCalls.incrementAndGet();
-    }
   }
 
   @Scheduled(fixedDelay = 200)

@@ -1,4 +1,4 @@
-package soaked;
+package fleet.soaked;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.gossip.GossipNode;
@@ -27,11 +27,10 @@ record Figures(
     MeterRegistry meters) {
 
   void printForEachLineOfInput() throws IOException {
-    System.out.println("#ready=1");
     BufferedReader input =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     while (input.readLine() != null) {
-      System.out.println("#" + read());
+      System.out.println("#figures " + read());
     }
   }
 
@@ -40,7 +39,7 @@ record Figures(
     figures.put("view", node.members().hash());
     figures.put("alive", node.members().count(MemberStatus.ALIVE));
     figures.put("departed", node.members().departed().size());
-    figures.put("instances", discovery.getInstances("soaked").size());
+    figures.put("instances", discovery.getInstances("stock").size());
     figures.put("settings", settings.values().hashCode());
     figures.put("threads", ManagementFactory.getThreadMXBean().getThreadCount());
     figures.put(
@@ -54,8 +53,6 @@ record Figures(
         meters.getMeters().stream()
             .filter(meter -> meter.getId().getName().startsWith("gossip."))
             .count());
-    figures.put("calls", load.calls);
-    figures.put("failedCalls", load.failedCalls);
     figures.put("messages", load.messages);
     figures.put("messagesOutOfOrder", load.messagesOutOfOrder);
     figures.putAll(threadsByKind());

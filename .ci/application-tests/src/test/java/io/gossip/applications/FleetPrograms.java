@@ -1,0 +1,124 @@
+package io.gossip.applications;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The commands that start the applications of fleets. Each is compiled once. */
+final class FleetPrograms {
+
+  /** A folder with the jars of a release, which then take the place of this build's. */
+  private static final String RELEASED = System.getProperty("fleets.released", "");
+
+  /** A JDK that has virtual threads, if the one of the tests has none. */
+  private static final String NEWER_JDK = System.getProperty("fleets.newer-jdk", "");
+
+  private static final Pom STOCK = Pom.of(Pom.STARTER, Pom.boot("webmvc"));
+  private static final List<String> LIBRARIES =
+      List.of(
+          Pom.boot("restclient"),
+          "io.projectreactor.netty:reactor-netty-http",
+          "org.eclipse.jetty:jetty-client",
+          "org.apache.httpcomponents.client5:httpclient5");
+
+  private static final Map<String, Application> COMPILED = new HashMap<>();
+
+  /** Starts take most of a fleet's processor time. */
+  private static final class Archive {
+    static final ClassArchive OF_STOCK = ClassArchive.of(stockApplication(), started -> {});
+  }
+
+  private FleetPrograms() {}
+
+  static List<String> stock() {
+    return command(stockApplication());
+  }
+
+  static List<String> caller(FleetPlan plan) {
+    Pom blocking = STOCK.with(LIBRARIES.toArray(String[]::new));
+    Application caller =
+        switch (plan.client()) {
+          case GATEWAY ->
+              compile(
+                  "fleet.gateway.Gateway",
+                  Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")));
+          case MVC_GATEWAY ->
+              compile(
+                  "fleet.mvcgateway.MvcGateway", blocking.with(Pom.cloud("gateway-server-webmvc")));
+          default ->
+              compile(
+                  "fleet.caller.Caller",
+                  blocking.with(
+                      Pom.boot("webclient"),
+                      Pom.cloud("openfeign"),
+                      "io.github.openfeign:feign-java11:13.6",
+                      "io.github.openfeign:feign-hc5:13.6",
+                      "org.eclipse.jetty:jetty-reactive-httpclient",
+                      "org.apache.httpcomponents.core5:httpcore5-reactive"));
+        };
+    boolean isOldJdk = Runtime.version().feature() < 21;
+    boolean isVirtual = plan.hasVirtualThreads() && !(isOldJdk && NEWER_JDK.isEmpty());
+    List<String> command =
+        isVirtual && isOldJdk
+            ? withoutArchive(Path.of(NEWER_JDK, "bin", "java").toString(), caller)
+            : command(caller);
+    command.addAll(plan.arguments());
+    command.add("--spring.threads.virtual.enabled=" + isVirtual);
+    return command;
+  }
+
+  static List<String> soaked() {
+    Application soaked =
+        compile("fleet.soaked.Soaked", STOCK.with(Pom.boot("restclient"), Pom.boot("actuator")));
+    // A full collection then leaves nothing but what the application still needs.
+    return withoutArchive(
+        Application.JAVA,
+        soaked.withJvmOptions("-XX:MarkSweepDeadRatio=0", "-XX:SoftRefLRUPolicyMSPerMB=0"));
+  }
+
+  private static Application stockApplication() {
+    return compile("fleet.stock.Stock", STOCK);
+  }
+
+  private static List<String> command(Application application) {
+    List<Path> entries = new ArrayList<>(application.classPath().entries());
+    entries.add(application.classes());
+    return command(Application.JAVA, application, Archive.OF_STOCK.options(new ClassPath(entries)));
+  }
+
+  private static List<String> withoutArchive(String java, Application application) {
+    String classPath = application.classes() + File.pathSeparator + application.classPath();
+    return command(java, application, List.of("-cp", classPath));
+  }
+
+  private static List<String> command(String java, Application application, List<String> options) {
+    List<String> command = new ArrayList<>(List.of(java));
+    command.addAll(application.jvmOptions());
+    command.addAll(options);
+    command.add(application.mainClass());
+    return command;
+  }
+
+  private static synchronized Application compile(String mainClass, Pom pom) {
+    return COMPILED.computeIfAbsent(
+        mainClass,
+        name -> {
+          Application built = Application.compile(name, pom);
+          List<Path> jars = built.classPath().entries().stream().map(FleetPrograms::jar).toList();
+          return new Application(name, built.classes(), new ClassPath(jars));
+        });
+  }
+
+  private static Path jar(Path entry) {
+    if (RELEASED.isEmpty() || !Build.created(entry)) {
+      return entry;
+    }
+    String name = entry.getFileName().toString().replace("-" + Build.VERSION, "");
+    Path released = Path.of(RELEASED, name);
+    return Files.exists(released) ? released : entry; // the starter's own jar is empty
+  }
+}

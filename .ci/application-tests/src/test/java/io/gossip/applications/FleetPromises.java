@@ -1,0 +1,158 @@
+package io.gossip.applications;
+
+import io.gossip.applications.FleetFaults.Kind;
+import io.gossip.applications.FleetPlan.Work;
+import io.gossip.applications.Ledger.Fault;
+import io.gossip.applications.Ledger.Life;
+import io.gossip.applications.Ledger.Request;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The product's promises about calls, as invariants of a ledger. Each returns what breaks it. */
+record FleetPromises(Ledger ledger) {
+
+  private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
+  private static final long HEALING_MILLIS = 15_000;
+
+  /** More calls than a trial, or than get through by chance. */
+  private static final int SOME_CALLS = 3;
+
+  /** The calls to a killed process have failed by then, and its connections are closed. */
+  private static final long AFTER_KILL_MILLIS = 5_000;
+
+  /** The works whose call is one request to one instance. */
+  private static final Set<Work> WHOLE =
+      EnumSet.of(Work.QUICK, Work.BURST, Work.LONG, Work.STREAM, Work.LARGE);
+
+  /** Once. A client's own repeat goes to the same address, and the starter's to another one. */
+  List<Request> bookedTwice() {
+    return read(
+        () ->
+            ledger.requests().stream()
+                .filter(
+                    each -> each.bookers.stream().map(life -> life.host).distinct().count() > 1));
+  }
+
+  /** In good order, nothing fails. */
+  List<Request> failedInGoodOrder() {
+    return read(
+        () ->
+            failed()
+                .filter(each -> each.work == Work.QUICK || each.work == Work.BURST)
+                .filter(each -> ledger.faults.stream().noneMatch(fault -> mayFail(fault, each)))
+                .filter(each -> instances().anyMatch(life -> wasReadyFor(life, each))));
+  }
+
+  /**
+   * Nothing is broken off in vain: returns the failed calls that an instance has answered or was
+   * still answering. Only a control shows whether they complete without the starter.
+   *
+   * @param readTimeout that of the caller, if it has any
+   */
+  List<Request> brokenOff(@Nullable Duration readTimeout) {
+    long longest = readTimeout == null ? Ledger.NEVER : readTimeout.toMillis();
+    return read(
+        () ->
+            failed()
+                .filter(each -> WHOLE.contains(each.work) && each.receivers.size() == 1)
+                .filter(each -> each.endedAt - each.beganAt < longest)
+                .filter(each -> !String.valueOf(each.failure).contains("Timeout"))
+                .filter(each -> wasAnswering(each.receivers.get(0), each))
+                .filter(each -> silence(each).compareTo(LONGEST_SILENCE) <= 0));
+  }
+
+  /** The application's own things stay whole. */
+  List<String> damages() {
+    return read(() -> ledger.damages.stream().distinct());
+  }
+
+  /** It heals: returns the new processes that got no calls in their first 15 s without a fault. */
+  List<Life> newButNotCalled() {
+    long now = System.currentTimeMillis();
+    return read(
+        () ->
+            instances()
+                .filter(life -> !ledger.hasDamping && life.readyAt < now - HEALING_MILLIS)
+                .filter(life -> ledger.faults.stream().anyMatch(fault -> fault.to < life.readyAt))
+                .filter(life -> isCalm(life.readyAt, life.readyAt + HEALING_MILLIS))
+                .filter(
+                    life ->
+                        life.receivedBetween(life.readyAt, life.readyAt + HEALING_MILLIS)
+                            < SOME_CALLS));
+  }
+
+  /** It heals: returns the running instances that have got no calls since this moment. */
+  List<Life> notCalledSince(long moment) {
+    return read(
+        () ->
+            instances()
+                .filter(life -> !ledger.hasDamping && life.stoppedBy == null)
+                .filter(life -> life.receivedBetween(moment, Ledger.NEVER) < SOME_CALLS));
+  }
+
+  /** Returns the calls that began before this moment and still wait for a process that runs. */
+  List<Request> underWaySince(long moment) {
+    return read(
+        () ->
+            ledger.requests().stream()
+                .filter(each -> each.beganAt < moment && each.endedAt == Ledger.NEVER)
+                .filter(
+                    each -> each.receivers.stream().anyMatch(life -> wasAnswering(life, each))));
+  }
+
+  private <T> List<T> read(Supplier<Stream<T>> query) {
+    synchronized (ledger) {
+      return query.get().toList();
+    }
+  }
+
+  private Stream<Request> failed() {
+    return ledger.requests().stream().filter(each -> each.failure != null);
+  }
+
+  private Stream<Life> instances() {
+    return ledger.lives.stream().filter(life -> life.service.equals(Fleet.STOCK));
+  }
+
+  private boolean isCalm(long from, long to) {
+    return ledger.faults.stream().allMatch(fault -> fault.overlap(from, to).isZero());
+  }
+
+  /** After most faults a pool may hold dead connections, which fail a call at any later time. */
+  private static boolean mayFail(Fault fault, Request request) {
+    return fault.kind != Kind.DEPLOYMENT
+        && fault.from <= request.endedAt
+        && (fault.kind != Kind.KILL || request.beganAt - AFTER_KILL_MILLIS <= fault.to);
+  }
+
+  /** The caller hears of a new process a moment after it is ready. */
+  private static boolean wasReadyFor(Life life, Request request) {
+    return !life.received.isEmpty()
+        && life.received.get(0) < request.beganAt
+        && life.stoppedAt > request.endedAt;
+  }
+
+  /** An operating system delivers what a process has sent, even if that process is killed. */
+  private static boolean wasAnswering(Life instance, Request request) {
+    return instance.stoppedAt >= request.endedAt
+        || (instance.stoppedBy == Kind.KILL && request.sentAt < instance.stoppedAt)
+        || (instance.stoppedBy == Kind.DEPLOYMENT && request.sentAt != Ledger.NEVER);
+  }
+
+  private Duration silence(Request request) {
+    Set<String> ends =
+        Set.copyOf(
+            List.of(Objects.requireNonNull(request.caller).host, request.receivers.get(0).host));
+    return ledger.faults.stream()
+        .filter(fault -> ends.contains(fault.host))
+        .filter(fault -> EnumSet.of(Kind.CABLE, Kind.REBOOT, Kind.TAKEOVER).contains(fault.kind))
+        .map(fault -> fault.overlap(request.beganAt, request.endedAt))
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+}

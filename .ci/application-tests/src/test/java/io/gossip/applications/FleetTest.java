@@ -1,0 +1,133 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.applications.Ledger.Request;
+import io.gossip.lab.Lab;
+import io.gossip.lab.NetworkLab;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Plays random small fleets against the {@link FleetPromises}. {@code .ci/fleets} draws new ones.
+ */
+@NetworkLab
+@Tag("fleets")
+class FleetTest {
+
+  /** The calls before the first event, so that calls of each kind are under way. */
+  private static final Duration WARM_UP = Duration.ofSeconds(8);
+
+  /** The longest quarantine, a long call as its trial, and the time for a few more. */
+  private static final Duration HEALING = Duration.ofSeconds(32 + 25 + 15);
+
+  /** The time for the calls that the last event has met. */
+  private static final Duration LAST_CALLS = Duration.ofSeconds(35);
+
+  static LongStream seeds() {
+    long first = Long.getLong("fleets.first", 1);
+    return LongStream.range(first, first + Long.getLong("fleets.count", 8));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("seeds")
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
+  void aRandomFleetKeepsThePromisesAboutCalls(long seed, Lab lab) {
+    FleetPlan plan = FleetPlan.draw(seed);
+    List<String> broken = new ArrayList<>();
+    List<Request> brokenOff;
+    try (Fleet fleet = new Fleet(lab, "host", plan.instances() + 1)) {
+      FleetPromises promises = new FleetPromises(fleet.ledger);
+      long calmSince = play(plan, fleet, List.of());
+      note(broken, "is not called again", after(HEALING, () -> promises.notCalledSince(calmSince)));
+      note(broken, "new, but not called", promises.newButNotCalled());
+      note(broken, "booked twice", promises.bookedTwice());
+      note(broken, "failed in good order", promises.failedInGoodOrder());
+      note(broken, "damaged", promises.damages());
+      brokenOff = promises.brokenOff(plan.readTimeout());
+    }
+    if (!brokenOff.isEmpty()) {
+      note(broken, "broken off in vain", withoutThoseOfTheControl(brokenOff, plan, lab));
+    }
+
+    System.out.println("Fleet " + seed + (broken.isEmpty() ? " passed" : " FAILED: " + broken));
+    assertThat(broken).as("%s", plan).isEmpty();
+  }
+
+  /** Plays the same fleet with plain Spring Cloud, where other calls meet the same events. */
+  private static List<Request> withoutThoseOfTheControl(
+      List<Request> brokenOff, FleetPlan plan, Lab lab) {
+    try (Fleet plain = new Fleet(lab, "plain", plan.instances() + 1)) {
+      List<String> arguments = new ArrayList<>(List.of("--gossip.enabled=false"));
+      for (int i = 0; i < plan.instances(); i++) {
+        arguments.add(
+            "--spring.cloud.discovery.client.simple.instances.stock[%d].uri=http://%s:8080"
+                .formatted(i, plain.hosts.get(i + 1).address()));
+      }
+      play(plan, plain, arguments);
+      List<Request> anyway = new FleetPromises(plain.ledger).brokenOff(plan.readTimeout());
+      return brokenOff.stream()
+          .filter(each -> anyway.stream().noneMatch(other -> other.work == each.work))
+          .toList();
+    }
+  }
+
+  /** Starts a fleet, causes its events, and returns the moment at which the last one was over. */
+  private static long play(FleetPlan plan, Fleet fleet, List<String> arguments) {
+    fleet.start("shop", plus(FleetPrograms.caller(plan), arguments));
+    for (int i = 0; i < plan.instances(); i++) {
+      fleet.start(Fleet.STOCK, plus(FleetPrograms.stock(), arguments));
+    }
+    fleet.members.forEach(FleetMember::awaitReady);
+    fleet.members.get(0).pressEnter();
+    FleetPromises promises = new FleetPromises(fleet.ledger);
+    assertThat(after(HEALING, () -> promises.notCalledSince(0))).as("never called").isEmpty();
+    fleet.lab.pass(WARM_UP);
+
+    FleetFaults faults = new FleetFaults(fleet);
+    long calmSince = 0;
+    for (FleetPlan.Step step : plan.steps()) {
+      faults.cause(step.event());
+      calmSince = System.currentTimeMillis();
+      fleet.members.forEach(FleetMember::awaitReady);
+      fleet.lab.pass(Duration.ofSeconds(step.calmSeconds()));
+    }
+    long moment = calmSince;
+    after(LAST_CALLS, () -> promises.underWaySince(moment));
+    return calmSince;
+  }
+
+  /** Waits until a list is empty, at most for this time, and returns it. */
+  private static <T> List<T> after(Duration most, Supplier<List<T>> list) {
+    try {
+      return await()
+          .pollInterval(Duration.ofMillis(500))
+          .atMost(most)
+          .until(list::get, List::isEmpty);
+    } catch (ConditionTimeoutException e) {
+      return list.get();
+    }
+  }
+
+  private static void note(List<String> broken, String what, List<?> cases) {
+    if (!cases.isEmpty()) {
+      broken.add(what + ": " + cases.size() + ", such as " + cases.get(0));
+    }
+  }
+
+  private static List<String> plus(List<String> command, List<String> arguments) {
+    List<String> all = new ArrayList<>(command);
+    all.addAll(arguments);
+    return all;
+  }
+}

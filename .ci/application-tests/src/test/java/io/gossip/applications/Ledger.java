@@ -1,0 +1,174 @@
+package io.gossip.applications;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What has happened in a fleet: to its processes, its hosts and each request. Times are
+ * milliseconds of the machine's clock, which all processes share. Its lock guards all its parts.
+ */
+final class Ledger {
+
+  static final long NEVER = Long.MAX_VALUE;
+
+  /** One process, from its start to its end. */
+  static final class Life {
+    final String host;
+    final String service;
+
+    /** When it has received requests. */
+    final List<Long> received = new ArrayList<>();
+
+    long readyAt = NEVER;
+    long stoppedAt = NEVER;
+    FleetFaults.@Nullable Kind stoppedBy;
+
+    private Life(String host, String service) {
+      this.host = host;
+      this.service = service;
+    }
+
+    long receivedBetween(long from, long to) {
+      return received.stream().filter(at -> at >= from && at <= to).count();
+    }
+
+    @Override
+    public String toString() {
+      return service + " on " + host;
+    }
+  }
+
+  /** One call of an application, with all its attempts. */
+  static final class Request {
+    final String id;
+    final List<Life> receivers = new ArrayList<>(1);
+    final List<Life> bookers = new ArrayList<>(1);
+    @Nullable Life caller;
+    FleetPlan.@Nullable Work work;
+    long beganAt = NEVER;
+
+    /** When an instance has handed its whole answer to its operating system. */
+    long sentAt = NEVER;
+
+    long endedAt = NEVER;
+    @Nullable String failure;
+
+    private Request(String id) {
+      this.id = id;
+    }
+
+    @Override
+    public String toString() {
+      return work + " " + id + (failure == null ? "" : " (" + failure + ")");
+    }
+  }
+
+  /** A fault of a host or its process, which lasts until the next process there starts. */
+  static final class Fault {
+    final FleetFaults.Kind kind;
+    final String host;
+    final long from = System.currentTimeMillis();
+    long to = NEVER;
+
+    private Fault(FleetFaults.Kind kind, String host) {
+      this.kind = kind;
+      this.host = host;
+    }
+
+    Duration overlap(long begin, long end) {
+      return Duration.ofMillis(Math.max(0, Math.min(to, end) - Math.max(from, begin)));
+    }
+  }
+
+  final List<Life> lives = new ArrayList<>();
+  final List<Fault> faults = new ArrayList<>();
+
+  /** What the applications have found broken of their own things. */
+  final List<String> damages = new ArrayList<>();
+
+  /** Whether a caller has logged that it damps an instance. */
+  boolean hasDamping;
+
+  private final Map<String, Request> requests = new LinkedHashMap<>();
+
+  Collection<Request> requests() {
+    return requests.values();
+  }
+
+  synchronized Life started(String host, String service) {
+    lives.add(new Life(host, service));
+    return lives.get(lives.size() - 1);
+  }
+
+  synchronized boolean isReady(Life life) {
+    return life.readyAt != NEVER;
+  }
+
+  synchronized void stopped(Life life, FleetFaults.Kind by) {
+    life.stoppedAt = System.currentTimeMillis();
+    life.stoppedBy = by;
+  }
+
+  synchronized double shareOfFailedCalls(String callersHost) {
+    return requests.values().stream()
+        .filter(each -> each.caller != null && each.caller.host.equals(callersHost))
+        .mapToInt(each -> each.failure == null ? 0 : 1)
+        .average()
+        .orElseThrow();
+  }
+
+  /** Notes a fault for the time that this takes. */
+  void during(FleetFaults.Kind kind, String host, Runnable fault) {
+    Fault noted = new Fault(kind, host);
+    synchronized (this) {
+      faults.add(noted);
+    }
+    fault.run();
+    synchronized (this) {
+      noted.to = System.currentTimeMillis();
+    }
+  }
+
+  /** Reads a line of a process's output. The applications' class Ledger writes them. */
+  synchronized void read(Life from, String line) {
+    hasDamping |= line.contains("is not called because it fails again and again");
+    String[] words = line.split(" ", 5);
+    if (words.length < 5 || !words[0].equals("#ledger")) {
+      return;
+    }
+    long at = Long.parseLong(words[1]);
+    switch (words[2]) {
+      case "READY" -> from.readyAt = at;
+      case "DAMAGED" -> damages.add(from + ": " + words[4]);
+      default ->
+          read(from, at, words[2], requests.computeIfAbsent(words[3], Request::new), words[4]);
+    }
+  }
+
+  private static void read(Life from, long at, String event, Request request, String detail) {
+    switch (event) {
+      case "BEGAN" -> {
+        request.caller = from;
+        request.work = FleetPlan.Work.valueOf(detail);
+        request.beganAt = at;
+      }
+      case "RECEIVED" -> {
+        request.receivers.add(from);
+        from.received.add(at);
+      }
+      case "BOOKED" -> request.bookers.add(from);
+      case "SENT" -> request.sentAt = at;
+      case "SUCCEEDED", "GIVEN_UP" -> request.endedAt = at;
+      case "FAILED" -> {
+        request.endedAt = at;
+        request.failure = detail;
+      }
+      default -> throw new IllegalArgumentException("no event of the ledger: " + event);
+    }
+  }
+}
