@@ -4,7 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.registry.Lease;
 import io.gossip.spring.calls.Callee;
-import io.gossip.spring.external.WebAddress;
+import io.gossip.spring.calls.WebAddress;
 import io.gossip.spring.portcheck.PortProbe;
 import io.gossip.spring.service.OutsideRegistration;
 import io.gossip.spring.service.ServiceRecord;

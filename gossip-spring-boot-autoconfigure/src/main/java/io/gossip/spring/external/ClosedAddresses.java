@@ -2,6 +2,7 @@ package io.gossip.spring.external;
 
 import io.gossip.membership.Identity;
 import io.gossip.spring.batch.Background;
+import io.gossip.spring.calls.WebAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

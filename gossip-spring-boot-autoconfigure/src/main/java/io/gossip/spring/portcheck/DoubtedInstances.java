@@ -4,7 +4,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.calls.Callee;
 import io.gossip.spring.calls.ServiceCalls;
-import io.gossip.spring.external.WebAddress;
+import io.gossip.spring.calls.WebAddress;
 import io.gossip.spring.portcheck.PortProbe.Result;
 import java.util.HashSet;
 import java.util.Map;

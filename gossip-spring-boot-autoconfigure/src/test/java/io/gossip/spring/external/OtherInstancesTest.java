@@ -8,6 +8,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
+import io.gossip.spring.calls.WebAddress;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.FixedLease;

@@ -9,7 +9,7 @@ import io.gossip.spring.calls.Callee;
 import io.gossip.spring.calls.Rules;
 import io.gossip.spring.calls.ServiceCalls;
 import io.gossip.spring.calls.Standing;
-import io.gossip.spring.external.WebAddress;
+import io.gossip.spring.calls.WebAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.spring.calls.Callee;
-import io.gossip.spring.external.WebAddress;
+import io.gossip.spring.calls.WebAddress;
 import io.gossip.spring.portcheck.PortProbe.Result;
 import io.gossip.spring.service.Members;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.gossip.spring.external;
+package io.gossip.spring.calls;
 
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Identity;
@@ -49,7 +49,7 @@ public record WebAddress(String host, int port) {
    *
    * @return {@code null} if the text has another form
    */
-  static @Nullable WebAddress parse(String text) {
+  public static @Nullable WebAddress parse(String text) {
     int colon = text.lastIndexOf(':');
     if (colon < 1) {
       return null;
@@ -62,7 +62,7 @@ public record WebAddress(String host, int port) {
   }
 
   /** Returns the addresses among these texts. */
-  static List<WebAddress> parseAll(List<String> texts) {
+  public static List<WebAddress> parseAll(List<String> texts) {
     return texts.stream().map(WebAddress::parse).filter(Objects::nonNull).toList();
   }
 

@@ -1,4 +1,4 @@
-package io.gossip.spring.external;
+package io.gossip.spring.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
