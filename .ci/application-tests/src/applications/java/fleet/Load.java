@@ -13,17 +13,19 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 public final class Load {
 
   private enum Work {
-    QUICK(100),
-    BURST(12_000),
-    LONG(2_000),
-    REDIRECT(700),
-    UPLOAD(2_000),
-    STREAM(3_000),
-    LARGE(3_000);
+    QUICK(1, 100),
+    BURST(48, 12_000),
+    LONG(1, 2_000),
+    REDIRECT(10, 5_000),
+    UPLOAD(1, 2_000),
+    STREAM(1, 3_000),
+    LARGE(1, 3_000);
 
+    final int atOnce;
     final long millisBetween;
 
-    Work(long millisBetween) {
+    Work(int atOnce, long millisBetween) {
+      this.atOnce = atOnce;
       this.millisBetween = millisBetween;
     }
   }
@@ -32,8 +34,7 @@ public final class Load {
     void make(String id) throws Exception;
   }
 
-  private static final int CALLS_OF_BURST = 48;
-  private static final int LINES = 1_000;
+  private static final int LINES = 200;
 
   /** The watchdog interrupts a long call that is this late. */
   private static final long PATIENCE_MILLIS = 15_000;
@@ -64,7 +65,7 @@ public final class Load {
   }
 
   private void begin(Work work) {
-    for (int i = 0; i < (work == Work.BURST ? CALLS_OF_BURST : 1); i++) {
+    for (int i = 0; i < work.atOnce; i++) {
       String id = ProcessHandle.current().pid() + "-" + numbers.incrementAndGet();
       int millis = random.nextInt(3_000, 25_000);
       Call call = draw(work, millis);
@@ -78,10 +79,10 @@ public final class Load {
       case QUICK -> heads ? order(0, 200) : id -> expect(1, client.get("/stock/price?id=" + id, 0));
       case BURST -> order(1_000, 200);
       case LONG -> order(millis, 200);
-      case REDIRECT -> order(millis / 4, heads ? 302 : 303);
+      case REDIRECT -> order(millis / 2, heads ? 302 : 303);
       case UPLOAD -> id -> client.breakOffUpload("/stock/orders?millis=0&status=200&id=" + id);
       case STREAM -> items(millis / 250, 20, 250, 0);
-      case LARGE -> items(LINES, millis % 4 == 0 ? 6_000 : 200, 0, heads ? 12 : 30);
+      case LARGE -> items(LINES, millis % 8 == 0 ? 30_000 : 1_000, 0, heads ? 60 : 150);
     };
   }
 

@@ -67,11 +67,13 @@ record FleetPlan(
     }
   }
 
-  /** Those that are listed twice are drawn twice as often. */
+  /** Those that are listed several times are drawn more often. */
   private static final List<Kind> KINDS =
       List.of(
           Kind.DEPLOYMENT,
           Kind.DEPLOYMENT,
+          Kind.DEPLOYMENT,
+          Kind.KILL,
           Kind.KILL,
           Kind.REBOOT,
           Kind.REBOOT,
@@ -79,6 +81,8 @@ record FleetPlan(
           Kind.PAUSE,
           Kind.CABLE,
           Kind.CABLE);
+
+  private static final List<Client> COMMONEST = List.of(Client.REST_CLIENT, Client.WEB_CLIENT);
 
   /** No event begins after the planned ones have taken this many seconds. */
   private static final int SECONDS = 40;
@@ -88,7 +92,7 @@ record FleetPlan(
   static FleetPlan draw(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     int instances = anyOf(random, List.of(1, 2, 2, 2, 2, 2, 3, 3));
-    Client client = anyOf(random, List.of(Client.values()));
+    Client client = anyOf(random, random.nextInt(4) == 0 ? COMMONEST : List.of(Client.values()));
     String library = anyOf(random, libraries(client));
     boolean hasVirtualThreads = random.nextInt(3) == 0;
     int timeout = anyOf(random, List.of(0, 0, 0, 5, 30));

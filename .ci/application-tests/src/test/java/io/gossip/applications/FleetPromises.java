@@ -50,8 +50,9 @@ record FleetPromises(Ledger ledger) {
   }
 
   /**
-   * Nothing is broken off in vain: returns the failed calls that an instance has answered or was
-   * still answering. Only a control shows whether they complete without the starter.
+   * Nothing is broken off in vain: returns the calls that met a fault and failed, although their
+   * instance had answered or was still answering. Only a control shows whether they complete
+   * without the starter.
    *
    * @param readTimeout that of the caller, if it has any
    */
@@ -64,6 +65,7 @@ record FleetPromises(Ledger ledger) {
                 .filter(each -> each.endedAt - each.beganAt < longest)
                 .filter(each -> !String.valueOf(each.failure).contains("Timeout"))
                 .filter(each -> wasAnswering(each.receivers.get(0), each))
+                .filter(each -> faultsMetBy(each).findAny().isPresent())
                 .filter(each -> silence(each).compareTo(LONGEST_SILENCE) <= 0));
   }
 
@@ -145,12 +147,16 @@ record FleetPromises(Ledger ledger) {
         || (instance.stoppedBy == Kind.DEPLOYMENT && request.sentAt != Ledger.NEVER);
   }
 
-  private Duration silence(Request request) {
-    Set<String> ends =
-        Set.copyOf(
-            List.of(Objects.requireNonNull(request.caller).host, request.receivers.get(0).host));
+  private Stream<Fault> faultsMetBy(Request request) {
+    List<String> ends =
+        List.of(Objects.requireNonNull(request.caller).host, request.receivers.get(0).host);
     return ledger.faults.stream()
         .filter(fault -> ends.contains(fault.host))
+        .filter(fault -> fault.from <= request.endedAt && fault.to >= request.beganAt);
+  }
+
+  private Duration silence(Request request) {
+    return faultsMetBy(request)
         .filter(fault -> EnumSet.of(Kind.CABLE, Kind.REBOOT, Kind.TAKEOVER).contains(fault.kind))
         .map(fault -> fault.overlap(request.beganAt, request.endedAt))
         .reduce(Duration.ZERO, Duration::plus);

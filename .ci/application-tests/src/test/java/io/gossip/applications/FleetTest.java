@@ -3,6 +3,7 @@ package io.gossip.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.applications.Ledger.Life;
 import io.gossip.applications.Ledger.Request;
 import io.gossip.lab.Lab;
 import io.gossip.lab.NetworkLab;
@@ -10,9 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +27,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NetworkLab
 @Tag("fleets")
 class FleetTest {
+
+  /**
+   * What a fleet has shown. Both lists can have causes without the starter, such as a pool that is
+   * full of calls to a host that has rebooted.
+   */
+  private record Outcome(FleetPromises promises, List<Request> brokenOff, List<Life> notCalled) {
+
+    boolean needsControl() {
+      return !brokenOff.isEmpty() || !notCalled.isEmpty();
+    }
+  }
 
   /** The calls before the first event, so that calls of each kind are under way. */
   private static final Duration WARM_UP = Duration.ofSeconds(8);
@@ -44,56 +58,65 @@ class FleetTest {
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void aRandomFleetKeepsThePromisesAboutCalls(long seed, Lab lab) {
     FleetPlan plan = FleetPlan.draw(seed);
-    List<String> broken = new ArrayList<>();
-    List<Request> brokenOff;
-    try (Fleet fleet = new Fleet(lab, "host", plan.instances() + 1)) {
-      FleetPromises promises = new FleetPromises(fleet.ledger);
-      long calmSince = play(plan, fleet, List.of());
-      note(broken, "is not called again", after(HEALING, () -> promises.notCalledSince(calmSince)));
-      note(broken, "new, but not called", promises.newButNotCalled());
-      note(broken, "booked twice", promises.bookedTwice());
-      note(broken, "failed in good order", promises.failedInGoodOrder());
-      note(broken, "damaged", promises.damages());
-      brokenOff = promises.brokenOff(plan.readTimeout());
-    }
-    if (!brokenOff.isEmpty()) {
-      note(broken, "broken off in vain", withoutThoseOfTheControl(brokenOff, plan, lab));
-    }
+    Outcome outcome = play(plan, new Fleet(lab, "host", plan.instances() + 1), List.of());
+    Outcome anyway = outcome.needsControl() ? playPlain(plan, lab) : outcome;
 
+    List<String> broken = new ArrayList<>();
+    note(broken, "booked twice", outcome.promises.bookedTwice());
+    note(broken, "failed in good order", outcome.promises.failedInGoodOrder());
+    note(
+        broken,
+        "broken off in vain",
+        without(outcome.brokenOff, anyway.brokenOff, call -> call.work));
+    note(broken, "damaged", outcome.promises.damages());
+    note(
+        broken,
+        "not called",
+        without(
+            outcome.notCalled, anyway.notCalled, life -> life.host.charAt(life.host.length() - 1)));
     System.out.println("Fleet " + seed + (broken.isEmpty() ? " passed" : " FAILED: " + broken));
     assertThat(broken).as("%s", plan).isEmpty();
   }
 
   /** Plays the same fleet with plain Spring Cloud, where other calls meet the same events. */
-  private static List<Request> withoutThoseOfTheControl(
-      List<Request> brokenOff, FleetPlan plan, Lab lab) {
-    try (Fleet plain = new Fleet(lab, "plain", plan.instances() + 1)) {
-      List<String> arguments = new ArrayList<>(List.of("--gossip.enabled=false"));
-      for (int i = 0; i < plan.instances(); i++) {
-        arguments.add(
-            "--spring.cloud.discovery.client.simple.instances.stock[%d].uri=http://%s:8080"
-                .formatted(i, plain.hosts.get(i + 1).address()));
-      }
-      play(plan, plain, arguments);
-      List<Request> anyway = new FleetPromises(plain.ledger).brokenOff(plan.readTimeout());
-      return brokenOff.stream()
-          .filter(each -> anyway.stream().noneMatch(other -> other.work == each.work))
-          .toList();
+  private static Outcome playPlain(FleetPlan plan, Lab lab) {
+    Fleet plain = new Fleet(lab, "plain", plan.instances() + 1);
+    List<String> arguments = new ArrayList<>(List.of("--gossip.enabled=false"));
+    for (int i = 0; i < plan.instances(); i++) {
+      arguments.add(
+          "--spring.cloud.discovery.client.simple.instances.stock[%d].uri=http://%s:8080"
+              .formatted(i, plain.hosts.get(i + 1).address()));
+    }
+    return play(plan, plain, arguments);
+  }
+
+  private static Outcome play(FleetPlan plan, Fleet fleet, List<String> arguments) {
+    try (fleet) {
+      FleetPromises promises = new FleetPromises(fleet.ledger);
+      start(plan, fleet, arguments);
+      assertThat(after(HEALING, () -> promises.notCalledSince(0))).as("never called").isEmpty();
+      fleet.lab.pass(WARM_UP);
+      long calmSince = causeEvents(plan, fleet);
+      after(LAST_CALLS, () -> promises.underWaySince(calmSince));
+      List<Life> notCalled =
+          new ArrayList<>(after(HEALING, () -> promises.notCalledSince(calmSince)));
+      notCalled.addAll(promises.newButNotCalled());
+      fleet.ledger.close();
+      return new Outcome(promises, promises.brokenOff(plan.readTimeout()), notCalled);
     }
   }
 
-  /** Starts a fleet, causes its events, and returns the moment at which the last one was over. */
-  private static long play(FleetPlan plan, Fleet fleet, List<String> arguments) {
+  private static void start(FleetPlan plan, Fleet fleet, List<String> arguments) {
     fleet.start("shop", plus(FleetPrograms.caller(plan), arguments));
     for (int i = 0; i < plan.instances(); i++) {
       fleet.start(Fleet.STOCK, plus(FleetPrograms.stock(), arguments));
     }
     fleet.members.forEach(FleetMember::awaitReady);
     fleet.members.get(0).pressEnter();
-    FleetPromises promises = new FleetPromises(fleet.ledger);
-    assertThat(after(HEALING, () -> promises.notCalledSince(0))).as("never called").isEmpty();
-    fleet.lab.pass(WARM_UP);
+  }
 
+  /** Returns the moment at which the last one was over. */
+  private static long causeEvents(FleetPlan plan, Fleet fleet) {
     FleetFaults faults = new FleetFaults(fleet);
     long calmSince = 0;
     for (FleetPlan.Step step : plan.steps()) {
@@ -102,9 +125,14 @@ class FleetTest {
       fleet.members.forEach(FleetMember::awaitReady);
       fleet.lab.pass(Duration.ofSeconds(step.calmSeconds()));
     }
-    long moment = calmSince;
-    after(LAST_CALLS, () -> promises.underWaySince(moment));
     return calmSince;
+  }
+
+  /** Returns the cases of which the control has none of the same kind. */
+  private static <T> List<T> without(
+      List<T> cases, List<T> ofControl, Function<T, @Nullable Object> kind) {
+    List<@Nullable Object> known = ofControl.stream().map(kind).toList();
+    return cases.stream().filter(each -> !known.contains(kind.apply(each))).toList();
   }
 
   /** Waits until a list is empty, at most for this time, and returns it. */

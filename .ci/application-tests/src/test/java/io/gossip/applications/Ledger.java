@@ -94,6 +94,7 @@ final class Ledger {
   /** Whether a caller has logged that it damps an instance. */
   boolean hasDamping;
 
+  private boolean isClosed;
   private final Map<String, Request> requests = new LinkedHashMap<>();
 
   Collection<Request> requests() {
@@ -134,11 +135,16 @@ final class Ledger {
     }
   }
 
+  /** Ignores what follows, such as the calls that fail when the fleet is taken down. */
+  synchronized void close() {
+    isClosed = true;
+  }
+
   /** Reads a line of a process's output. The applications' class Ledger writes them. */
   synchronized void read(Life from, String line) {
     hasDamping |= line.contains("is not called because it fails again and again");
     String[] words = line.split(" ", 5);
-    if (words.length < 5 || !words[0].equals("#ledger")) {
+    if (isClosed || words.length < 5 || !words[0].equals("#ledger")) {
       return;
     }
     long at = Long.parseLong(words[1]);
