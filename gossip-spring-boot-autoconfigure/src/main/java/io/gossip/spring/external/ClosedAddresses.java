@@ -2,10 +2,9 @@ package io.gossip.spring.external;
 
 import io.gossip.membership.Identity;
 import io.gossip.spring.batch.Background;
+import io.gossip.spring.calls.Callee;
 import io.gossip.spring.calls.WebAddress;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import io.gossip.spring.portcheck.PortProbe;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,7 @@ public final class ClosedAddresses implements DisposableBean {
   static final int MAX_ADDRESSES = 1024;
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final int TIMEOUT_MILLIS = 500;
+  private static final Duration TIMEOUT = Duration.ofMillis(500);
 
   private static final Logger log = LoggerFactory.getLogger(ClosedAddresses.class);
 
@@ -46,7 +46,7 @@ public final class ClosedAddresses implements DisposableBean {
 
   private final Predicate<WebAddress> listed;
   private final Consumer<WebAddress> reopened;
-  private final Predicate<WebAddress> connects;
+  private final UnaryOperator<List<WebAddress>> accepting;
   private final Background background = new Background("gossip-closed-addresses");
   private final LinkedHashMap<WebAddress, Finding> findings = new LinkedHashMap<>();
   private volatile Set<WebAddress> current = Set.of();
@@ -58,14 +58,16 @@ public final class ClosedAddresses implements DisposableBean {
    * @param reopened receives each address that accepts connections again
    */
   public ClosedAddresses(OtherRegistries registries, Consumer<WebAddress> reopened) {
-    this(registries::isListed, reopened, ClosedAddresses::connects);
+    this(registries::isListed, reopened, ClosedAddresses::accepting);
   }
 
   ClosedAddresses(
-      Predicate<WebAddress> listed, Consumer<WebAddress> reopened, Predicate<WebAddress> connects) {
+      Predicate<WebAddress> listed,
+      Consumer<WebAddress> reopened,
+      UnaryOperator<List<WebAddress>> accepting) {
     this.listed = listed;
     this.reopened = reopened;
-    this.connects = connects;
+    this.accepting = accepting;
   }
 
   /** Returns the closed addresses. The set is the same object as long as they do not change. */
@@ -124,7 +126,7 @@ public final class ClosedAddresses implements DisposableBean {
       all = List.copyOf(current);
     }
     try {
-      all.stream().filter(connects).forEach(this::open);
+      accepting.apply(all).forEach(this::open);
     } finally {
       tryAllSoon();
     }
@@ -139,13 +141,17 @@ public final class ClosedAddresses implements DisposableBean {
     reopened.accept(address);
   }
 
-  private static boolean connects(WebAddress address) {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
+  /** Tries all at once. */
+  static List<WebAddress> accepting(List<WebAddress> all) {
+    List<Callee> ports =
+        all.stream()
+            .map(each -> new Callee(each.identity(), "", each.host(), each.port()))
+            .toList();
+    Map<Callee, PortProbe.Result> results = PortProbe.check(ports, TIMEOUT);
+    return ports.stream()
+        .filter(each -> results.get(each) == PortProbe.Result.OPEN)
+        .map(each -> new WebAddress(each.host(), each.port()))
+        .toList();
   }
 
   @Override

@@ -46,7 +46,10 @@ class OtherInstancesTest {
   private final Set<WebAddress> listening = new HashSet<>();
   private final List<WebAddress> reopened = new ArrayList<>();
   private final ClosedAddresses closed =
-      new ClosedAddresses(registries::isListed, reopened::add, listening::contains);
+      new ClosedAddresses(
+          registries::isListed,
+          reopened::add,
+          all -> all.stream().filter(listening::contains).toList());
   private final OtherInstances others =
       new OtherInstances(
           new MemberAddresses(view::get, () -> revoked), registries, closed, RegistryFilter.NONE);
