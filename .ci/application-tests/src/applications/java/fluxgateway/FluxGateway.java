@@ -39,7 +39,7 @@ public class FluxGateway {
         .route(
             route ->
                 route
-                    .path("/gateway/{service}")
+                    .path("/relay/gateway/{service}")
                     .filters(all -> all.filter(toService, order))
                     .uri("lb://any"))
         .route(
@@ -47,6 +47,12 @@ public class FluxGateway {
                 route
                     .path("/retried/{service}")
                     .filters(all -> all.retry(1).filter(toService, order))
+                    .uri("lb://any"))
+        .route(
+            route ->
+                route
+                    .path("/with-own-status/{service}")
+                    .filters(all -> all.setStatus(299).filter(toService, order))
                     .uri("lb://any"))
         .build();
   }

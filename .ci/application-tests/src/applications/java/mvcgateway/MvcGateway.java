@@ -12,6 +12,7 @@ import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.web.servlet.function.HandlerFilterFunction;
+import org.springframework.web.servlet.function.RequestPredicates;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
@@ -30,7 +31,7 @@ public class MvcGateway {
         (request, next) ->
             LoadBalancerFilterFunctions.lb(request.pathVariable("service")).filter(request, next);
     return GatewayRouterFunctions.route("any")
-        .POST("/mvc-gateway/{service}", HandlerFunctions.http())
+        .route(RequestPredicates.path("/relay/mvc-gateway/{service}"), HandlerFunctions.http())
         .filter(toService)
         .build()
         .and(

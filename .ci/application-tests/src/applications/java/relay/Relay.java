@@ -4,41 +4,54 @@ import common.CallsUnderWay;
 import common.FolderRegistry;
 import common.Members;
 import java.net.URI;
-import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
+import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.boot.restclient.RestTemplateBuilder;
+import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.openfeign.EnableFeignClients;
 import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Scope;
+import org.springframework.http.HttpEntity;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.ResponseEntity;
-import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.client.BufferingClientHttpRequestFactory;
+import org.springframework.http.client.ClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ClientHttpConnector;
 import org.springframework.http.client.reactive.HttpComponentsClientHttpConnector;
+import org.springframework.http.client.reactive.JdkClientHttpConnector;
 import org.springframework.http.client.reactive.JettyClientHttpConnector;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
-import org.springframework.web.client.support.RestClientAdapter;
 import org.springframework.web.reactive.function.client.WebClient;
-import org.springframework.web.service.annotation.PostExchange;
-import org.springframework.web.service.invoker.HttpServiceProxyFactory;
+import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.registry.ImportHttpServices;
 
-/** Passes a POST on to a service with the client that its path names. */
+/** Passes a request on to a service with the client that its path names. */
 @SpringBootApplication
 @EnableFeignClients
+@ImportHttpServices(group = "any", types = Relay.Exchange.class)
 @Import({CallsUnderWay.class, FolderRegistry.class, Members.class})
 @SuppressWarnings("removal")
 public class Relay {
 
   public static void main(String[] args) {
+    System.setProperty("spring.http.clients.imperative.factory", "jdk");
     SpringApplication.run(Relay.class, args);
   }
 
@@ -50,94 +63,117 @@ public class Relay {
 
   @Bean
   @LoadBalanced
-  RestClient.Builder rest() {
-    HttpClient jdk = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build();
-    return RestClient.builder().requestFactory(new JdkClientHttpRequestFactory(jdk));
+  @Scope("prototype")
+  RestClient.Builder rest(RestClientBuilderConfigurer boot) {
+    return boot.configure(RestClient.builder());
   }
 
   @Bean
   @LoadBalanced
+  RestClient.Builder bare() {
+    return RestClient.builder().requestFactory(ClientHttpRequestFactoryBuilder.jdk().build());
+  }
+
+  @Bean
+  @LoadBalanced
+  @Scope("prototype")
   WebClient.Builder web() {
     return WebClient.builder();
   }
 
   interface Exchange {
-    @PostExchange
-    String post(URI uri, @RequestBody String body);
+    @HttpExchange
+    String send(HttpMethod method, URI uri, @RequestBody(required = false) String body);
   }
 
   @FeignClient("any")
   interface Feign {
-    @PostMapping("/order")
-    String post(URI base, @RequestBody String body);
+    @GetMapping
+    String get(URI uri);
+
+    @PostMapping
+    String post(URI uri);
+
+    @PostMapping
+    String post(URI uri, @RequestBody String body);
   }
 
   @RestController
   static class Web {
-    private final RestTemplate template;
-    private final RestClient rest;
-    private final WebClient web;
-    private final Exchange exchange;
-    private final Feign feign;
-    private final Map<String, RestClient> otherRests;
-    private final Map<String, WebClient> otherWebs;
+
+    private final Map<String, Exchange> clients = new HashMap<>();
 
     Web(
         RestTemplate template,
-        @Qualifier("rest") RestClient.Builder rest,
-        @Qualifier("web") WebClient.Builder web,
+        @Qualifier("rest") ObjectProvider<RestClient.Builder> rests,
+        @Qualifier("bare") RestClient.Builder bare,
+        @Qualifier("web") ObjectProvider<WebClient.Builder> webs,
+        Exchange exchange,
         Feign feign) {
-      this.template = template;
-      this.rest = rest.build();
-      this.web = web.build();
-      this.exchange =
-          HttpServiceProxyFactory.builderFor(RestClientAdapter.create(this.rest))
-              .build()
-              .createClient(Exchange.class);
-      this.feign = feign;
-      otherRests =
-          Map.of(
-              "jetty", rest.requestFactory(ClientHttpRequestFactoryBuilder.jetty().build()).build(),
-              "apache",
-                  rest.requestFactory(ClientHttpRequestFactoryBuilder.httpComponents().build())
-                      .build(),
-              "url-connection",
-                  rest.requestFactory(ClientHttpRequestFactoryBuilder.simple().build()).build());
-      otherWebs =
-          Map.of(
-              "jetty-web-client", web.clientConnector(new JettyClientHttpConnector()).build(),
-              "apache-web-client",
-                  web.clientConnector(new HttpComponentsClientHttpConnector()).build());
+      clients.put(
+          "rest-template",
+          (method, uri, body) ->
+              template.exchange(uri, method, new HttpEntity<>(body), String.class).getBody());
+      clients.put("http-interface", exchange);
+      clients.put(
+          "feign",
+          (method, uri, body) ->
+              method == HttpMethod.GET
+                  ? feign.get(uri)
+                  : body == null ? feign.post(uri) : feign.post(uri, body));
+      HttpClientSettings patient =
+          HttpClientSettings.defaults().withReadTimeout(Duration.ofMinutes(5));
+      add("rest-client", rests.getObject());
+      add("bare-builder", bare);
+      Map.<String, ClientHttpRequestFactory>of(
+              "jetty", ClientHttpRequestFactoryBuilder.jetty().build(patient),
+              "apache", ClientHttpRequestFactoryBuilder.httpComponents().build(),
+              "url-connection", ClientHttpRequestFactoryBuilder.simple().build(),
+              "buffering",
+                  new BufferingClientHttpRequestFactory(
+                      ClientHttpRequestFactoryBuilder.jdk().build()))
+          .forEach((name, factory) -> add(name, rests.getObject().requestFactory(factory)));
+      add("web-client", webs.getObject());
+      add("retrying-web-client", webs.getObject());
+      Map.<String, ClientHttpConnector>of(
+              "jdk-web-client", new JdkClientHttpConnector(),
+              "jetty-web-client", new JettyClientHttpConnector(),
+              "apache-web-client", new HttpComponentsClientHttpConnector())
+          .forEach((name, connector) -> add(name, webs.getObject().clientConnector(connector)));
     }
 
-    @PostMapping("/{client}/{service}")
+    private void add(String name, RestClient.Builder builder) {
+      RestClient client = builder.build();
+      clients.put(
+          name,
+          (method, uri, body) -> {
+            RestClient.RequestBodySpec request = client.method(method).uri(uri);
+            return (body == null ? request : request.body(body)).retrieve().body(String.class);
+          });
+    }
+
+    private void add(String name, WebClient.Builder builder) {
+      WebClient client = builder.build();
+      clients.put(
+          name,
+          (method, uri, body) -> {
+            WebClient.RequestBodySpec request = client.method(method).uri(uri);
+            return (body == null ? request : request.bodyValue(body))
+                .retrieve()
+                .bodyToMono(String.class)
+                .block();
+          });
+    }
+
+    @RequestMapping("/relay/{client}/{service}")
     ResponseEntity<String> relay(
-        @PathVariable String client, @PathVariable String service, @RequestBody String body) {
-      URI uri = URI.create("http://" + service + "/order");
+        HttpMethod method,
+        @PathVariable String client,
+        @PathVariable String service,
+        @RequestBody(required = false) String body) {
       try {
-        return ResponseEntity.ok(
-            switch (client) {
-              case "rest-template" -> template.postForObject(uri, body, String.class);
-              case "rest-client", "jetty", "apache", "url-connection" ->
-                  otherRests
-                      .getOrDefault(client, rest)
-                      .post()
-                      .uri(uri)
-                      .body(body)
-                      .retrieve()
-                      .body(String.class);
-              case "web-client", "retrying-web-client", "jetty-web-client", "apache-web-client" ->
-                  otherWebs
-                      .getOrDefault(client, web)
-                      .post()
-                      .uri(uri)
-                      .bodyValue(body)
-                      .retrieve()
-                      .bodyToMono(String.class)
-                      .block();
-              case "http-interface" -> exchange.post(uri, body);
-              default -> feign.post(URI.create("http://" + service), body);
-            });
+        URI uri = URI.create("http://" + service + "/order");
+        return ResponseEntity.ok(clients.get(client).send(method, uri, body));
       } catch (RuntimeException e) {
         StringBuilder text =
             new StringBuilder("interrupted: " + Thread.currentThread().isInterrupted());

@@ -305,9 +305,11 @@ public record GossipProperties(
    *     recent answer times. Your own load balancer has priority.
    * @param loadNumber Name of the number in which instances announce their load. least-busy uses it
    *     for instances that it has not called for 10s.
-   * @param repeatUnsentCalls Whether a call that got no connection goes to another instance.
-   * @param endLostCalls Whether a call ends when its instance was declared dead and accepts no
-   *     connections.
+   * @param repeatUnsentCalls Whether a call that got no connection goes to another instance. A POST
+   *     or PATCH does so only with a proof that no server has received it.
+   * @param endLostCalls Whether a call that waits for a vanished host is ended.
+   * @param endLostCallsAfter How long a host must be silent before the calls that wait for it are
+   *     ended.
    * @param slowStart How long a new instance gets fewer calls while it is slower than the others. 0
    *     turns this off.
    * @param zoneSpillOver Whether zone-preference also calls other zones while the instances of this
@@ -325,6 +327,7 @@ public record GossipProperties(
       @Nullable String loadNumber,
       @DefaultValue("true") boolean repeatUnsentCalls,
       @DefaultValue("true") boolean endLostCalls,
+      @DefaultValue("20s") Duration endLostCallsAfter,
       @DefaultValue("1m") Duration slowStart,
       @DefaultValue("true") boolean zoneSpillOver,
       @DefaultValue("false") boolean avoidInLists) {}

@@ -1,29 +1,22 @@
 package io.gossip.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import io.gossip.GossipNode;
+import io.gossip.applications.CalledService.Source;
 import io.gossip.applications.StockServer.Mode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -52,12 +45,15 @@ class EveryClientTest {
     // These are other connections of the same clients, and differ in how they report a refusal.
     APACHE,
     URL_CONNECTION,
-    JETTY_WEB_CLIENT,
+    JDK_WEB_CLIENT,
     APACHE_WEB_CLIENT,
+    /** It reads a body before it connects, so its POSTs are never repeated. */
+    JETTY_WEB_CLIENT,
     /** It has Spring Cloud's retry. */
     RETRYING_WEB_CLIENT;
 
-    static final Set<Client> WITHOUT_RETRY = EnumSet.range(REST_TEMPLATE, APACHE_WEB_CLIENT);
+    static final Set<Client> WITHOUT_RETRY = EnumSet.range(REST_TEMPLATE, JETTY_WEB_CLIENT);
+    static final Set<Client> WITH_PROOF = EnumSet.range(REST_TEMPLATE, APACHE_WEB_CLIENT);
     static final Set<Client> MAIN = EnumSet.range(REST_TEMPLATE, JETTY);
 
     ApplicationProcess process() {
@@ -70,65 +66,27 @@ class EveryClientTest {
     }
   }
 
-  /** How the caller knows the instances. */
-  enum Source {
-    MEMBERS,
-    OTHER_REGISTRY
-  }
-
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
-  private static final AtomicInteger NUMBERS = new AtomicInteger();
-
-  private static Path registry;
   private static ApplicationProcess relay;
   private static ApplicationProcess retrying;
   private static ApplicationProcess gateway;
   private static ApplicationProcess mvcGateway;
 
-  private final List<Service> services = new ArrayList<>();
+  private final List<CalledService> services = new ArrayList<>();
 
   @BeforeAll
-  static void start() throws IOException {
-    registry = Build.newFolder("registry");
-    Pom clients =
-        Pom.of(
-            Pom.STARTER,
-            Pom.boot("webmvc"),
-            Pom.boot("restclient"),
-            Pom.boot("webclient"),
-            Pom.cloud("openfeign"),
-            "io.github.openfeign:feign-java11:13.6",
-            "org.eclipse.jetty:jetty-reactive-httpclient",
-            "org.apache.httpcomponents.client5:httpclient5",
-            "org.apache.httpcomponents.core5:httpcore5-reactive");
-    relay = start("relay.Relay", clients, "--spring.cloud.openfeign.http2client.enabled=true");
-    retrying = start("relay.Relay", clients, "--spring.cloud.loadbalancer.retry.enabled=true");
-    gateway =
-        start(
-            "fluxgateway.FluxGateway",
-            Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")),
-            relay.asSeed());
-    mvcGateway =
-        start(
-            "mvcgateway.MvcGateway",
-            Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webmvc")),
-            relay.asSeed());
+  static void start() {
+    relay =
+        Relays.start(
+            "relay.Relay",
+            Relays.CLIENTS,
+            "--spring.cloud.openfeign.http2client.enabled=true",
+            "--spring.cloud.openfeign.client.config.default.follow-redirects=false");
+    retrying =
+        Relays.start(
+            "relay.Relay", Relays.CLIENTS, "--spring.cloud.loadbalancer.retry.enabled=true");
+    gateway = Relays.start("fluxgateway.FluxGateway", Relays.GATEWAY, relay.asSeed());
+    mvcGateway = Relays.start("mvcgateway.MvcGateway", Relays.MVC_GATEWAY, relay.asSeed());
     Stream.of(relay, retrying, gateway, mvcGateway).forEach(ApplicationProcess::awaitStarted);
-  }
-
-  private static ApplicationProcess start(String mainClass, Pom pom, String argument) {
-    return Application.compile(mainClass, pom)
-        .start(
-            mainClass.substring(0, mainClass.indexOf('.')),
-            argument,
-            "--registry=" + registry,
-            "--gossip.instance.zone=near",
-            "--gossip.loadbalancer.feedback.quarantine=1m", // longer than a test on a slow machine
-            "--gossip.loadbalancer.suspect=include", // a member without CPU time may be suspected
-            "--spring.cloud.loadbalancer.configurations=zone-preference",
-            "--spring.web.error.include-message=always");
   }
 
   @AfterAll
@@ -138,20 +96,20 @@ class EveryClientTest {
 
   @AfterEach
   void stopInstances() {
-    services.parallelStream().forEach(Service::close);
+    services.parallelStream().forEach(CalledService::close);
   }
 
   @ParameterizedTest
   @EnumSource
   void aPostThatIsRefusedGoesToAnotherInstanceEvenInAnotherZone(Source source) {
-    List<Service> all = services(Client.WITHOUT_RETRY, source, "near", "near", "far");
-    for (Service service : all) {
+    List<CalledService> all = services(Client.WITH_PROOF, source, "near", "near", "far");
+    for (CalledService service : all) {
       service.servers.subList(0, 2).forEach(StockServer::closePort);
       assertThat(service.calls(4)).as(service.name).containsOnly(service.answerOf(2));
       assertThat(service.servers.get(2).received).hasSize(4);
       service.first().openPort();
     }
-    for (Service service : all) {
+    for (CalledService service : all) {
       service
           .caller()
           .awaitThat(() -> assertThat(service.call().join()).isEqualTo(service.answerOf(0)));
@@ -160,12 +118,12 @@ class EveryClientTest {
 
   @Test
   void soDoesAWebSocketThroughTheReactiveGateway() {
-    Service service = new Service(Client.GATEWAY, Source.OTHER_REGISTRY, "near", "far");
-    services.add(service);
+    CalledService service =
+        services(Set.of(Client.GATEWAY), Source.OTHER_REGISTRY, "near", "far").get(0);
     service.first().closePort();
-    URI uri = URI.create(gateway.url("/gateway/" + service.name).replace("http", "ws"));
+    URI uri = URI.create(gateway.url("/relay/gateway/" + service.name).replace("http", "ws"));
 
-    HTTP.newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
+    CalledService.HTTP.newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
 
     gateway.awaitThat(() -> assertThat(service.servers.get(1).received).hasSize(1));
   }
@@ -173,7 +131,8 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource(names = {"BREAK", "BREAK_BODY", "REDIRECT", "ERROR"})
   void aPostThatWasReceivedIsNotRepeated(Mode mode) {
-    for (Service service : services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "near")) {
+    for (CalledService service :
+        services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "near")) {
       service.servers.forEach(server -> server.mode = mode);
       String result = service.call().join();
       assertThat(service.servers.stream().flatMap(server -> server.received.stream()))
@@ -182,11 +141,13 @@ class EveryClientTest {
     }
   }
 
-  @Test
-  void norIsOneThatAnInstanceHasAnsweredBeforeItStopped() {
-    for (Service service : services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "far")) {
+  @ParameterizedTest
+  @EnumSource(names = {"STOP", "STOP_AND_REDIRECT"})
+  void norIsOneThatAnInstanceHasAnsweredBeforeItStopped(Mode mode) {
+    for (CalledService service :
+        services(Client.WITHOUT_RETRY, Source.OTHER_REGISTRY, "near", "far")) {
       service.calls(1);
-      service.first().mode = Mode.STOP;
+      service.first().mode = mode;
 
       String result = service.call().join();
 
@@ -196,14 +157,17 @@ class EveryClientTest {
 
   @Test
   void anInstanceThatFailsTheHandshakesOfWebSocketsLosesThem() {
-    Service service =
+    CalledService service =
         services(Set.of(Client.GATEWAY), Source.OTHER_REGISTRY, "near", "near").get(0);
     service.first().mode = Mode.ERROR;
-    URI uri = URI.create(gateway.url("/gateway/" + service.name).replace("http", "ws"));
+    URI uri = URI.create(gateway.url("/relay/gateway/" + service.name).replace("http", "ws"));
 
     gateway.awaitThat(
         () -> {
-          HTTP.newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
+          CalledService.HTTP
+              .newWebSocketBuilder()
+              .buildAsync(uri, new WebSocket.Listener() {})
+              .join();
           assertThat(gateway.output())
               .contains(
                   "(" + service.name + ") is not called because a call to it failed: status 500");
@@ -213,7 +177,7 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource
   void anInstanceThatAnswersOnlyErrorsLosesItsCalls(Source source) {
-    for (Service service : services(source, "near", "near")) {
+    for (CalledService service : services(source, "near", "near")) {
       service.first().mode = Mode.ERROR;
       service.calls(30);
       assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
@@ -226,7 +190,7 @@ class EveryClientTest {
 
   @Test
   void soDoesOneThatFindsNothing() {
-    for (Service service : services(Source.OTHER_REGISTRY, "near", "near")) {
+    for (CalledService service : services(Source.OTHER_REGISTRY, "near", "near")) {
       service.first().mode = Mode.NOT_FOUND;
       service.calls(44);
       assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
@@ -235,7 +199,7 @@ class EveryClientTest {
 
   @Test
   void soDoesOneWhoseAnswersBreakOff() {
-    for (Service service : services(Source.MEMBERS, "near", "near")) {
+    for (CalledService service : services(Source.MEMBERS, "near", "near")) {
       service.first().mode = Mode.BREAK_BODY;
       service.calls(30);
       assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
@@ -249,7 +213,7 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource(names = {"GATEWAY", "MVC_GATEWAY"})
   void theRetryOfAGatewayGoesToAnotherInstanceEvenInAnotherZone(Client client) {
-    Service service = services(Set.of(client), Source.MEMBERS, "near", "far").get(0);
+    CalledService service = services(Set.of(client), Source.MEMBERS, "near", "far").get(0);
     service.first().mode = Mode.ERROR;
     for (int call = 0; call < 4; call++) {
       service.first().received.clear();
@@ -259,9 +223,39 @@ class EveryClientTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"GATEWAY", "MVC_GATEWAY"})
+  void uploadsThatABrowserBreaksOffDoNotCountAgainstAnInstance(Client client) throws IOException {
+    CalledService service = services(Set.of(client), Source.MEMBERS, "near", "far").get(0);
+    service.calls(4);
+
+    for (int upload = 1; upload <= 20; upload++) {
+      int connections = service.first().connections.get();
+      try (Socket browser = new Socket(Ports.HOST, service.caller().ports().http())) {
+        String start =
+            "POST /relay/%s/%s HTTP/1.1\r\nHost: shop\r\nContent-Type: text/plain\r\nContent-Length: 50000\r\n\r\n"
+                .formatted(service.path, service.name);
+        browser
+            .getOutputStream()
+            .write((start + "x".repeat(20_000)).getBytes(StandardCharsets.US_ASCII));
+        await("upload " + upload).until(() -> service.first().connections.get() > connections);
+      }
+    }
+
+    assertThat(service.calls(4)).containsOnly(service.answerOf(0));
+  }
+
+  @Test
+  void theReactiveGatewayStillSetsAStatusThatIsNoStandard() {
+    CalledService service = services(Set.of(Client.GATEWAY), Source.MEMBERS, "near").get(0);
+    URI uri = URI.create(gateway.url("/with-own-status/" + service.name));
+
+    assertThat(gateway.send(HttpRequest.newBuilder(uri)).statusCode()).isEqualTo(299);
+  }
+
   @Test
   void aZoneWhoseLastInstanceFailsIsLeft() {
-    for (Service service : services(Source.OTHER_REGISTRY, "near", "far")) {
+    for (CalledService service : services(Source.OTHER_REGISTRY, "near", "far")) {
       service.first().mode = Mode.ERROR;
       service.calls(20);
       assertThat(service.calls(6)).as(service.name).containsOnly(service.answerOf(1));
@@ -271,7 +265,7 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource
   void anInstanceThatAnswersNothingLosesItsCallsWithoutATimeOut(Source source) {
-    for (Service service : services(source, "near", "near")) {
+    for (CalledService service : services(source, "near", "near")) {
       service.calls(6);
       service.first().mode = Mode.HOLD;
       List<CompletableFuture<String>> calls = new ArrayList<>();
@@ -295,10 +289,10 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource
   void aNewInstanceThatIsSlowGetsFewCalls(Source source) {
-    List<Service> all = services(source, "near");
+    List<CalledService> all = services(source, "near");
     all.forEach(service -> service.first().mode = Mode.SLOW); // so the next one is a second younger
-    all.stream().map(Service::call).toList().forEach(CompletableFuture::join);
-    for (Service service : all) {
+    all.stream().map(CalledService::call).toList().forEach(CompletableFuture::join);
+    for (CalledService service : all) {
       service.first().mode = Mode.WELL;
       service.calls(6);
       StockServer cold = service.add("near", Mode.SLOW);
@@ -315,17 +309,19 @@ class EveryClientTest {
   @ParameterizedTest
   @EnumSource(names = {"HOLD", "HOLD_BODY"})
   void aCallToAVanishedHostEndsAndOtherLongCallsGoOn(Mode mode) {
-    List<Service> left = holding(mode);
-    List<Service> accepting = holding(mode);
-    List<Service> vanished = holding(mode);
-    left.parallelStream().forEach(service -> service.nodes.get(0).close());
-    Stream.concat(left.stream(), vanished.stream()).forEach(service -> service.first().closePort());
-    for (List<Service> dying : List.of(accepting, vanished)) {
-      dying.forEach(service -> service.nodes.get(0).stop());
-      dying.forEach(service -> service.awaitMembers(0));
-    }
+    List<CalledService> left = holding(mode);
+    List<CalledService> accepting = holding(mode);
+    List<CalledService> vanished = holding(mode);
+    List<CalledService> refusing = holding(mode);
 
-    for (Service service : vanished) {
+    left.parallelStream().forEach(service -> service.nodes.get(0).close());
+    Stream.concat(left.stream(), refusing.stream()).forEach(service -> service.first().closePort());
+    List<CalledService> dead = Stream.concat(accepting.stream(), refusing.stream()).toList();
+    dead.forEach(service -> service.nodes.get(0).stop());
+    dead.forEach(service -> service.awaitMembers(0));
+    vanished.parallelStream().forEach(CalledService::vanish);
+
+    for (CalledService service : vanished) {
       String result = service.held.join();
       assertThat(result)
           .as(service.name)
@@ -341,15 +337,15 @@ class EveryClientTest {
           .as(service.name)
           .isEqualTo("0");
     }
-    for (Service service : Stream.concat(left.stream(), accepting.stream()).toList()) {
+    for (CalledService service : Stream.concat(left.stream(), dead.stream()).toList()) {
       service.first().release();
       assertThat(service.held.join()).as(service.name).isEqualTo(service.answerOf(0));
     }
   }
 
   @Test
-  void theReactiveGatewayRepeatsAPostThatStillConnectsToAVanishedHost() throws IOException {
-    Service service = services(Set.of(Client.GATEWAY), Source.MEMBERS, "near", "far").get(0);
+  void theReactiveGatewayRepeatsAPostThatStillConnectsToAVanishedHost() {
+    CalledService service = services(Set.of(Client.GATEWAY), Source.MEMBERS, "near", "far").get(0);
     service.first().silencePort();
     CompletableFuture<String> call = service.call();
     gateway.awaitThat(() -> assertThat(gateway.get("/under-way/" + service.name)).isEqualTo("1"));
@@ -363,146 +359,43 @@ class EveryClientTest {
   void noClientRepeatsAPostThatAVanishedHostHasReceived() {
     Set<Client> clients = EnumSet.of(Client.RETRYING_WEB_CLIENT);
     clients.addAll(Client.MAIN);
-    List<Service> all = services(clients, Source.MEMBERS, "near", "far");
-    hold(all, Mode.HOLD);
-    for (Service service : all) {
-      service.first().closePort();
-      service.nodes.get(0).stop();
+    List<CalledService> all = services(clients, Source.MEMBERS, "near", "far");
+    all.forEach(service -> service.hold(Mode.HOLD));
+    for (CalledService service : all) {
+      service.vanish();
     }
 
-    for (Service service : all) {
+    for (CalledService service : all) {
       assertThat(service.held.join()).as(service.name).contains("declared dead");
       assertThat(service.servers.get(1).received).as(service.name).isEmpty();
     }
   }
 
   /** Returns a service for each client, whose only instance holds a call. */
-  private List<Service> holding(Mode mode) {
-    List<Service> all = services(Source.MEMBERS, "near");
-    hold(all, mode);
+  private List<CalledService> holding(Mode mode) {
+    List<CalledService> all = services(Source.MEMBERS, "near");
+    all.forEach(service -> service.hold(mode));
     return all;
-  }
-
-  private static void hold(List<Service> all, Mode mode) {
-    for (Service service : all) {
-      service.first().mode = mode;
-      service.held = service.call();
-    }
-    all.forEach(
-        service ->
-            service.caller().awaitThat(() -> assertThat(service.first().received).hasSize(1)));
   }
 
   /** Returns a service for each client, with an instance in each of these zones. */
-  private List<Service> services(Source source, String... zones) {
+  private List<CalledService> services(Source source, String... zones) {
     return services(Client.MAIN, source, zones);
   }
 
-  private List<Service> services(Set<Client> clients, Source source, String... zones) {
-    List<Service> all = clients.stream().map(client -> new Service(client, source, zones)).toList();
+  private List<CalledService> services(Set<Client> clients, Source source, String... zones) {
+    List<CalledService> all =
+        clients.stream()
+            .map(
+                client ->
+                    new CalledService(
+                        client.process(),
+                        client.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                        source,
+                        zones))
+            .toList();
     services.addAll(all);
     all.forEach(service -> service.awaitMembers(service.nodes.size()));
     return all;
-  }
-
-  /** A service that one client calls, so that no client profits from the failures of another. */
-  private static final class Service {
-    final Client client;
-    final Source source;
-    final String path;
-    final String name;
-    final List<StockServer> servers = new ArrayList<>();
-    final List<GossipNode> nodes = new ArrayList<>();
-    final List<String> entries = new ArrayList<>();
-    CompletableFuture<String> held = new CompletableFuture<>();
-
-    Service(Client client, Source source, String... zones) {
-      this.client = client;
-      this.source = source;
-      path = client.name().toLowerCase(Locale.ROOT).replace('_', '-');
-      name = path + "-" + NUMBERS.incrementAndGet();
-      Stream.of(zones).forEach(zone -> add(zone, Mode.WELL));
-    }
-
-    StockServer add(String zone, Mode mode) {
-      StockServer server = new StockServer(name + "-" + servers.size());
-      server.mode = mode;
-      servers.add(server);
-      if (source == Source.MEMBERS) {
-        nodes.add(member(server, zone));
-      } else {
-        entries.add(server.id + " " + server.port + " " + zone);
-      }
-      try {
-        Files.write(registry.resolve(name), entries);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      return server;
-    }
-
-    ApplicationProcess caller() {
-      return client.process();
-    }
-
-    void awaitMembers(int count) {
-      caller()
-          .awaitThat(
-              () ->
-                  assertThat(caller().get("/members/" + name)).isEqualTo(Integer.toString(count)));
-    }
-
-    StockServer first() {
-      return servers.get(0);
-    }
-
-    String answerOf(int server) {
-      return "200 " + servers.get(server).id + ":apple";
-    }
-
-    List<String> calls(int count) {
-      return IntStream.range(0, count).mapToObj(i -> call().join()).toList();
-    }
-
-    /** Returns status and body of the caller's answer, or why there is none. */
-    CompletableFuture<String> call() {
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create(caller().url("/" + path + "/" + name)))
-              .header("Content-Type", "text/plain")
-              .POST(HttpRequest.BodyPublishers.ofString("apple"))
-              .build();
-      return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-          .handle(
-              (answer, failure) ->
-                  answer == null ? "broken: " + failure : answer.statusCode() + " " + answer.body())
-          .completeOnTimeout("no end", 2, TimeUnit.MINUTES);
-    }
-
-    void close() {
-      servers.forEach(StockServer::close);
-      nodes.forEach(GossipNode::close);
-    }
-
-    private GossipNode member(StockServer server, String zone) {
-      GossipNode node =
-          GossipNode.builder()
-              .id(server.id)
-              .bindHost(InetAddress.getLoopbackAddress())
-              .bindPort(Ports.next())
-              .seeds(Ports.HOST + ":" + caller().ports().gossip())
-              .state(
-                  Map.of(
-                      "service.id",
-                      name,
-                      "service.status",
-                      "UP",
-                      "service.port",
-                      Integer.toString(server.port),
-                      "meta.zone",
-                      zone))
-              .build();
-      node.start();
-      return node;
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.gossip.applications;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
@@ -12,9 +13,11 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A web server in the tests' process that can misbehave in ways that real ones do not offer. */
 final class StockServer implements AutoCloseable {
@@ -29,6 +32,8 @@ final class StockServer implements AutoCloseable {
     NOT_FOUND,
     /** Closes its port, and answers 503. */
     STOP,
+    /** Closes its port, and sends the client to a path of its own. */
+    STOP_AND_REDIRECT,
     /** Closes the connection without an answer. */
     BREAK,
     /** Closes the connection after the first chunk of the body. */
@@ -49,6 +54,9 @@ final class StockServer implements AutoCloseable {
 
   /** The bodies of the requests that it has read. */
   final List<String> received = new CopyOnWriteArrayList<>();
+
+  /** The connections on which a request has begun. */
+  final AtomicInteger connections = new AtomicInteger();
 
   volatile Mode mode = Mode.WELL;
 
@@ -72,10 +80,10 @@ final class StockServer implements AutoCloseable {
   }
 
   /** Lets attempts to connect go unanswered, by a queue of connections that is full. */
-  void silencePort() throws IOException {
+  void silencePort() {
     closePort();
-    listener = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
     try {
+      listener = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
       while (true) {
         try (Socket queued = new Socket()) {
           queued.connect(listener.getLocalSocketAddress(), 500);
@@ -83,6 +91,8 @@ final class StockServer implements AutoCloseable {
       }
     } catch (SocketTimeoutException full) {
       // as intended
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -129,10 +139,11 @@ final class StockServer implements AutoCloseable {
       if (in.readLine() == null) {
         return; // a check of the port
       }
+      connections.incrementAndGet();
       String body = readBody(in);
       Mode now = mode;
       received.add(body);
-      if (now == Mode.STOP) {
+      if (now == Mode.STOP || now == Mode.STOP_AND_REDIRECT) {
         closePort();
       }
       if (now == Mode.SLOW) {
@@ -165,6 +176,7 @@ final class StockServer implements AutoCloseable {
   private static String status(Mode mode) {
     return switch (mode) {
       case STOP -> "503 Unavailable";
+      case STOP_AND_REDIRECT -> "303 See Other\r\nLocation: /receipt";
       case ERROR -> "500 Error";
       case NOT_FOUND -> "404 Not Found";
       case REDIRECT -> "303 See Other\r\nLocation: http://" + Ports.HOST + ":" + Ports.next() + "/";
@@ -185,9 +197,14 @@ final class StockServer implements AutoCloseable {
     }
     StringBuilder body = new StringBuilder();
     do {
-      length = isChunked ? Integer.parseInt(in.readLine(), 16) : length;
+      length =
+          isChunked ? Integer.parseInt(Objects.requireNonNullElse(in.readLine(), "1"), 16) : length;
       for (int i = 0; i < length; i++) {
-        body.append((char) in.read());
+        int next = in.read();
+        if (next < 0) {
+          throw new EOFException();
+        }
+        body.append((char) next);
       }
     } while (isChunked && in.readLine() != null && length > 0);
     return body.toString();

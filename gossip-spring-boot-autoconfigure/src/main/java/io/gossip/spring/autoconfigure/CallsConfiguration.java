@@ -48,8 +48,14 @@ class CallsConfiguration {
   }
 
   @Bean
-  LostCalls gossipLostCalls(GossipNode node, InstanceChoices choices, DoubtedInstances doubted) {
-    return new LostCalls(node::members, choices::callees, doubted::addSilent);
+  LostCalls gossipLostCalls(
+      GossipNode node,
+      InstanceChoices choices,
+      DoubtedInstances doubted,
+      GossipProperties properties) {
+    Duration silence = properties.loadbalancer().endLostCallsAfter();
+    PropertyRules.positive(PREFIX + "end-lost-calls-after", silence);
+    return new LostCalls(silence, node::members, choices::callees, doubted::addSilent);
   }
 
   @Bean

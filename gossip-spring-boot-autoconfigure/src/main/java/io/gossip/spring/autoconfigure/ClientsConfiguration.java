@@ -8,6 +8,7 @@ import io.gossip.spring.clients.GatewayConnection;
 import io.gossip.spring.clients.GatewayLostCalls;
 import io.gossip.spring.clients.GatewayWebSockets;
 import io.gossip.spring.clients.MvcGatewayCalls;
+import io.gossip.spring.clients.RequestFactories;
 import io.gossip.spring.clients.RestClientCalls;
 import io.gossip.spring.clients.WebClientCalls;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,14 @@ class ClientsConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
+  @ImportRuntimeHints(RequestFactories.Hints.class)
   static class RestClientConfiguration {
+
+    @Bean
+    static RequestFactories gossipRequestFactories(
+        ConfigurableListableBeanFactory beans, Environment environment) {
+      return new RequestFactories(beans, repeatsOrEnds(environment));
+    }
 
     @Bean
     static RestClientCalls gossipRestClientCalls(
@@ -84,6 +92,11 @@ class ClientsConfiguration {
     @Bean
     GatewayAnswers gossipGatewayAnswers() {
       return new GatewayAnswers();
+    }
+
+    @Bean
+    GatewayAnswers.Undecorating gossipGatewayResponses() {
+      return new GatewayAnswers.Undecorating();
     }
 
     @Bean

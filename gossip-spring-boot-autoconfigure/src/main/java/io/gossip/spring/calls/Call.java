@@ -65,6 +65,7 @@ public final class Call {
   boolean samplesOtherZones;
 
   private volatile boolean hasBodyEnded;
+  private volatile boolean waitsForCaller;
 
   Call(
       InstanceCalls instance,
@@ -91,6 +92,15 @@ public final class Call {
   /** Returns how the call ended; {@code null} while it is under way. */
   public @Nullable End end() {
     return end;
+  }
+
+  /** Notes whether the call waits for the body of its own request, and not for the instance. */
+  public void setWaitsForCaller(boolean waits) {
+    waitsForCaller = waits;
+  }
+
+  boolean waitsForCaller() {
+    return waitsForCaller;
   }
 
   /** Notes that the caller waits for more of the body, so that the instance is still busy. */

@@ -146,7 +146,7 @@ final class PeerComparison {
       if (waited < rules.minWait().toNanos()) {
         break;
       }
-      if (call.since - instance.judgedSince >= 0) {
+      if (call.since - instance.judgedSince >= 0 && !call.waitsForCaller()) {
         phi = Math.max(0, phi - (double) (call.answersBefore - answers) * Evidence.OF_ANSWER);
         firstSince = phi == 0 ? call.since : firstSince;
         if (times.classOf(waited) != timeClass) { // thousands of long polls may wait

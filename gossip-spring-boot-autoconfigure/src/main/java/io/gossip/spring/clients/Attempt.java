@@ -2,8 +2,8 @@ package io.gossip.spring.clients;
 
 import io.gossip.spring.calls.Call;
 import io.gossip.spring.calls.ServiceCalls;
-import io.gossip.spring.diagnostics.InstanceLostException;
 import io.gossip.spring.portcheck.LostCalls;
+import io.gossip.spring.portcheck.Wait;
 import java.net.URI;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +22,9 @@ public record Attempt(
   }
 
   /** Watches the instance; returns {@code null} if lost calls are not ended. */
-  LostCalls.@Nullable Wait watch(Consumer<InstanceLostException> end) {
+  @Nullable Wait watch() {
     LostCalls lost = rules.lost();
-    return lost == null ? null : lost.watch(service.name(), call.callee(), end);
+    return lost == null ? null : lost.watch(service.name(), call.callee());
   }
 
   /** Returns whether a URL has the instance's address. A route may change it after the choice. */
@@ -32,6 +32,12 @@ public record Attempt(
     return url != null
         && url.getPort() == call.callee().port()
         && call.callee().host().equals(url.getHost());
+  }
+
+  /** Ends the call because the source of its body has failed, which is not the instance's fault. */
+  void uploadFailed() {
+    call.setWaitsForCaller(true);
+    abandon();
   }
 
   /** Ends the call because its caller no longer waits, unless it has ended. */

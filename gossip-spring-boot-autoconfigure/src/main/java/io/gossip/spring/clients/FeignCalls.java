@@ -1,10 +1,9 @@
 package io.gossip.spring.clients;
 
+import feign.Client;
 import io.gossip.spring.beans.Declarations;
-import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
-import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.PriorityOrdered;
 
@@ -13,12 +12,14 @@ public final class FeignCalls extends SpringCloudProxies implements PriorityOrde
 
   private static final String PACKAGE = "org.springframework.cloud.openfeign.loadbalancer.";
 
+  private final ConfigurableListableBeanFactory beans;
   private final FeignHosts hosts;
   private final boolean repeatsOrEnds;
 
   /** Creates the post-processor. */
   public FeignCalls(ConfigurableListableBeanFactory beans, boolean repeatsOrEnds) {
     super(new Declarations(beans), true);
+    this.beans = beans;
     hosts = new FeignHosts(beans);
     this.repeatsOrEnds = repeatsOrEnds;
   }
@@ -37,17 +38,7 @@ public final class FeignCalls extends SpringCloudProxies implements PriorityOrde
 
   @Override
   MethodInterceptor around(Object bean) {
-    return hosts.around(bean, repeatsOrEnds ? FeignCalls::send : MethodInvocation::proceed);
-  }
-
-  private static Object send(MethodInvocation call) throws Throwable {
-    try (BlockingAttempts attempts = BlockingAttempts.open()) {
-      Object response =
-          attempts.send(
-              () ->
-                  Objects.requireNonNull(
-                      ((ProxyMethodInvocation) call).invocableClone().proceed()));
-      return WatchedFeignBody.addTo(response, attempts.last());
-    }
+    return hosts.around(
+        bean, repeatsOrEnds ? new FeignSender((Client) bean, beans) : MethodInvocation::proceed);
   }
 }

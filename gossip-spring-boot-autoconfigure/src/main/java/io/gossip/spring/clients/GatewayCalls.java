@@ -44,7 +44,7 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
       Retries.note(exchange.getAttributes(), former.last());
     }
     AtomicBoolean wasRead = new AtomicBoolean();
-    ServerWebExchange watched = notingRead(exchange, wasRead);
+    ServerWebExchange watched = notingRead(exchange, attempts, wasRead);
     Mono<Void> call =
         Mono.defer(
             () -> {
@@ -60,14 +60,17 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
         .doOnSuccess(nothing -> GatewayAnswers.watch(exchange, attempts.last()));
   }
 
-  private static ServerWebExchange notingRead(ServerWebExchange exchange, AtomicBoolean wasRead) {
+  private static ServerWebExchange notingRead(
+      ServerWebExchange exchange, Attempts attempts, AtomicBoolean wasRead) {
     return exchange
         .mutate()
         .request(
             new ServerHttpRequestDecorator(exchange.getRequest()) {
               @Override
               public Flux<DataBuffer> getBody() {
-                return super.getBody().doOnSubscribe(subscription -> wasRead.set(true));
+                Flux<DataBuffer> body =
+                    super.getBody().doOnSubscribe(subscription -> wasRead.set(true));
+                return Flux.defer(() -> Uploads.watched(body, attempts.last()));
               }
             })
         .build();

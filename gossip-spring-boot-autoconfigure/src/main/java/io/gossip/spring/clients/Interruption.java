@@ -1,62 +1,60 @@
 package io.gossip.spring.clients;
 
 import io.gossip.spring.diagnostics.InstanceLostException;
-import io.gossip.spring.portcheck.LostCalls;
+import io.gossip.spring.portcheck.Wait;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interrupts the current thread if the instance for which it waits is lost. The thread is the
- * application's, so the interrupt comes only until {@link #close}, which takes it back.
+ * Interrupts an HTTP client that waits for the answer of a lost instance. The thread is the
+ * application's, so the interrupt is taken back before any code of the application runs.
  */
-final class Interruption implements AutoCloseable {
+final class Interruption {
 
   private final Thread thread = Thread.currentThread();
-  private final Runnable alsoToEnd;
-  private LostCalls.@Nullable Wait wait;
   private @Nullable InstanceLostException lost;
-  private boolean hasInterrupted;
-  private boolean isClosed;
+  private boolean isOver;
 
-  private Interruption(Runnable alsoToEnd) {
-    this.alsoToEnd = alsoToEnd;
-  }
+  private Interruption() {}
 
   /**
-   * Begins to watch.
+   * Sends a request.
    *
-   * @param alsoToEnd runs with the interrupt, in another thread, and must not wait
+   * @param client reacts to an interrupt at once, and runs no code of the application
    */
-  static Interruption begin(Attempt attempt, Runnable alsoToEnd) {
-    Interruption interruption = new Interruption(alsoToEnd);
-    interruption.wait = attempt.watch(interruption::interrupt);
-    return interruption;
-  }
-
-  /** Returns why the thread was interrupted; {@code null} if it was not. */
-  synchronized @Nullable InstanceLostException lost() {
-    return lost;
+  static <T> T during(Wait wait, BlockingAttempts.Sender<T, IOException> client)
+      throws IOException {
+    Interruption interruption = new Interruption();
+    wait.begin(interruption::interrupt);
+    try {
+      return client.send();
+    } catch (IOException | RuntimeException e) {
+      InstanceLostException lost = interruption.end();
+      if (lost == null) {
+        throw e;
+      }
+      lost.fillInStackTrace(); // that of the caller
+      lost.addSuppressed(e);
+      throw lost;
+    } finally {
+      wait.pause();
+      interruption.end();
+    }
   }
 
   private synchronized void interrupt(InstanceLostException why) {
-    if (!isClosed) {
+    if (!isOver && !thread.isInterrupted()) {
       lost = why;
-      hasInterrupted = !thread.isInterrupted();
       thread.interrupt();
-      alsoToEnd.run();
     }
   }
 
-  @Override
-  public synchronized void close() {
-    if (isClosed) {
-      return;
-    }
-    isClosed = true;
-    if (wait != null) {
-      wait.close();
-    }
-    if (hasInterrupted && thread.equals(Thread.currentThread())) {
+  /** Returns why the thread was interrupted from here; {@code null} if it was not. */
+  private synchronized @Nullable InstanceLostException end() {
+    if (!isOver && lost != null) {
       Thread.interrupted();
     }
+    isOver = true;
+    return lost;
   }
 }

@@ -39,33 +39,34 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
                 && request.getServerRequest().attributes().remove(RoutedCall.ATTRIBUTE)
                     instanceof RoutedCall routed
                 && routed.attempt().goesTo(request.getUri())
-            ? exchange((ProxyExchange) bean, new RepeatableRequest(request), routed)
+            ? exchange((ProxyExchange) bean, request, routed)
             : call.proceed();
   }
 
   private static ServerResponse exchange(
-      ProxyExchange exchange, RepeatableRequest request, RoutedCall routed) {
+      ProxyExchange exchange, ProxyExchange.Request routedRequest, RoutedCall routed) {
     try (BlockingAttempts attempts = BlockingAttempts.open()) {
       attempts.began(routed.attempt());
+      RepeatableRequest request = new RepeatableRequest(routedRequest, attempts);
       while (true) {
         try {
           ServerResponse response = exchange.exchange(request);
           watchBody(request.getServerRequest(), attempts.last());
           return response;
         } catch (RuntimeException e) {
-          attempts.throwIfLost(e);
+          if (e.getCause() instanceof InstanceLostException lost) {
+            throw new ResponseStatusException(HttpStatus.BAD_GATEWAY, lost.getMessage(), lost);
+          }
           routed
               .tracker()
               .onComplete(
                   new CompletionContext<>(
                       CompletionContext.Status.FAILED, e, routed.request(), new EmptyResponse()));
-          if (request.wasRead() || !attempts.repeats() || !chooseAgain(request, routed)) {
+          if (!request.canBeSentAgain() || !attempts.repeats() || !chooseAgain(request, routed)) {
             throw e;
           }
         }
       }
-    } catch (InstanceLostException e) {
-      throw new ResponseStatusException(HttpStatus.BAD_GATEWAY, e.getMessage(), e);
     }
   }
 
@@ -83,13 +84,10 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
   }
 
   private static void watchBody(ServerRequest request, @Nullable Attempt attempt) {
-    Object response = MvcUtils.getAttribute(request, MvcUtils.CLIENT_RESPONSE_ATTR);
     InputStream body = MvcUtils.getAttribute(request, MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR);
-    if (attempt != null && attempt.watchesBody() && response != null && body != null) {
+    if (attempt != null && attempt.watchesBody() && body != null) {
       MvcUtils.putAttribute(
-          request,
-          MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR,
-          new WatchedStream(body, response, attempt));
+          request, MvcUtils.CLIENT_RESPONSE_INPUT_STREAM_ATTR, new WatchedStream(body, attempt));
     }
   }
 }

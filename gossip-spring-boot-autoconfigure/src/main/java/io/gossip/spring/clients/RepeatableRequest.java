@@ -23,10 +23,12 @@ final class RepeatableRequest implements ProxyExchange.Request {
 
   private final ProxyExchange.Request request;
   private final ServerRequest incoming;
+  private final Attempts attempts;
   private URI uri;
   private volatile boolean wasRead;
 
-  RepeatableRequest(ProxyExchange.Request request) {
+  RepeatableRequest(ProxyExchange.Request request, Attempts attempts) {
+    this.attempts = attempts;
     this.request = request;
     uri = Objects.requireNonNull(request.getUri());
     ServerRequest original = request.getServerRequest();
@@ -48,8 +50,15 @@ final class RepeatableRequest implements ProxyExchange.Request {
                         : AopUtils.invokeJoinpointUsingReflection(original, method, arguments));
   }
 
-  boolean wasRead() {
-    return wasRead;
+  /** Returns whether nothing of the body is lost, and a POST has a body to prove it unsent. */
+  boolean canBeSentAgain() {
+    try {
+      return !wasRead
+          && (Requests.isIdempotent(getMethod().name())
+              || !request.getServerRequest().servletRequest().getInputStream().isFinished());
+    } catch (IOException | IllegalStateException e) { // a filter has taken the body as text
+      return false;
+    }
   }
 
   void sendTo(URI other) {
@@ -90,19 +99,27 @@ final class RepeatableRequest implements ProxyExchange.Request {
 
     @Override
     public int read() throws IOException {
-      noteRead();
-      return in.read();
+      return fromBrowser(in::read);
     }
 
     @Override
     public int read(byte[] buffer, int offset, int length) throws IOException {
-      noteRead();
-      return in.read(buffer, offset, length);
+      return fromBrowser(() -> in.read(buffer, offset, length));
     }
 
-    private void noteRead() {
+    private int fromBrowser(BlockingAttempts.Sender<Integer, IOException> read) throws IOException {
       if (!in.isFinished()) {
         wasRead = true;
+      }
+      Attempt attempt = Objects.requireNonNull(attempts.last());
+      attempt.call().setWaitsForCaller(true);
+      try {
+        return read.send();
+      } catch (IOException e) {
+        attempt.uploadFailed();
+        throw e;
+      } finally {
+        attempt.call().setWaitsForCaller(false);
       }
     }
 

@@ -1,6 +1,7 @@
 package io.gossip.spring.clients;
 
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
@@ -9,7 +10,15 @@ import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 /** Reads what a client tells the load balancer about a call. Each part may be missing. */
 public final class Requests {
 
+  private static final Set<String> IDEMPOTENT =
+      Set.of("GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE");
+
   private Requests() {}
+
+  /** Returns whether a request of this method may arrive twice (RFC 9110, section 9.2.2). */
+  public static boolean isIdempotent(String method) {
+    return IDEMPOTENT.contains(method);
+  }
 
   public static @Nullable RequestData data(@Nullable Request<?> request) {
     return request != null && request.getContext() instanceof RequestDataContext context

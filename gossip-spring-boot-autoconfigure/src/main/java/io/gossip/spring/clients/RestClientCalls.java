@@ -1,8 +1,12 @@
 package io.gossip.spring.clients;
 
 import io.gossip.spring.beans.Declarations;
-import java.io.IOException;
+import io.gossip.spring.calls.Call;
+import io.gossip.spring.clients.BlockingAttempts.Delivery;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
@@ -12,6 +16,9 @@ import org.springframework.http.client.ClientHttpResponse;
 
 /** Repeats and ends the calls of {@code RestClient} and {@code RestTemplate}. */
 public final class RestClientCalls extends SpringCloudProxies {
+
+  private static final Logger log = LoggerFactory.getLogger(RestClientCalls.class);
+  private static final AtomicBoolean hasAdvised = new AtomicBoolean();
 
   /** Creates the post-processor, which does nothing unless it is needed. */
   public RestClientCalls(Declarations declarations, boolean isNeeded) {
@@ -54,23 +61,29 @@ public final class RestClientCalls extends SpringCloudProxies {
                     request.getHeaders().addAll(headers);
                   }
                   return balancing.intercept(request, body, execution);
-                });
-        if (attempts.wasInterrupted()) {
-          throwIfUnreadable(response, attempts);
-        }
+                },
+                () ->
+                    Requests.isIdempotent(request.getMethod().name())
+                        || isUnsent(attempts, request));
         return WatchedResponse.of(response, request.getMethod(), attempts.last());
       }
     };
   }
 
-  /** {@code HttpURLConnection} waits when the status is read. Spring Cloud hides that failure. */
-  private static void throwIfUnreadable(ClientHttpResponse response, BlockingAttempts attempts)
-      throws IOException {
-    try {
-      response.getStatusCode();
-    } catch (IOException e) {
-      response.close();
-      attempts.throwIfLost(e);
+  private static boolean isUnsent(BlockingAttempts attempts, HttpRequest request) {
+    Attempt last = attempts.last();
+    if (attempts.delivery() == Delivery.UNSEEN
+        && last != null
+        && last.rules().repeatsUnsent()
+        && last.call().end() == Call.End.REFUSED
+        && !hasAdvised.getAndSet(true)) {
+      log.info(
+          "A {} to {} got no connection, and goes to no other instance, because the starter does"
+              + " not see whether this client has sent it. To change that, let the @LoadBalanced"
+              + " bean return RestClientBuilderConfigurer.configure(RestClient.builder())",
+          request.getMethod(),
+          last.service().name());
     }
+    return attempts.delivery() == Delivery.UNSENT;
   }
 }

@@ -29,20 +29,26 @@ record ServiceInterceptor(ClientHttpRequestInterceptor balancer, Predicate<URI> 
   }
 
   /**
-   * Lets the request factory decide if a client has no other interceptor, so that uploads to fixed
-   * hosts are streamed. A client with a list of interceptors, even an empty one, holds each body in
-   * memory. The builder has no method that removes the list or returns the factory.
+   * Watches the request factory of a client, and lets it decide if the client has no other
+   * interceptor, so that uploads to fixed hosts are streamed. A client with a list of interceptors,
+   * even an empty one, holds each body in memory. The builder has no method that removes the list
+   * or returns the factory.
    */
   static void moveIntoRequestFactory(RestClient.Builder client) {
     DirectFieldAccessor fields = new DirectFieldAccessor(client);
+    if (!(fields.isReadableProperty(FACTORY)
+        && fields.getPropertyValue(FACTORY) instanceof ClientHttpRequestFactory direct)) {
+      return;
+    }
+    ClientHttpRequestFactory watched = WatchedRequestFactory.of(direct);
     if (fields.isWritableProperty(INTERCEPTORS)
-        && fields.isReadableProperty(FACTORY)
         && fields.getPropertyValue(INTERCEPTORS) instanceof List<?> all
         && all.size() == 1
-        && all.get(0) instanceof ServiceInterceptor only
-        && fields.getPropertyValue(FACTORY) instanceof ClientHttpRequestFactory direct) {
+        && all.get(0) instanceof ServiceInterceptor only) {
       fields.setPropertyValue(INTERCEPTORS, null);
-      client.requestFactory(only.around(direct));
+      client.requestFactory(only.around(watched));
+    } else {
+      client.requestFactory(watched);
     }
   }
 

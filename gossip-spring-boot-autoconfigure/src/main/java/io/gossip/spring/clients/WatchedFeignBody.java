@@ -53,7 +53,7 @@ final class WatchedFeignBody implements Response.Body {
       String method = response.request().httpMethod().name();
       checked = ShortBodyCheck.of(stream, method, response.status(), length, attempt);
     }
-    return new WatchedStream(checked == null ? stream : checked, body, attempt);
+    return new WatchedStream(checked == null ? stream : checked, attempt);
   }
 
   @Override

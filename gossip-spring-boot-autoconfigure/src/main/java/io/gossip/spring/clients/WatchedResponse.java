@@ -34,10 +34,11 @@ final class WatchedResponse implements ClientHttpResponse {
       ClientHttpResponse response, HttpMethod method, @Nullable Attempt attempt) {
     return attempt != null
             && attempt.watchesBody()
-            && response
-                .getClass()
-                .getPackageName()
-                .equals(ClientHttpResponse.class.getPackageName())
+            && (response instanceof EndableResponse
+                || response
+                    .getClass()
+                    .getPackageName()
+                    .equals(ClientHttpResponse.class.getPackageName()))
         ? new WatchedResponse(response, method, attempt)
         : response;
   }
@@ -45,7 +46,7 @@ final class WatchedResponse implements ClientHttpResponse {
   @Override
   public InputStream getBody() throws IOException {
     try {
-      return new WatchedStream(checked(response.getBody()), response, attempt);
+      return new WatchedStream(checked(response.getBody()), attempt);
     } catch (IOException | RuntimeException e) { // some clients wait here for the first bytes
       attempt.bodyFailures().accept(e);
       throw e;

@@ -2,21 +2,18 @@ package io.gossip.spring.clients;
 
 import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.diagnostics.InstanceLostException;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
-import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpMethod;
-import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.client.ClientRequest;
 import org.springframework.web.reactive.function.client.ClientResponse;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 import org.springframework.web.reactive.function.client.ExchangeFunction;
 import org.springframework.web.reactive.function.client.WebClientRequestException;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -25,8 +22,6 @@ import reactor.core.publisher.Mono;
  * deferring filter.
  */
 public final class WebClientCalls extends SpringCloudProxies {
-
-  private static final int MAX_CAUSES = 20;
 
   /** Creates the post-processor. */
   public WebClientCalls(Declarations declarations) {
@@ -67,12 +62,14 @@ public final class WebClientCalls extends SpringCloudProxies {
     ReactiveAttempts attempts = new ReactiveAttempts();
     ClientRequest marked =
         ClientRequest.from(request).attribute(Attempts.ATTRIBUTE, attempts).build();
+    WebClientRequest written = new WebClientRequest(request);
     ExchangeFunction ending =
-        sent -> attempts.endedWhenLost(next.exchange(sent), lost -> failure(sent, lost));
+        sent ->
+            attempts.endedWhenLost(
+                next.exchange(written.watch(sent, attempts.last())), lost -> failure(sent, lost));
     return attempts
         .send(
-            Mono.defer(() -> balancing.filter(marked, ending)),
-            failure -> isOfNetty(failure) || Values.INSERTERS.contains(request.body().getClass()))
+            Mono.defer(() -> balancing.filter(marked, ending)), failure -> written.canBeSentAgain())
         .onErrorMap(NoRetry.class, hidden -> hidden.failure)
         .map(response -> watchBody(response, attempts.last()));
   }
@@ -81,15 +78,6 @@ public final class WebClientCalls extends SpringCloudProxies {
     WebClientRequestException failure =
         new WebClientRequestException(lost, request.method(), request.url(), request.headers());
     return HttpMethod.GET.equals(request.method()) ? failure : new NoRetry(failure);
-  }
-
-  /**
-   * Reactor Netty reads a body only when it has a connection. Other connectors may begin before.
-   */
-  private static boolean isOfNetty(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(MAX_CAUSES)
-        .anyMatch(each -> each.getClass().getName().startsWith("io.netty."));
   }
 
   private static ClientResponse watchBody(ClientResponse response, @Nullable Attempt attempt) {
@@ -102,8 +90,12 @@ public final class WebClientCalls extends SpringCloudProxies {
         .mutate()
         .body(
             body ->
-                body.doOnError(attempt.bodyFailures())
-                    .takeUntilOther(ReactiveAttempts.duringBody(attempt, lost -> lost)))
+                Flux.defer(
+                    () -> {
+                      ReactiveWait wait = new ReactiveWait(attempt);
+                      return wait.<DataBuffer>forBody(body.doOnError(attempt.bodyFailures()))
+                          .takeUntilOther(wait.duringBody(lost -> lost));
+                    }))
         .build();
   }
 
@@ -120,18 +112,5 @@ public final class WebClientCalls extends SpringCloudProxies {
       super(failure.getMessage());
       this.failure = failure;
     }
-  }
-
-  /** The classes of the bodies that are values. A publisher may give its data only once. */
-  private static final class Values {
-    static final Set<Class<?>> INSERTERS =
-        Set.copyOf(
-            Stream.of(
-                    BodyInserters.empty(),
-                    BodyInserters.fromValue(""),
-                    BodyInserters.fromValue("", new ParameterizedTypeReference<String>() {}),
-                    BodyInserters.fromFormData("", ""))
-                .<Class<?>>map(Object::getClass)
-                .toList());
   }
 }

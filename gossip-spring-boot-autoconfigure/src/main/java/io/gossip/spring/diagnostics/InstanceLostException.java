@@ -3,8 +3,9 @@ package io.gossip.spring.diagnostics;
 import java.io.IOException;
 
 /**
- * Ends a call whose instance has vanished: its member was declared dead, or its registry has
- * dropped it, and it accepts no connections. The instance may have received the call.
+ * Ends a call whose host has vanished: the cluster or another registry doubts its instance, and the
+ * host has been silent for {@code gossip.loadbalancer.end-lost-calls-after}. The instance may have
+ * received the call.
  */
 public final class InstanceLostException extends IOException {
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
+import io.gossip.spring.clients.Requests;
 import io.gossip.spring.service.StatusCause;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -20,7 +21,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 
-/** The kinds of failed calls, by their meaning for the instance that was called. */
+/**
+ * The kinds of failed calls, by their meaning for the instance that was called. A kind is no proof
+ * that a request was not sent: for a POST, its client has to give one.
+ */
 enum CallFailure {
   /** The connection could not be opened. */
   UNREACHABLE,
@@ -86,24 +90,14 @@ enum CallFailure {
    */
   static boolean mayBeSecondTry(@Nullable Throwable thrown, @Nullable HttpMethod method) {
     Throwable refusal = causes(thrown).filter(CallFailure::isUnreachable).findFirst().orElse(null);
-    if (!(refusal instanceof ConnectException) || !isIdempotent(method)) {
+    if (!(refusal instanceof ConnectException)
+        || method == null
+        || !Requests.isIdempotent(method.name())) {
       return false;
     }
     return isApachesRefusal(refusal)
         || Stream.of(refusal.getStackTrace())
             .anyMatch(frame -> frame.getClassName().startsWith("jdk.internal.net.http."));
-  }
-
-  /**
-   * Returns whether a refusal may follow a status 503 or 429, after which Apache's client pauses
-   * and sends even a POST again.
-   */
-  static boolean mayFollowAnAnswer(@Nullable Throwable thrown, @Nullable HttpMethod method) {
-    return !isIdempotent(method) && causes(thrown).anyMatch(CallFailure::isApachesRefusal);
-  }
-
-  private static boolean isIdempotent(@Nullable HttpMethod method) {
-    return !HttpMethod.POST.equals(method) && !HttpMethod.PATCH.equals(method);
   }
 
   private static boolean isApachesRefusal(Throwable cause) {

@@ -9,7 +9,6 @@ import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.clients.Attempts;
 import io.gossip.spring.clients.Requests;
 import io.gossip.spring.clients.RoutedCall;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -27,8 +26,6 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
   /** Attribute in which Spring Cloud Gateway keeps the instance's answer, once it has begun. */
   static final String ANSWER =
       "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayClientResponse";
-
-  private static final Duration APACHES_PAUSE = Duration.ofSeconds(1);
 
   private final String service;
   private final ServiceCalls calls;
@@ -98,18 +95,15 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     } else {
       Throwable thrown = completion.getThrowable();
       RequestData data = Requests.data(request);
-      boolean mayHaveArrived = data != null && mayHaveArrived(call, thrown, data);
+      boolean mayHaveArrived =
+          data != null
+              && CallFailure.mayBeSecondTry(thrown, data.getHttpMethod())
+              && calls.wasOvertaken(call);
       calls.end(
           call,
           mayHaveArrived ? Call.End.BROKEN : end(thrown, call.callee()),
           CallFailure.describe(thrown));
     }
-  }
-
-  private boolean mayHaveArrived(Call call, @Nullable Throwable thrown, RequestData request) {
-    return (CallFailure.mayBeSecondTry(thrown, request.getHttpMethod()) && calls.wasOvertaken(call))
-        || (CallFailure.mayFollowAnAnswer(thrown, request.getHttpMethod())
-            && calls.hasLasted(call, APACHES_PAUSE));
   }
 
   private void bodyFailed(Call call, Throwable thrown) {

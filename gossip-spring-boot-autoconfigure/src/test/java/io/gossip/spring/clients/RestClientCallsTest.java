@@ -1,110 +1,265 @@
 package io.gossip.spring.clients;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
-import io.gossip.membership.Member;
-import io.gossip.membership.MemberStatus;
-import io.gossip.membership.Membership;
+import io.gossip.spring.calls.Call;
 import io.gossip.spring.calls.CallTable;
 import io.gossip.spring.calls.Callee;
 import io.gossip.spring.calls.Rules;
 import io.gossip.spring.calls.ServiceCalls;
+import io.gossip.spring.calls.WebAddress;
 import io.gossip.spring.diagnostics.InstanceLostException;
-import io.gossip.spring.portcheck.LostCalls;
-import io.gossip.spring.service.Members;
+import io.gossip.spring.portcheck.VanishedHost;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
+import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.HttpStatusCode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.client.ClientHttpRequest;
+import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
 import org.springframework.http.client.ClientHttpResponse;
-import org.springframework.mock.http.MockHttpInputMessage;
-import org.springframework.mock.http.client.MockClientHttpRequest;
-import org.springframework.mock.http.client.MockClientHttpResponse;
+import org.springframework.http.client.InterceptingClientHttpRequestFactory;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.client.ReactorClientHttpRequestFactory;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
 
-/** Clients that return a response although their instance was lost and their thread interrupted. */
+/** Real clients, with an interceptor of the application between them and the load balancer. */
 class RestClientCallsTest {
 
-  private static final Member SELF = Members.member("self", Map.of());
-  private static final Member DEAD = Members.serving("a", "stock", 81).with(MemberStatus.DEAD);
+  private static final String START = "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\napp";
 
-  private final LostCalls lost =
-      new LostCalls(
-          () -> new Membership(2, 0, SELF, List.of(SELF), List.of(DEAD)),
-          service -> List.of(),
-          vanished -> {});
+  private final VanishedHost host = new VanishedHost();
+  private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+  private final Callee instance = VanishedHost.at(server.getLocalPort());
+  private final ServiceCalls stock = new CallTable(Rules.DEFAULT, System::nanoTime).of("stock");
+  private final AtomicInteger attempts = new AtomicInteger();
+
+  /** The flag of the calling thread, each time that the application has looked. */
+  private final List<Boolean> flags = new CopyOnWriteArrayList<>();
+
+  private final ClientHttpRequestInterceptor audit =
+      (request, body, next) -> {
+        try {
+          return next.execute(request, body);
+        } finally {
+          flags.add(Thread.currentThread().isInterrupted());
+        }
+      };
+
+  private Thread caller = Thread.currentThread();
+
+  RestClientCallsTest() throws IOException {
+    stock.list(List.of(instance.identity(), new WebAddress("peer", 80).identity()));
+  }
+
+  static Stream<ClientHttpRequestFactory> endable() {
+    return Stream.of(new JdkClientHttpRequestFactory(), new ReactorClientHttpRequestFactory());
+  }
+
+  static Stream<ClientHttpRequestFactory> all() {
+    return Stream.concat(endable(), Stream.of(new SimpleClientHttpRequestFactory()));
+  }
 
   @AfterEach
-  void stop() {
-    lost.destroy();
+  void stop() throws IOException {
+    server.close();
+  }
+
+  @ParameterizedTest
+  @MethodSource("endable")
+  void aLostCallEndsAndTheApplicationSeesNoInterrupt(ClientHttpRequestFactory library)
+      throws IOException {
+    FutureTask<?> call = inThread(() -> post(library, audit));
+    try (Socket unused = accept("")) {
+      assertEnds(call);
+    }
+    assertThat(flags).containsExactly(false, false);
+  }
+
+  @ParameterizedTest
+  @MethodSource("endable")
+  void soDoesOneWhoseInterceptorReadsTheBody(ClientHttpRequestFactory library) throws IOException {
+    ClientHttpRequestInterceptor logging =
+        (request, body, next) -> {
+          ClientHttpResponse response = audit.intercept(request, body, next);
+          try {
+            response.getBody().readAllBytes();
+          } finally {
+            flags.add(Thread.currentThread().isInterrupted());
+          }
+          return response;
+        };
+    FutureTask<?> call = inThread(() -> post(library, logging));
+    try (Socket unused = accept(START)) {
+      await().until(() -> flags.size() == 1);
+      assertEnds(call);
+    }
+    assertThat(flags).containsExactly(false, false, false);
+  }
+
+  @ParameterizedTest
+  @MethodSource("endable")
+  void closingAnAnswerDoesNotWaitForEverForItsRest(ClientHttpRequestFactory library)
+      throws Exception {
+    FutureTask<ClientHttpResponse> call = inThread(() -> post(library, audit));
+    try (Socket unused = accept(START)) {
+      ClientHttpResponse response = call.get();
+      FutureTask<?> closing =
+          inThread(
+              () -> {
+                response.close();
+                return true;
+              });
+      silenceUntilDone(closing);
+    }
+    assertThat(flags).containsOnly(false);
+  }
+
+  @ParameterizedTest
+  @MethodSource("endable")
+  void aSlowReaderGetsWhatHasArrived(ClientHttpRequestFactory library) throws Exception {
+    FutureTask<ClientHttpResponse> call = inThread(() -> post(library, audit));
+    try (Socket unused = accept(START + "le");
+        ClientHttpResponse response = call.get()) {
+      assertThat(response.getBody().readNBytes(2)).asString(US_ASCII).isEqualTo("ap");
+      host.staySilent();
+      assertThat(response.getBody()).asString(US_ASCII).isEqualTo("ple");
+    }
   }
 
   @Test
-  void aResponseWithoutAStatusBecomesAnExceptionThatNamesTheInstance() {
-    assertThatExceptionOfType(InstanceLostException.class)
-        .isThrownBy(() -> callThatReturns(new Unreadable()))
+  void aClientThatIgnoresInterruptsGetsNoneAndKeepsThatOfTheApplication() throws Exception {
+    FutureTask<?> call =
+        inThread(() -> post(new SimpleClientHttpRequestFactory(), audit).getStatusCode());
+    try (Socket connection = accept("")) {
+      host.staySilent();
+      assertThat(caller.isInterrupted()).isFalse();
+      caller.interrupt();
+      connection.getOutputStream().write((START + "le").getBytes(US_ASCII));
+      call.get();
+    }
+    assertThat(flags).endsWith(true);
+    assertThat(host.lost.ended()).isZero();
+  }
+
+  @ParameterizedTest
+  @MethodSource("all")
+  void aRefusedPostIsSentAgain(ClientHttpRequestFactory library) throws IOException {
+    server.close();
+
+    assertThatExceptionOfType(ConnectException.class).isThrownBy(() -> post(library, audit));
+
+    assertThat(attempts).hasValue(2);
+  }
+
+  @ParameterizedTest
+  @MethodSource("all")
+  void unlessAnInterceptorHasSentItBefore(ClientHttpRequestFactory library) throws IOException {
+    ClientHttpRequestInterceptor twice =
+        (request, body, next) -> {
+          try (ClientHttpResponse first = next.execute(request, body)) {
+            assertThat(first.getStatusCode().value()).isEqualTo(500);
+          }
+          await().until(server::isClosed);
+          return next.execute(request, body);
+        };
+    FutureTask<?> call = inThread(() -> post(library, twice));
+    try (Socket unused =
+        accept("HTTP/1.1 500 Error\r\nConnection: close\r\nContent-Length: 0\r\n\r\n")) {
+      server.close();
+      assertThatExceptionOfType(ExecutionException.class)
+          .isThrownBy(call::get)
+          .withCauseInstanceOf(ConnectException.class);
+    }
+    assertThat(attempts).hasValue(1);
+  }
+
+  private void assertEnds(FutureTask<?> call) {
+    silenceUntilDone(call);
+    assertThatExceptionOfType(ExecutionException.class)
+        .isThrownBy(call::get)
+        .withCauseInstanceOf(InstanceLostException.class)
         .withMessageContaining("instance a of stock");
-    assertThat(Thread.interrupted()).isFalse();
   }
 
-  @Test
-  void anAnswerThatHasArrivedAfterAllIsKept() throws IOException {
-    assertThat(callThatReturns(new MockClientHttpResponse()).getStatusCode())
-        .isEqualTo(HttpStatus.OK);
-    assertThat(Thread.interrupted()).isFalse();
+  private void silenceUntilDone(FutureTask<?> call) {
+    await()
+        .until(
+            () -> {
+              host.staySilent();
+              return call.isDone();
+            });
   }
 
-  private ClientHttpResponse callThatReturns(ClientHttpResponse response) throws IOException {
-    try (Socket refusing = new Socket()) {
-      refusing.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-      Callee callee = new Callee(DEAD.identity(), "stock", "127.0.0.1", refusing.getLocalPort());
-      ServiceCalls stock = new CallTable(Rules.DEFAULT, System::nanoTime).of("stock");
-      ClientHttpRequestInterceptor balancing =
-          (request, body, execution) -> {
-            Objects.requireNonNull(BlockingAttempts.current())
-                .began(
-                    new Attempt(
-                        stock,
-                        stock.begin(callee, request),
-                        new AttemptRules(true, lost),
-                        failure -> {}));
-            while (!Thread.currentThread().isInterrupted()) {
-              LockSupport.park();
-            }
-            return response;
-          };
-      return RestClientCalls.watched(balancing)
-          .intercept(new MockClientHttpRequest(), new byte[0], (request, body) -> response);
-    }
+  private <T> FutureTask<T> inThread(Callable<T> call) {
+    FutureTask<T> task =
+        new FutureTask<>(
+            () -> {
+              try {
+                return call.call();
+              } finally {
+                flags.add(Thread.currentThread().isInterrupted());
+              }
+            });
+    caller = new Thread(task);
+    caller.start();
+    return task;
   }
 
-  private static final class Unreadable extends MockHttpInputMessage implements ClientHttpResponse {
+  /** Reads a request, and sends this much of the answer. */
+  private Socket accept(String answer) throws IOException {
+    Socket connection = server.accept();
+    BufferedReader request =
+        new BufferedReader(new InputStreamReader(connection.getInputStream(), US_ASCII));
+    assertThat(request.lines().takeWhile(line -> !line.equals("order"))).isNotEmpty();
+    connection.getOutputStream().write(answer.getBytes(US_ASCII));
+    return connection;
+  }
 
-    Unreadable() {
-      super(new byte[0]);
-    }
+  private ClientHttpResponse post(
+      ClientHttpRequestFactory library, ClientHttpRequestInterceptor own) throws IOException {
+    ClientHttpRequest request =
+        new InterceptingClientHttpRequestFactory(
+                WatchedRequestFactory.of(library),
+                List.of(RestClientCalls.watched(balancer()), own))
+            .createRequest(URI.create("http://127.0.0.1:" + instance.port()), HttpMethod.POST);
+    request.getBody().write("order\n".getBytes(US_ASCII));
+    return request.execute();
+  }
 
-    @Override
-    public HttpStatusCode getStatusCode() throws IOException {
-      throw new SocketException("Closed by interrupt");
-    }
-
-    @Override
-    public String getStatusText() throws IOException {
-      return getStatusCode().toString();
-    }
-
-    @Override
-    public void close() {}
+  /** Returns a load balancer that always chooses the one instance. */
+  private ClientHttpRequestInterceptor balancer() {
+    return (request, body, next) -> {
+      attempts.incrementAndGet();
+      Call call = stock.begin(instance, new Object());
+      Objects.requireNonNull(BlockingAttempts.current())
+          .began(new Attempt(stock, call, new AttemptRules(true, host.lost), failure -> {}));
+      try {
+        return next.execute(request, body);
+      } catch (ConnectException e) {
+        stock.end(call, Call.End.REFUSED, "");
+        throw e;
+      }
+    };
   }
 }

@@ -1,0 +1,154 @@
+package io.gossip.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossip.GossipNode;
+import io.gossip.applications.StockServer.Mode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A service that one client calls, so that no client profits from the failures of another. */
+final class CalledService {
+  /** How the caller knows the instances. */
+  enum Source {
+    MEMBERS,
+    OTHER_REGISTRY
+  }
+
+  static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final AtomicInteger NUMBERS = new AtomicInteger();
+
+  private final ApplicationProcess caller;
+  final Source source;
+  final String path;
+  final String name;
+  final List<StockServer> servers = new ArrayList<>();
+  final List<GossipNode> nodes = new ArrayList<>();
+  final List<String> entries = new ArrayList<>();
+  CompletableFuture<String> held = new CompletableFuture<>();
+
+  /** Starts an instance in each zone, for the client that the caller has under this path. */
+  CalledService(ApplicationProcess caller, String path, Source source, String... zones) {
+    this.caller = caller;
+    this.source = source;
+    this.path = path;
+    name = path + "-" + NUMBERS.incrementAndGet();
+    Stream.of(zones).forEach(zone -> add(zone, Mode.WELL));
+  }
+
+  StockServer add(String zone, Mode mode) {
+    StockServer server = new StockServer(name + "-" + servers.size());
+    server.mode = mode;
+    servers.add(server);
+    if (source == Source.MEMBERS) {
+      nodes.add(member(server, zone));
+    } else {
+      entries.add(server.id + " " + server.port + " " + zone);
+    }
+    try {
+      Files.write(Relays.REGISTRY.resolve(name), entries);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return server;
+  }
+
+  ApplicationProcess caller() {
+    return caller;
+  }
+
+  void awaitMembers(int count) {
+    caller()
+        .awaitThat(
+            () -> assertThat(caller().get("/members/" + name)).isEqualTo(Integer.toString(count)));
+  }
+
+  StockServer first() {
+    return servers.get(0);
+  }
+
+  String answerOf(int server) {
+    return "200 " + servers.get(server).id + ":apple";
+  }
+
+  List<String> calls(int count) {
+    return IntStream.range(0, count).mapToObj(i -> call().join()).toList();
+  }
+
+  /** Returns status and body of the caller's answer, or why there is none. */
+  CompletableFuture<String> call() {
+    return call("POST", "apple");
+  }
+
+  CompletableFuture<String> call(String method, String body) {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(caller().url("/relay/" + path + "/" + name)))
+            .header("Content-Type", "text/plain")
+            .method(
+                method,
+                body.isEmpty()
+                    ? HttpRequest.BodyPublishers.noBody()
+                    : HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+        .handle(
+            (answer, failure) ->
+                answer == null ? "broken: " + failure : answer.statusCode() + " " + answer.body())
+        .completeOnTimeout("no end", 2, TimeUnit.MINUTES);
+  }
+
+  /** Lets the first instance hold a call, and waits until it has it. */
+  void hold(Mode mode) {
+    first().mode = mode;
+    held = call();
+    caller.awaitThat(() -> assertThat(first().received).hasSize(1));
+  }
+
+  /** Lets the host of the first instance fall silent, and its member die. */
+  void vanish() {
+    first().silencePort();
+    nodes.get(0).stop();
+  }
+
+  void close() {
+    servers.forEach(StockServer::close);
+    nodes.forEach(GossipNode::close);
+  }
+
+  private GossipNode member(StockServer server, String zone) {
+    GossipNode node =
+        GossipNode.builder()
+            .id(server.id)
+            .bindHost(InetAddress.getLoopbackAddress())
+            .bindPort(Ports.next())
+            .seeds(Ports.HOST + ":" + caller().ports().gossip())
+            .state(
+                Map.of(
+                    "service.id",
+                    name,
+                    "service.status",
+                    "UP",
+                    "service.port",
+                    Integer.toString(server.port),
+                    "meta.zone",
+                    zone))
+            .build();
+    node.start();
+    return node;
+  }
+}
