@@ -13,12 +13,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ConcurrentLruCache;
 
 /**
  * The calls of this application, by service. It has an entry for each service for which Spring
  * Cloud keeps a whole context. Thread-safe.
  */
 public final class CallTable {
+
+  private static final int MAX_ADDRESSES = 8192;
+
+  /** All services share these, because an address may pass from one to another. */
+  private final ConcurrentLruCache<WebAddress, Connections> connections =
+      new ConcurrentLruCache<>(MAX_ADDRESSES, address -> new Connections());
 
   private final CallRules rules;
   private final LongSupplier nanoTime;
@@ -40,7 +47,9 @@ public final class CallTable {
   public ServiceCalls of(String service) {
     return services.computeIfAbsent(
         service.toLowerCase(Locale.ROOT),
-        name -> new ServiceCalls(name, rules, nanoTime, callee -> doubted.accept(callee)));
+        name ->
+            new ServiceCalls(
+                name, rules, nanoTime, callee -> doubted.accept(callee), this::connectionsTo));
   }
 
   /** Returns the same; {@code null} if the service was never called. */
@@ -78,5 +87,9 @@ public final class CallTable {
   /** Returns how many instances are avoided now. */
   public long avoided() {
     return quarantined().values().stream().filter(each -> each.rest() != null).count();
+  }
+
+  private Connections connectionsTo(Callee instance) {
+    return connections.get(new WebAddress(instance.host(), instance.port()));
   }
 }

@@ -20,6 +20,9 @@ final class InstanceCalls {
 
   static final String GIVEN_UP = "no answer before the caller gave up";
 
+  /** A call that breaks later than this has run into a time-out. */
+  private static final long RESET_NANOS = Duration.ofSeconds(1).toNanos();
+
   /** The peers have time-outs too if at least this share of their calls end so. */
   private static final double SHARED_TIME_OUTS = 0.02;
 
@@ -56,6 +59,9 @@ final class InstanceCalls {
 
   /** Where the last call went; {@code null} before the first one. */
   @Nullable Callee callee;
+
+  /** Those to its address; nobody else's before the first call. */
+  Connections connections = new Connections();
 
   boolean isListed;
   boolean hasLeftList;
@@ -130,6 +136,27 @@ final class InstanceCalls {
   }
 
   /**
+   * Records the end of a call if it says nothing about this process, and returns whether it has.
+   * That holds if the caller's own upload has failed, if the call began before the instance
+   * returned, or if it took a connection to a former process.
+   */
+  boolean endedByAnotherCause(long now, Call call, End end) {
+    boolean wasStale =
+        end == End.BROKEN
+            && connections.broke(
+                now, now - call.since < RESET_NANOS, call.equals(quarantine.trial));
+    boolean isAnothers =
+        wasStale
+            || (end == End.CANCELLED && call.waitsForCaller())
+            || (!end.hasAnswer() && !isOfThisStart(call));
+    if (isAnothers) {
+      busyness.endUnmeasured(end);
+      quarantine.callEnded(call);
+    }
+    return isAnothers;
+  }
+
+  /**
    * Records the end of a call.
    *
    * @param shareAsSlow the share of the service's answers that take as long as this call
@@ -139,6 +166,9 @@ final class InstanceCalls {
     long took = now - call.since;
     if (end.hasAnswer() && call.since - answeredCallSince > 0) {
       answeredCallSince = call.since;
+    }
+    if (end.hasAnswer() && !quarantine.isOn()) {
+      connections.answered(call.company + 1);
     }
     boolean isLate = took >= BRIEF_NANOS && shareAsSlow < LATE_SHARE;
     boolean isExcused =
@@ -330,6 +360,7 @@ final class InstanceCalls {
   void reopen(long now) {
     release(now);
     slowStart.since = now; // probably a new process
+    connections.becomeStale(now);
     rareFailures.pardon();
     busyness.time.clear(); // its failures would make it look slow
   }

@@ -38,6 +38,7 @@ public final class ServiceCalls {
   private final CallRules rules;
   private final LongSupplier nanoTime;
   private final Consumer<Callee> doubted;
+  private final Function<Callee, Connections> connections;
   private final InstanceTable instances;
   private final AnswerTimes times;
   private final RepeatBudget budget;
@@ -57,11 +58,17 @@ public final class ServiceCalls {
    *
    * @param doubted gets an instance that may be gone; it must not wait
    */
-  ServiceCalls(String name, CallRules rules, LongSupplier nanoTime, Consumer<Callee> doubted) {
+  ServiceCalls(
+      String name,
+      CallRules rules,
+      LongSupplier nanoTime,
+      Consumer<Callee> doubted,
+      Function<Callee, Connections> connections) {
     this.name = name;
     this.rules = rules;
     this.nanoTime = nanoTime;
     this.doubted = doubted;
+    this.connections = connections;
     long now = nanoTime.getAsLong();
     instances = new InstanceTable(rules);
     silent = new SilentInstance(rules, instances.recentTime);
@@ -129,6 +136,11 @@ public final class ServiceCalls {
   public synchronized Call begin(Callee callee, Object key, boolean isOfSession) {
     long now = now();
     InstanceCalls instance = instances.use(now, callee.identity());
+    Callee former = instance.callee;
+    if (former == null || former.port() != callee.port() || !former.host().equals(callee.host())) {
+      instance.connections = connections.apply(callee);
+      instance.connections.leadTo(now, callee.identity());
+    }
     // A call to an instance that has only just closed may have been chosen before.
     boolean isLastResort =
         isChoosing
@@ -170,6 +182,14 @@ public final class ServiceCalls {
     }
     InstanceCalls instance = call.instance;
     long now = now();
+    if (rules.feedback() && (end == End.BROKEN || end == End.REFUSED)) {
+      doubted.accept(call.callee());
+    }
+    if (instance.endedByAnotherCause(now, call, end)) {
+      silent.callEnded(instance, End.CANCELLED);
+      compareBy(pauseUntil);
+      return;
+    }
     long took = now - call.since;
     Cause before = instance.quarantine.cause;
     boolean wasOverloaded = instance.isOverloaded(now);
@@ -193,9 +213,6 @@ public final class ServiceCalls {
     if (end != End.ANSWERED && rules.errors() && instance.beginsToFail()) {
       shiftTurns(call);
     }
-    if (rules.feedback() && (end == End.BROKEN || end == End.REFUSED)) {
-      doubted.accept(call.callee());
-    }
     if (before != instance.quarantine.cause || wasOverloaded != instance.isOverloaded(now)) {
       compare(now);
     } else if (end != End.ANSWERED || before != null) {
@@ -206,14 +223,6 @@ public final class ServiceCalls {
   /** Returns whether the instance has answered a call that began clearly after this one. */
   public synchronized boolean wasOvertaken(Call call) {
     return call.instance.hasAnsweredLaterCall(call);
-  }
-
-  /**
-   * Returns whether a call has lasted this long. The first ones do not count, because they load
-   * classes.
-   */
-  public boolean hasLasted(Call call, Duration time) {
-    return call.answersBefore > 0 && now() - call.since >= time.toNanos();
   }
 
   /** Returns whether errors count against an instance. */

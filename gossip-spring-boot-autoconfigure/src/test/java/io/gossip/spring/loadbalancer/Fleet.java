@@ -203,6 +203,16 @@ final class Fleet {
     return server;
   }
 
+  /** Lets a new process with another id take the address of this one. */
+  Server replace(Server old) {
+    remove(old);
+    int port = Stock.instance(old.member).getPort();
+    Server server = new Server(Members.serving("s" + byId.size(), "stock", port));
+    byId.put(server.id(), server);
+    enter(server);
+    return server;
+  }
+
   void enter(Server server) {
     servers.add(server);
     members.add(server.member);
