@@ -14,9 +14,9 @@ public final class Load {
 
   private enum Work {
     QUICK(1, 100),
-    BURST(48, 12_000),
+    BURST(80, 12_000),
     LONG(1, 2_000),
-    REDIRECT(10, 5_000),
+    REDIRECT(16, 10_000),
     UPLOAD(1, 2_000),
     STREAM(1, 3_000),
     LARGE(1, 3_000);
@@ -79,7 +79,7 @@ public final class Load {
       case QUICK -> heads ? order(0, 200) : id -> expect(1, client.get("/stock/price?id=" + id, 0));
       case BURST -> order(1_000, 200);
       case LONG -> order(millis, 200);
-      case REDIRECT -> order(millis / 2, heads ? 302 : 303);
+      case REDIRECT -> order(9_000, heads ? 302 : 303);
       case UPLOAD -> id -> client.breakOffUpload("/stock/orders?millis=0&status=200&id=" + id);
       case STREAM -> items(millis / 250, 20, 250, 0);
       case LARGE -> items(LINES, millis % 8 == 0 ? 30_000 : 1_000, 0, heads ? 60 : 150);

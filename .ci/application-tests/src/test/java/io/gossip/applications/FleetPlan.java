@@ -98,7 +98,7 @@ record FleetPlan(
     int timeout = anyOf(random, List.of(0, 0, 0, 5, 30));
     Set<Work> works = EnumSet.of(Work.QUICK);
     EnumSet.complementOf(EnumSet.of(Work.QUICK)).stream()
-        .filter(work -> random.nextInt(3) > 0)
+        .filter(work -> random.nextInt(6) < (work == Work.BURST ? 3 : 4))
         .forEach(works::add);
     return new FleetPlan(
         seed,
