@@ -1,5 +1,8 @@
 package io.gossip.spring.calls;
 
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
 /** The failures of one kind at one instance, and the {@link Evidence} that they give. */
 final class Failures {
 
@@ -16,8 +19,15 @@ final class Failures {
   /** More evidence than one failure can give. */
   static final double SUSPICIOUS = 2.5;
 
-  /** Half of the evidence that begins a quarantine. */
-  private static final double TELLING = 4;
+  /** A body that lasts this long may be a stream, and streams break now and then. */
+  private static final long STREAM_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A stream is no evidence if more answers lie between it and the last one that broke. */
+  private static final int MOST_BETWEEN = 8;
+
+  private static final long LATELY_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final double SOME_BODIES = 1.5;
+  private static final double MOST_BODIES = 0.7;
 
   final FailureShare share = new FailureShare();
 
@@ -31,6 +41,8 @@ final class Failures {
   private long failed;
 
   private long answered;
+  private @Nullable Long bodyBrokeAt;
+  private long answersBeforeStream;
 
   void count(boolean hasFailed) {
     share.count(hasFailed);
@@ -45,14 +57,33 @@ final class Failures {
     }
   }
 
-  /** Takes back an answer, which then is no evidence for the instance. */
-  void takeBackAnswer() {
+  /**
+   * Turns an answer into a failure. A call counts as answered when its headers arrive, because its
+   * body may be a stream without an end. So such failures never come in a row.
+   */
+  void countBrokenBody(long now, Call call) {
+    share.correct();
+    if (now - call.since >= STREAM_NANOS) {
+      boolean isAlone = Math.abs(call.answersBefore - answersBeforeStream) > MOST_BETWEEN;
+      answersBeforeStream = call.answersBefore;
+      if (isAlone) {
+        return;
+      }
+    }
     answered = Math.max(0, answered - 1);
+    failed++;
+    bodyBrokeAt = now;
   }
 
-  /** Adds the evidence of a call that was counted as answered. */
-  void addFailure() {
-    failed++;
+  /** Returns whether some of the last calls have failed, and bodies are among them. */
+  boolean someBodiesBreak(long now) {
+    return bodyBrokeAt != null
+        && now - bodyBrokeAt < LATELY_NANOS
+        && share.recentFailures() >= SOME_BODIES;
+  }
+
+  boolean mostBodiesBreak(long now) {
+    return someBodiesBreak(now) && share.recentShare() >= MOST_BODIES;
   }
 
   /** Returns whether the failures since the evidence was zero are two, four, six and so on. */
@@ -73,11 +104,6 @@ final class Failures {
   /** Returns whether the last call has failed, and others shortly before it. */
   boolean areSuspicious() {
     return inARow > 0 && evidence() >= SUSPICIOUS;
-  }
-
-  /** Returns whether they are enough to keep up a quarantine. */
-  boolean areTelling() {
-    return evidence() >= TELLING;
   }
 
   /** Returns the evidence. It falls at once when the peers begin to fail too. */

@@ -23,9 +23,6 @@ final class InstanceCalls {
   /** A call that breaks later than this has run into a time-out. */
   private static final long RESET_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** The peers have time-outs too if at least this share of their calls end so. */
-  private static final double SHARED_TIME_OUTS = 0.02;
-
   /** The late answers in a row, to calls that were not alone, that show an overload. */
   private static final int LATE_IN_A_ROW = 5;
 
@@ -46,10 +43,9 @@ final class InstanceCalls {
   final Quarantine quarantine;
   final Busyness busyness;
   final SlowStart slowStart;
-  final BrokenBodies brokenBodies = new BrokenBodies();
   final OpenBodies openBodies = new OpenBodies();
   final RareFailures rareFailures = new RareFailures();
-  final Silence silence = new Silence();
+  final Silence.Calls unanswered = new Silence.Calls();
   Failures failures = new Failures();
   Failures rejections = new Failures();
   FailureShare timeOuts = new FailureShare();
@@ -224,8 +220,8 @@ final class InstanceCalls {
     servesOthers = false;
     noteFailure(now, what);
     busyness.fail(now, 0);
-    brokenBodies.count(now, call, failures);
-    quarantine.pauseNanos = BrokenBodies.pauseAfter(took);
+    failures.countBrokenBody(now, call);
+    quarantine.bodyBroke(took);
     if (rules.errors() && quarantine.isOn() && !isClosed() && call.since - quarantine.since >= 0) {
       tried(now, End.BROKEN, call.wasTrial);
     }
@@ -253,41 +249,6 @@ final class InstanceCalls {
   /** Returns whether it has had one of the last turns, so that it knows the present requests. */
   boolean isInTurn(int peers) {
     return callsOfService.getAsLong() - calledAtCall <= 8L * peers;
-  }
-
-  /**
-   * Returns whether the errors that led to its quarantine have moved to the peers, and so prove
-   * nothing any more. They belong to the requests or to the load.
-   */
-  boolean haveErrorsMoved() {
-    if (quarantine.hasFailedATrial || timeOutPhi > 0 || cancellations.inARow > 0) {
-      return false;
-    }
-    return (quarantine.cause == Cause.FAILURES && failures.areCommon() && !failures.areTelling())
-        || (quarantine.cause == Cause.REJECTIONS
-            && rejections.areCommon()
-            && !rejections.areTelling());
-  }
-
-  /**
-   * Weighs its time-outs anew if the peers have some too. When requests begin to time out
-   * everywhere, one instance is the first to have two. A quarantine that has lost its evidence then
-   * ends with one answer, and the trial for that comes at once.
-   */
-  void reviewTimeOuts(long now) {
-    boolean hasEvidence =
-        failures.areTelling() || rareFailures.areTooMany() || cancellations.areTelling();
-    if (timeOutPhi == 0 || peersTimeOuts < SHARED_TIME_OUTS || hasEvidence) {
-      return;
-    }
-    if (failures.inARow == 0) {
-      timeOutPhi = Math.min(timeOutPhi, Math.max(0, failures.evidence()));
-      if (quarantine.cause == Cause.FAILURES) {
-        quarantine.end(now);
-      }
-    } else if (quarantine.cause == Cause.FAILURES) {
-      quarantine.admitTrial(now);
-    }
   }
 
   /** Returns the time from the first to the last of the failures in a row. */

@@ -74,7 +74,6 @@ final class PeerComparison {
       compareWithCalledPeers(each -> each.rejections);
       compareCancellations();
       judge(compareShares());
-      endDisprovedQuarantines();
     }
     SlowStart.compare(now, rules.slowStart(), instances);
   }
@@ -119,7 +118,7 @@ final class PeerComparison {
   private boolean isFailing(InstanceCalls instance) {
     return rules.errors()
         && ((instance.failures.inARow >= BAD_IN_A_ROW && hasFailedLately(instance))
-            || instance.brokenBodies.mostBreak(now, instance.failures));
+            || instance.failures.mostBodiesBreak(now));
   }
 
   private void weighWaitingCalls() {
@@ -232,17 +231,6 @@ final class PeerComparison {
     return instance.isInTurn(instances.size()) ? kind.share : kind.share.withoutRecent();
   }
 
-  /** Such an instance keeps its record, so that it is soon avoided again if it is broken too. */
-  private void endDisprovedQuarantines() {
-    for (InstanceCalls each : instances) {
-      each.reviewTimeOuts(now);
-      if (each.haveErrorsMoved()) {
-        limit.released(now, each);
-        each.quarantine.end(now);
-      }
-    }
-  }
-
   private void judge(int doubtful) {
     int others = doubtful;
     for (InstanceCalls each : instances) {
@@ -314,7 +302,7 @@ final class PeerComparison {
     return instance.quarantine.isOn()
         || (instance.failures.inARow >= DOUBTFUL_IN_A_ROW && hasFailedLately(instance))
         || recentPhi(instance) >= rules.phiOfOneCall() / 2
-        || instance.brokenBodies.someBreak(now, instance.failures);
+        || instance.failures.someBodiesBreak(now);
   }
 
   private boolean looksBad(InstanceCalls instance) {

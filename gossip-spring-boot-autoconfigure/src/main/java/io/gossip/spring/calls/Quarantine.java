@@ -42,6 +42,8 @@ final class Quarantine {
 
   private static final long RELAPSE_NANOS = Duration.ofMinutes(1).toNanos();
 
+  private static final long LONGEST_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
+
   /** How long a chosen trial may take to begin. Some callers choose, and report no call. */
   private static final long CLAIM_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -103,17 +105,13 @@ final class Quarantine {
     restart(now, what);
   }
 
-  /** Lets the next trial come now, if the time of a first quarantine has passed since the last. */
+  /**
+   * Lets the next trial come now, if the time of a first quarantine has passed since the last, and
+   * its body can no longer break.
+   */
   void shorten(long now) {
-    if (now - restartedAt >= firstNanos) {
-      admitTrial(now);
-    }
-  }
-
-  /** Lets the next trial come now, unless the body of the last one may still break. */
-  void admitTrial(long now) {
     boolean waitsForBody = answers > 0 && pauseNanos > 0;
-    if (isOn() && !waitsForBody) {
+    if (isOn() && now - restartedAt >= firstNanos && !waitsForBody) {
       until = now + Math.min(0, until - now);
       untilCall = Math.min(untilCall, callsOfService.getAsLong());
     }
@@ -170,6 +168,14 @@ final class Quarantine {
       until = now + pauseNanos;
     }
     return ++answers >= ANSWERS + doublings || cause == Cause.CLOSED;
+  }
+
+  /**
+   * Lets the second trial wait for the body of the first, because one has broken after this time.
+   */
+  void bodyBroke(long tookNanos) {
+    pauseNanos =
+        Math.min(LONGEST_PAUSE_NANOS, tookNanos + tookNanos / 2 + InstanceCalls.BRIEF_NANOS);
   }
 
   /** Sets an error off against this many answers, and returns whether the trials had so many. */

@@ -44,7 +44,7 @@ public final class ServiceCalls {
   private final RepeatBudget budget;
   private final SharedFailureLog sharedFailures = new SharedFailureLog();
   private final CapacityLimit limit = new CapacityLimit();
-  private final SilentInstance silent;
+  private final Silence silence;
   private final ZoneComparison zones;
   private final Turns turns;
   private long calledAt;
@@ -71,7 +71,7 @@ public final class ServiceCalls {
     this.connections = connections;
     long now = nanoTime.getAsLong();
     instances = new InstanceTable(rules);
-    silent = new SilentInstance(rules, instances.recentTime);
+    silence = new Silence(rules, instances.recentTime);
     times = new AnswerTimes(3 * rules.minWait().toNanos());
     zones = new ZoneComparison(rules);
     budget = new RepeatBudget(now);
@@ -149,7 +149,7 @@ public final class ServiceCalls {
             && now - instance.quarantine.since >= CALM_NANOS;
     Call call = new Call(instance, callee, key, now, isLastResort, isOfSession);
     instances.add(call);
-    silent.callBegan(now, instance);
+    silence.callBegan(now, instance);
     zones.callBegan(call);
     budget.callBegan();
     boolean wasInUse = now - calledAt < IN_USE_NANOS;
@@ -186,7 +186,7 @@ public final class ServiceCalls {
       doubted.accept(call.callee());
     }
     if (instance.endedByAnotherCause(now, call, end)) {
-      silent.callEnded(instance, End.CANCELLED);
+      silence.callEnded(instance, End.CANCELLED);
       compareBy(pauseUntil);
       return;
     }
@@ -195,7 +195,7 @@ public final class ServiceCalls {
     boolean wasOverloaded = instance.isOverloaded(now);
     instance.ended(
         now, call, end, took < InstanceCalls.BRIEF_NANOS ? 1 : times.shareAsSlowAs(took), error);
-    silent.callEnded(instance, end);
+    silence.callEnded(instance, end);
     zones.callEnded(now, call, end);
     if (end == End.FAILED || end == End.BROKEN) {
       limit.callFailed(now, instance);
@@ -308,11 +308,11 @@ public final class ServiceCalls {
 
   /** Returns whether an instance lets its turn pass because it has just fallen silent. */
   <T> boolean passesTurn(T instance, Function<T, Identity> identity) {
-    if (!silent.is(instance, identity)) {
+    if (!silence.concerns(instance, identity)) {
       return false;
     }
     synchronized (this) {
-      return silent.passesTurn(now());
+      return silence.passesTurn(now());
     }
   }
 
