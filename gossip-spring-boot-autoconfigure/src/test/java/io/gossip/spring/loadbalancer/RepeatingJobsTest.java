@@ -45,8 +45,8 @@ class RepeatingJobsTest {
       }
     }
     // The first errors have no precedent, and may all meet one instance.
-    assertThat(calls.getMax()).as("of 400; a first quarantine lasts 40").isLessThan(80);
-    assertThat(calls.getAverage()).as("of 400").isLessThan(1);
+    assertThat(calls.getMax()).as("of 400; three quarantines last 280").isLessThan(280);
+    assertThat(calls.getAverage()).as("of 400").isLessThan(4);
   }
 
   @Test

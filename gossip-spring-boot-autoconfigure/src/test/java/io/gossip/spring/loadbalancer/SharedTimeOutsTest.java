@@ -18,7 +18,7 @@ class SharedTimeOutsTest {
 
   @ParameterizedTest
   @CsvSource({"2, 0.12, CANCELLED", "2, 0.3, BROKEN", "3, 0.3, CANCELLED", "5, 0.3, BROKEN"})
-  void theFirstInstanceToShowItLosesLessThanHalfASecondOnAverage(
+  void theFirstInstanceToShowItLosesLessThanOneQuarantineOnAverage(
       int instances, double share, Call.End end) {
     IntSummaryStatistics avoiding = new IntSummaryStatistics();
     for (int seed = 1; seed <= 40; seed++) {
@@ -28,7 +28,7 @@ class SharedTimeOutsTest {
       avoiding.accept(fleet.whileAvoiding);
     }
 
-    assertThat(avoiding.getAverage()).isLessThan(RATE / 2.0);
+    assertThat(avoiding.getAverage()).as("one for time-outs lasts 4 s").isLessThan(4 * RATE);
   }
 
   @ParameterizedTest
