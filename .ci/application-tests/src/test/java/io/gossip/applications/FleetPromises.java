@@ -20,6 +20,8 @@ record FleetPromises(Ledger ledger) {
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
   private static final long HEALING_MILLIS = 15_000;
 
+  private static final long QUICK_MILLIS = 1_000;
+
   /** More calls than a trial, or than get through by chance. */
   private static final int SOME_CALLS = 3;
 
@@ -45,6 +47,7 @@ record FleetPromises(Ledger ledger) {
         () ->
             failed()
                 .filter(each -> each.work == Work.QUICK || each.work == Work.BURST)
+                .filter(each -> !hasWaitedInCaller(each))
                 .filter(each -> ledger.faults.stream().noneMatch(fault -> mayFail(fault, each)))
                 .filter(each -> instances().anyMatch(life -> wasReadyFor(life, each))));
   }
@@ -131,6 +134,14 @@ record FleetPromises(Ledger ledger) {
     return fault.kind != Kind.DEPLOYMENT
         && fault.from <= request.endedAt
         && (fault.kind != Kind.KILL || request.beganAt - AFTER_KILL_MILLIS <= fault.to);
+  }
+
+  /**
+   * A call that waits for a connection of a full pool is no quick one. Its instance was chosen
+   * before it left, and may have stopped by the time that the request is written.
+   */
+  private static boolean hasWaitedInCaller(Request request) {
+    return request.receivers.isEmpty() && request.endedAt - request.beganAt > QUICK_MILLIS;
   }
 
   /** The caller hears of a new process a moment after it is ready. */
