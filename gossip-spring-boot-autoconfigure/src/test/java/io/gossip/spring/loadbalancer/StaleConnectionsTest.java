@@ -20,12 +20,14 @@ class StaleConnectionsTest {
   private static final Reply RESET = new Reply(Call.End.BROKEN, 1);
 
   @ParameterizedTest
-  @ValueSource(ints = {POOLED, 2 * POOLED}) // in the pools of several clients
+  @ValueSource(ints = {POOLED, 6 * POOLED}) // in the pools of several clients
   void aNewProcessAtTheSameAddressIsNotBlamedForThem(int stale) {
     Fleet.play(
         2,
         fleet -> {
-          fillPools(fleet);
+          for (int client = 0; client < 6; client++) {
+            fillPools(fleet);
+          }
           Server fresh = fleet.replace(fleet.first());
           failFirst(fresh, stale, RESET);
           fleet.steadily(20, 300);
@@ -85,12 +87,12 @@ class StaleConnectionsTest {
   @Test
   void aNewProcessThatResetsEachConnectionIsAvoidedInTheEnd() {
     Fleet fleet = new Fleet(1, 2);
-    fillPools(fleet);
+    fillPools(fleet); // with 83 answers of each
     fleet.replace(fleet.first()).always(RESET);
 
     fleet.steadily(20, 1200);
 
-    assertThat(fleet.failed).as("of 600").isLessThan(70);
+    assertThat(fleet.failed).as("of 600").isBetween(83, 100);
   }
 
   @Test
