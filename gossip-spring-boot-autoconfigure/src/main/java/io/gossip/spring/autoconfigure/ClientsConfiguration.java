@@ -7,6 +7,7 @@ import io.gossip.spring.clients.GatewayCalls;
 import io.gossip.spring.clients.GatewayConnection;
 import io.gossip.spring.clients.GatewayLostCalls;
 import io.gossip.spring.clients.GatewayWebSockets;
+import io.gossip.spring.clients.LastFilter;
 import io.gossip.spring.clients.MvcGatewayCalls;
 import io.gossip.spring.clients.RequestFactories;
 import io.gossip.spring.clients.RestClientCalls;
@@ -55,7 +56,13 @@ class ClientsConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.web.reactive.function.client.WebClient")
+  @ImportRuntimeHints(LastFilter.Hints.class)
   static class WebClientConfiguration {
+
+    @Bean
+    static LastFilter gossipLastFilter(ConfigurableListableBeanFactory beans) {
+      return new LastFilter(beans);
+    }
 
     @Bean
     static WebClientCalls gossipWebClientCalls(ConfigurableListableBeanFactory beans) {

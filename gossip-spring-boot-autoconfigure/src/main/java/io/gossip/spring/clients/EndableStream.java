@@ -24,9 +24,6 @@ final class EndableStream extends InputStream {
 
   @Override
   public int read() throws IOException {
-    if (lost == null && body.available() > 0) {
-      return body.read();
-    }
     byte[] one = new byte[1];
     return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
   }

@@ -4,6 +4,7 @@ import feign.Client;
 import feign.Request;
 import feign.Response;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.util.List;
 import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -32,6 +33,9 @@ final class FeignSender implements MethodInterceptor {
 
   private final Client balancing;
 
+  /** Feign takes {@code Redirect.NORMAL} for never, and then keeps a client that has it. */
+  private final boolean mayIgnoreOption;
+
   /**
    * Creates the sender.
    *
@@ -42,6 +46,10 @@ final class FeignSender implements MethodInterceptor {
         springClouds instanceof FeignBlockingLoadBalancerClient plain
             ? plain.getDelegate()
             : ((RetryableFeignBlockingLoadBalancerClient) springClouds).getDelegate();
+    mayIgnoreOption =
+        isOfTheJdk()
+            && beans.getBeanProvider(HttpClient.class).stream()
+                .anyMatch(client -> client.followRedirects() == HttpClient.Redirect.NORMAL);
     balancing = isOfTheJdk() ? withEndableLibrary(springClouds, beans) : springClouds;
   }
 
@@ -66,7 +74,7 @@ final class FeignSender implements MethodInterceptor {
    */
   private boolean makesOneRequest(Request request, Request.Options options) {
     return isOfTheJdk()
-        ? !options.isFollowRedirects()
+        ? !options.isFollowRedirects() && !mayIgnoreOption
         : library.getClass().getPackageName().equals(Client.class.getPackageName())
             && request.length() > 0;
   }

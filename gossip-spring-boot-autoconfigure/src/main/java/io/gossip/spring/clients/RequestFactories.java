@@ -46,11 +46,18 @@ public final class RequestFactories implements BeanPostProcessor, SmartInitializ
     this.isNeeded = isNeeded;
   }
 
+  /** Comes before the spy of a test, which has to be outermost. */
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    return isNeeded
+            && bean instanceof RestClient.Builder builder
+            && balanced.obtain().contains(name)
+        ? WatchingBuilder.of(builder)
+        : bean;
+  }
+
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    if (isNeeded && bean instanceof RestClient.Builder builder) {
-      return balanced.obtain().contains(name) ? WatchingBuilder.of(builder) : bean;
-    }
     return isNeeded && HAS_CONFIGURER ? Configurers.watch(bean, this) : bean;
   }
 

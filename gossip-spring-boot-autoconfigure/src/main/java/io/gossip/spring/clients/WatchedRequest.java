@@ -3,6 +3,8 @@ package io.gossip.spring.clients;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
+import java.util.AbstractList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -58,15 +60,24 @@ final class WatchedRequest implements ClientHttpRequest, StreamingHttpOutputMess
   private final ClientHttpRequest request;
   private final BlockingAttempts attempts;
   private final @Nullable Attempt toEnd;
+  private final boolean sendsHeadersFirst;
   private @Nullable WatchedBody body;
+  private volatile boolean wereHeadersRead;
 
   /**
    * Creates it.
    *
    * @param request is a {@link StreamingHttpOutputMessage}
    * @param toEnd {@code null} if the client cannot be ended
+   * @param sendsHeadersFirst whether the client reads the headers when it has a connection, and may
+   *     follow a redirect before another thread begins to read the body
    */
-  WatchedRequest(ClientHttpRequest request, BlockingAttempts attempts, @Nullable Attempt toEnd) {
+  WatchedRequest(
+      ClientHttpRequest request,
+      BlockingAttempts attempts,
+      @Nullable Attempt toEnd,
+      boolean sendsHeadersFirst) {
+    this.sendsHeadersFirst = sendsHeadersFirst;
     this.request = request;
     this.attempts = attempts;
     this.toEnd = toEnd;
@@ -81,12 +92,15 @@ final class WatchedRequest implements ClientHttpRequest, StreamingHttpOutputMess
   @Override
   public ClientHttpResponse execute() throws IOException {
     boolean isUnsent = false;
+    if (body != null && sendsHeadersFirst) {
+      watchHeaders();
+    }
     try {
       return toEnd == null || toEnd.rules().lost() == null
           ? request.execute()
           : new EndableResponse(attempts.interruptibly(request::execute), toEnd);
     } catch (IOException e) {
-      isUnsent = body != null && body.precedes(e);
+      isUnsent = body != null && body.precedes(e) && !wereHeadersRead;
       throw e;
     } finally {
       if (!isIdempotent()) {
@@ -118,6 +132,27 @@ final class WatchedRequest implements ClientHttpRequest, StreamingHttpOutputMess
   @Override
   public Map<String, Object> getAttributes() {
     return request.getAttributes();
+  }
+
+  private void watchHeaders() {
+    for (String name : List.copyOf(getHeaders().headerNames())) {
+      List<String> values = getHeaders().getOrEmpty(name);
+      getHeaders()
+          .put(
+              name,
+              new AbstractList<>() {
+                @Override
+                public String get(int index) {
+                  wereHeadersRead = true;
+                  return values.get(index);
+                }
+
+                @Override
+                public int size() {
+                  return values.size();
+                }
+              });
+    }
   }
 
   private boolean isIdempotent() {

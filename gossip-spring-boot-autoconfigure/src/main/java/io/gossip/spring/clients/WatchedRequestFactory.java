@@ -49,7 +49,8 @@ final class WatchedRequestFactory extends AbstractClientHttpRequestFactoryWrappe
       return request;
     }
     if (attempt.goesTo(uri) && request instanceof StreamingHttpOutputMessage) {
-      return new WatchedRequest(request, attempts, canBeEnded ? attempt : null);
+      boolean sendsHeadersFirst = factory instanceof ReactorClientHttpRequestFactory;
+      return new WatchedRequest(request, attempts, canBeEnded ? attempt : null, sendsHeadersFirst);
     }
     if (!Requests.isIdempotent(method.name())) {
       attempts.noteRequest(/* isUnsent= */ false);

@@ -62,11 +62,13 @@ public final class WebClientCalls extends SpringCloudProxies {
     ReactiveAttempts attempts = new ReactiveAttempts();
     ClientRequest marked =
         ClientRequest.from(request).attribute(Attempts.ATTRIBUTE, attempts).build();
-    WebClientRequest written = new WebClientRequest(request);
+    WebClientRequest written = new WebClientRequest(request, attempts);
     ExchangeFunction ending =
         sent ->
             attempts.endedWhenLost(
-                next.exchange(written.watch(sent, attempts.last())), lost -> failure(sent, lost));
+                next.exchange(sent)
+                    .contextWrite(context -> context.put(WebClientRequest.class, written)),
+                lost -> failure(sent, lost));
     return attempts
         .send(
             Mono.defer(() -> balancing.filter(marked, ending)), failure -> written.canBeSentAgain())

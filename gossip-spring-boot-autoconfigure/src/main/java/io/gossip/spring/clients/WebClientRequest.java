@@ -3,7 +3,6 @@ package io.gossip.spring.clients;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.io.buffer.DataBuffer;
@@ -16,9 +15,9 @@ import org.springframework.web.reactive.function.client.ClientRequest;
 import reactor.core.publisher.Mono;
 
 /**
- * What a connector has done with the request of one {@code WebClient} call. Reactor Netty writes a
- * request only when it has a connection. The others do that first, and most subscribe to its body
- * only when they have one. Thread-safe.
+ * What a connector has done with the request of one {@code WebClient} call, as its {@link
+ * LastFilter} sees it. Reactor Netty writes a request only when it has a connection. The others do
+ * that first, and most subscribe to its body only when they have one. Thread-safe.
  */
 final class WebClientRequest {
 
@@ -33,48 +32,59 @@ final class WebClientRequest {
               .<Class<?>>map(Object::getClass)
               .toList());
 
+  private final ClientRequest original;
+  private final Attempts attempts;
   private final boolean isIdempotent;
   private final boolean isValue;
+  private boolean wasSeen;
 
-  /** How often a connector has begun to write it. A later filter may send it several times. */
+  /** Whether a filter has replaced the body, and so may have read the original one. */
+  private boolean wasReplaced;
+
+  /** How often a connector has begun to write it. A filter may send it several times. */
   private int writes;
 
   private int bodiesHandedOver;
-  private boolean wasInserted;
   private boolean wasRead;
 
-  WebClientRequest(ClientRequest request) {
+  WebClientRequest(ClientRequest request, Attempts attempts) {
+    original = request;
+    this.attempts = attempts;
     isIdempotent = Requests.isIdempotent(request.method().name());
     isValue = VALUES.contains(request.body().getClass());
   }
 
-  /** Returns the request of an attempt, as the filters after the load balancer get it. */
-  ClientRequest watch(ClientRequest request, @Nullable Attempt attempt) {
+  /** Returns what the connector gets in place of this request. */
+  synchronized ClientRequest watch(ClientRequest request) {
     if (isIdempotent && isValue) {
       return request;
     }
-    ClientRequest.Builder watched = ClientRequest.from(request).httpRequest(any -> noteWrite());
-    BodyInserter<?, ? super ClientHttpRequest> body = request.body();
-    if (!(body instanceof BodyInserters.FormInserter)) { // to which a filter may add fields
-      watched.body((message, context) -> insert(body, message, context, attempt));
+    Attempt attempt = attempts.last();
+    if (attempt == null || !attempt.goesTo(request.url())) { // a filter has sent it elsewhere
+      wasRead |= !Requests.isIdempotent(request.method().name());
+      return request;
     }
-    return watched.build();
+    BodyInserter<?, ? super ClientHttpRequest> body = request.body();
+    wasSeen = true;
+    wasReplaced |= !body.equals(original.body());
+    return ClientRequest.from(request)
+        .body((message, context) -> insert(body, message, context, attempt))
+        .build();
   }
 
   /** Returns whether the body is still whole, and a POST is proved to be unsent. */
   synchronized boolean canBeSentAgain() {
-    boolean isUntouched = writes == 0 && !wasInserted;
-    boolean isUnread = !wasRead && writes <= bodiesHandedOver;
-    return isUntouched || (isValue && (isIdempotent || isUnread));
+    boolean isUnsent = wasSeen && !wasRead && writes <= bodiesHandedOver;
+    return isValue ? isIdempotent || isUnsent : isUnsent && writes == 0 && !wasReplaced;
   }
 
   private Mono<Void> insert(
       BodyInserter<?, ? super ClientHttpRequest> body,
       ClientHttpRequest message,
       BodyInserter.Context context,
-      @Nullable Attempt attempt) {
+      Attempt attempt) {
     synchronized (this) {
-      wasInserted = true;
+      writes++;
     }
     Message watched =
         message instanceof ZeroCopyHttpOutputMessage
@@ -83,14 +93,10 @@ final class WebClientRequest {
     return body.insert(watched, context)
         .doOnError(
             failure -> {
-              if (attempt != null && !watched.hasBody && !message.isCommitted()) {
+              if (!watched.hasBody && !message.isCommitted()) {
                 attempt.uploadFailed(); // a value could not be made, or encoded
               }
             });
-  }
-
-  private synchronized void noteWrite() {
-    writes++;
   }
 
   private synchronized void noteRead() {
@@ -99,10 +105,10 @@ final class WebClientRequest {
 
   private class Message extends ClientHttpRequestDecorator {
 
-    private final @Nullable Attempt attempt;
+    private final Attempt attempt;
     volatile boolean hasBody;
 
-    Message(ClientHttpRequest message, @Nullable Attempt attempt) {
+    Message(ClientHttpRequest message, Attempt attempt) {
       super(message);
       this.attempt = attempt;
     }
@@ -131,7 +137,7 @@ final class WebClientRequest {
 
   private final class ZeroCopyMessage extends Message implements ZeroCopyHttpOutputMessage {
 
-    ZeroCopyMessage(ClientHttpRequest message, @Nullable Attempt attempt) {
+    ZeroCopyMessage(ClientHttpRequest message, Attempt attempt) {
       super(message, attempt);
     }
 

@@ -42,6 +42,7 @@ import org.springframework.http.client.InterceptingClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.http.client.ReactorClientHttpRequestFactory;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import reactor.netty.http.client.HttpClient;
 
 /** Real clients, with an interceptor of the application between them and the load balancer. */
 class RestClientCallsTest {
@@ -187,6 +188,26 @@ class RestClientCallsTest {
     try (Socket unused =
         accept("HTTP/1.1 500 Error\r\nConnection: close\r\nContent-Length: 0\r\n\r\n")) {
       server.close();
+      assertThatExceptionOfType(ExecutionException.class)
+          .isThrownBy(call::get)
+          .withCauseInstanceOf(ConnectException.class);
+    }
+    assertThat(attempts).hasValue(1);
+  }
+
+  @Test
+  void norIfItsHeadersWereAnsweredBeforeAThreadHadTimeForItsBody() throws IOException {
+    ReactorClientHttpRequestFactory busy =
+        new ReactorClientHttpRequestFactory(
+            HttpClient.create().followRedirect((request, response) -> true));
+    busy.setExecutor(task -> {});
+    FutureTask<?> call = inThread(() -> post(busy, audit));
+    try (Socket connection = server.accept()) {
+      assertThat(connection.getInputStream().read()).isEqualTo('P');
+      server.close();
+      String redirect =
+          "HTTP/1.1 303 See Other\r\nLocation: /receipt\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+      connection.getOutputStream().write(redirect.getBytes(US_ASCII));
       assertThatExceptionOfType(ExecutionException.class)
           .isThrownBy(call::get)
           .withCauseInstanceOf(ConnectException.class);
