@@ -21,6 +21,7 @@ record FleetPromises(Ledger ledger) {
   private static final long HEALING_MILLIS = 15_000;
 
   private static final long QUICK_MILLIS = 1_000;
+  private static final long UNCHECKED_MILLIS = 2_000;
 
   /** More calls than a trial, or than get through by chance. */
   private static final int SOME_CALLS = 3;
@@ -49,6 +50,7 @@ record FleetPromises(Ledger ledger) {
                 .filter(each -> each.work == Work.QUICK || each.work == Work.BURST)
                 .filter(each -> !hasWaitedInCaller(each))
                 .filter(each -> ledger.faults.stream().noneMatch(fault -> mayFail(fault, each)))
+                .filter(each -> !mayHaveTakenClosedConnection(each))
                 .filter(each -> instances().anyMatch(life -> wasReadyFor(life, each))));
   }
 
@@ -142,6 +144,19 @@ record FleetPromises(Ledger ledger) {
    */
   private static boolean hasWaitedInCaller(Request request) {
     return request.receivers.isEmpty() && request.endedAt - request.beganAt > QUICK_MILLIS;
+  }
+
+  /**
+   * A slow reader returns its connection to the pool after the process at the other end has gone.
+   * Apache's client checks a connection only if that has been idle for two seconds.
+   */
+  private boolean mayHaveTakenClosedConnection(Request request) {
+    return request.receivers.isEmpty()
+        && ledger.requests().stream()
+            .filter(read -> read.work == Work.LARGE && read.endedAt <= request.endedAt)
+            .filter(read -> request.beganAt - read.endedAt < UNCHECKED_MILLIS)
+            .anyMatch(
+                read -> read.receivers.stream().anyMatch(life -> life.stoppedAt < read.endedAt));
   }
 
   /** The caller hears of a new process a moment after it is ready. */
