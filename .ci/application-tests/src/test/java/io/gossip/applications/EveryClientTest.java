@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.applications.CalledService.Source;
 import io.gossip.applications.StockServer.Mode;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -231,7 +232,8 @@ class EveryClientTest {
 
     for (int upload = 1; upload <= 20; upload++) {
       int connections = service.first().connections.get();
-      try (Socket browser = new Socket(Ports.HOST, service.caller().ports().http())) {
+      try (Socket browser =
+          new Socket(InetAddress.getLoopbackAddress(), service.caller().ports().http())) {
         String start =
             "POST /relay/%s/%s HTTP/1.1\r\nHost: shop\r\nContent-Type: text/plain\r\nContent-Length: 50000\r\n\r\n"
                 .formatted(service.path, service.name);
