@@ -41,8 +41,11 @@ class SpringVersionsTest {
   void allThatTheJarsUseExistsAndIsAccessible(Spring spring) throws IOException {
     ClassPath classPath =
         ClassPath.withOptionalLibraries(
-            // The classes of the gateway need validation.
-            Pom.of(module("gossip-spring-boot-starter-test"), boot("validation"))
+            // The classes of the gateway need validation, and Feign's retrying client spring-retry.
+            Pom.of(
+                    module("gossip-spring-boot-starter-test"),
+                    boot("validation"),
+                    "org.springframework.retry:spring-retry")
                 .withSpring(spring.boot(), spring.cloud())
                 .xml(),
             Stream.of(
