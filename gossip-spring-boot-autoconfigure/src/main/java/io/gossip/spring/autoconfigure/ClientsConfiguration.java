@@ -7,10 +7,10 @@ import io.gossip.spring.clients.GatewayCalls;
 import io.gossip.spring.clients.GatewayConnection;
 import io.gossip.spring.clients.GatewayLostCalls;
 import io.gossip.spring.clients.GatewayWebSockets;
-import io.gossip.spring.clients.LastFilter;
 import io.gossip.spring.clients.MvcGatewayCalls;
 import io.gossip.spring.clients.RequestFactories;
 import io.gossip.spring.clients.RestClientCalls;
+import io.gossip.spring.clients.WebClientBuilders;
 import io.gossip.spring.clients.WebClientCalls;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
@@ -56,12 +56,12 @@ class ClientsConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.web.reactive.function.client.WebClient")
-  @ImportRuntimeHints(LastFilter.Hints.class)
+  @ImportRuntimeHints(WebClientBuilders.Hints.class)
   static class WebClientConfiguration {
 
     @Bean
-    static LastFilter gossipLastFilter(ConfigurableListableBeanFactory beans) {
-      return new LastFilter(beans);
+    static WebClientBuilders gossipWebClientBuilders(ConfigurableListableBeanFactory beans) {
+      return new WebClientBuilders(beans);
     }
 
     @Bean

@@ -3,40 +3,22 @@ package io.gossip.spring.clients;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpResponse;
 
 /** An answer whose body is an {@link EndableStream}. */
-final class EndableResponse implements ClientHttpResponse {
+final class EndableResponse extends WrappedResponse {
 
-  private final ClientHttpResponse response;
   private final Attempt attempt;
   private @Nullable EndableStream body;
 
   EndableResponse(ClientHttpResponse response, Attempt attempt) {
-    this.response = response;
+    super(response);
     this.attempt = attempt;
   }
 
   @Override
   public InputStream getBody() throws IOException {
     return body();
-  }
-
-  @Override
-  public HttpStatusCode getStatusCode() throws IOException {
-    return response.getStatusCode();
-  }
-
-  @Override
-  public String getStatusText() throws IOException {
-    return response.getStatusText();
-  }
-
-  @Override
-  public HttpHeaders getHeaders() {
-    return response.getHeaders();
   }
 
   @Override

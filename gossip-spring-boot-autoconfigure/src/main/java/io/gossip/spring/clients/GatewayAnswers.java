@@ -17,6 +17,7 @@ import reactor.core.publisher.Sinks;
 /**
  * Ends an answer that the reactive Spring Cloud Gateway passes on, such as a stream of events, when
  * it waits for a lost instance. The gateway copies the body after {@link GatewayCalls} has ended.
+ * This applies to each route, because a later filter may send any of them to a service.
  */
 public final class GatewayAnswers implements GlobalFilter, Ordered {
 

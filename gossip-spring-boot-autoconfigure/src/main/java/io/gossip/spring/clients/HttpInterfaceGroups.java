@@ -10,6 +10,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.http.client.autoconfigure.HttpClientProperties;
 import org.springframework.boot.http.client.autoconfigure.service.HttpServiceClientProperties;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
+import org.springframework.util.CollectionUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.web.service.registry.HttpServiceGroup;
 import org.springframework.web.service.registry.HttpServiceGroupConfigurer;
@@ -30,6 +31,7 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
 
   final ConfigurableListableBeanFactory beans;
   final ServiceHosts hosts;
+  private final Class<?> configurers;
 
   /** The groups that have the balancer from here. */
   private final Set<String> balanced = ConcurrentHashMap.newKeySet();
@@ -37,9 +39,10 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
   /** Those of them that have no other host than their name, which therefore is a service. */
   private final Set<String> calledByName = ConcurrentHashMap.newKeySet();
 
-  HttpInterfaceGroups(ConfigurableListableBeanFactory beans) {
+  HttpInterfaceGroups(ConfigurableListableBeanFactory beans, Class<?> configurers) {
     super(new Declarations(beans), true);
     this.beans = beans;
+    this.configurers = configurers;
     hosts = new ServiceHosts(beans);
   }
 
@@ -47,6 +50,9 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
   abstract void addBalancer(B client, String group);
 
   abstract void setBaseUrl(B client, URI url);
+
+  /** Completes a builder that no other configurer will change any more. */
+  abstract void finish(B client);
 
   @Override
   @SuppressWarnings("unchecked") // a candidate is a configurer for the same builder
@@ -61,7 +67,7 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
   }
 
   @Override
-  public void configureGroups(Groups<B> groups) {
+  public final void configureGroups(Groups<B> groups) {
     groups.forEachClient(
         (group, client) -> {
           if (balanced.contains(group.name()) && !BaseUrls.isSet(client)) {
@@ -71,6 +77,10 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
             }
           }
         });
+    var all = beans.getBeanProvider(configurers).orderedStream().toList();
+    if (equals(CollectionUtils.lastElement(all))) {
+      groups.forEachClient((group, client) -> finish(client));
+    }
   }
 
   @Override

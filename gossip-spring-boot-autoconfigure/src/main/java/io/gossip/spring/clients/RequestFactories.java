@@ -1,10 +1,10 @@
 package io.gossip.spring.clients;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -34,6 +34,19 @@ public final class RequestFactories implements BeanPostProcessor, SmartInitializ
   private static final boolean HAS_MVC_GATEWAY =
       isPresent("org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange");
 
+  private static final BuilderProxy WATCHING =
+      new BuilderProxy(RestClient.Builder.class) {
+        @Override
+        @Nullable Object invoke(Object builder, Method method, Object[] arguments)
+            throws Throwable {
+          if (method.getName().equals("requestFactory")
+              && arguments[0] instanceof ClientHttpRequestFactory factory) {
+            arguments[0] = WatchedRequestFactory.of(factory);
+          }
+          return super.invoke(builder, method, arguments);
+        }
+      };
+
   private final ConfigurableListableBeanFactory beans;
   private final boolean isNeeded;
 
@@ -52,7 +65,7 @@ public final class RequestFactories implements BeanPostProcessor, SmartInitializ
     return isNeeded
             && bean instanceof RestClient.Builder builder
             && balanced.obtain().contains(name)
-        ? WatchingBuilder.of(builder)
+        ? WATCHING.of(builder)
         : bean;
   }
 
@@ -69,6 +82,11 @@ public final class RequestFactories implements BeanPostProcessor, SmartInitializ
           .filter(beans::isSingleton)
           .forEach(name -> watch(beans.getBean(name, RestTemplate.class)));
     }
+  }
+
+  /** Returns what a load-balanced client gets in place of its request factory. */
+  ClientHttpRequestFactory watched(ClientHttpRequestFactory factory) {
+    return isNeeded ? WatchedRequestFactory.of(factory) : factory;
   }
 
   private static void watch(RestTemplate template) {
@@ -114,7 +132,7 @@ public final class RequestFactories implements BeanPostProcessor, SmartInitializ
         public RestClient.Builder configure(RestClient.Builder builder) {
           boolean isBalanced =
               owner.balanced.obtain().stream().anyMatch(owner.beans::isCurrentlyInCreation);
-          return boot.configure(isBalanced ? WatchingBuilder.of(builder) : builder);
+          return boot.configure(isBalanced ? (RestClient.Builder) WATCHING.of(builder) : builder);
         }
       };
     }
@@ -128,10 +146,7 @@ public final class RequestFactories implements BeanPostProcessor, SmartInitializ
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-      hints.proxies().registerJdkProxy(RestClient.Builder.class);
-      hints
-          .reflection()
-          .registerType(RestClient.Builder.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+      WATCHING.register(hints);
     }
   }
 }

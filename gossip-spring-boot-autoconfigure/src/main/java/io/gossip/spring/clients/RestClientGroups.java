@@ -2,10 +2,10 @@ package io.gossip.spring.clients;
 
 import java.net.URI;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.client.loadbalancer.DeferringLoadBalancerInterceptor;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerRestClientHttpServiceGroupConfigurer;
-import org.springframework.util.CollectionUtils;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientHttpServiceGroupConfigurer;
 
@@ -15,17 +15,14 @@ public final class RestClientGroups extends HttpInterfaceGroups<RestClient.Build
 
   /** Creates the post-processor, which is also the last configurer of the groups. */
   public RestClientGroups(ConfigurableListableBeanFactory beans) {
-    super(beans);
+    super(beans, RestClientHttpServiceGroupConfigurer.class);
   }
 
   @Override
-  public void configureGroups(Groups<RestClient.Builder> groups) {
-    super.configureGroups(groups);
-    var all =
-        beans.getBeanProvider(RestClientHttpServiceGroupConfigurer.class).orderedStream().toList();
-    if (equals(CollectionUtils.lastElement(all))) { // a later one may replace the request factory
-      groups.forEachClient((group, client) -> ServiceInterceptor.moveIntoRequestFactory(client));
-    }
+  void finish(RestClient.Builder client) {
+    RequestFactories factories = beans.getBeanProvider(RequestFactories.class).getIfAvailable();
+    ServiceInterceptor.moveIntoRequestFactory(
+        client, factories == null ? UnaryOperator.identity() : factories::watched);
   }
 
   @Override

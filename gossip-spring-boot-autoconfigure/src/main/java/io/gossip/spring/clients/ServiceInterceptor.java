@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.ClientHttpRequestExecution;
@@ -34,13 +35,14 @@ record ServiceInterceptor(ClientHttpRequestInterceptor balancer, Predicate<URI> 
    * even an empty one, holds each body in memory. The builder has no method that removes the list
    * or returns the factory.
    */
-  static void moveIntoRequestFactory(RestClient.Builder client) {
+  static void moveIntoRequestFactory(
+      RestClient.Builder client, UnaryOperator<ClientHttpRequestFactory> watching) {
     DirectFieldAccessor fields = new DirectFieldAccessor(client);
     if (!(fields.isReadableProperty(FACTORY)
         && fields.getPropertyValue(FACTORY) instanceof ClientHttpRequestFactory direct)) {
       return;
     }
-    ClientHttpRequestFactory watched = WatchedRequestFactory.of(direct);
+    ClientHttpRequestFactory watched = watching.apply(direct);
     if (fields.isWritableProperty(INTERCEPTORS)
         && fields.getPropertyValue(INTERCEPTORS) instanceof List<?> all
         && all.size() == 1

@@ -7,13 +7,11 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
-import org.springframework.http.HttpStatusCode;
 import org.springframework.http.client.ClientHttpResponse;
 
 /** An answer whose body is a {@link WatchedStream}. */
-final class WatchedResponse implements ClientHttpResponse {
+final class WatchedResponse extends WrappedResponse {
 
-  private final ClientHttpResponse response;
   private final HttpMethod method;
   private final Attempt attempt;
 
@@ -21,7 +19,7 @@ final class WatchedResponse implements ClientHttpResponse {
   private @Nullable InputStream checked;
 
   private WatchedResponse(ClientHttpResponse response, HttpMethod method, Attempt attempt) {
-    this.response = response;
+    super(response);
     this.method = method;
     this.attempt = attempt;
   }
@@ -51,21 +49,6 @@ final class WatchedResponse implements ClientHttpResponse {
       attempt.bodyFailures().accept(e);
       throw e;
     }
-  }
-
-  @Override
-  public HttpStatusCode getStatusCode() throws IOException {
-    return response.getStatusCode();
-  }
-
-  @Override
-  public String getStatusText() throws IOException {
-    return response.getStatusText();
-  }
-
-  @Override
-  public HttpHeaders getHeaders() {
-    return response.getHeaders();
   }
 
   @Override

@@ -5,7 +5,6 @@ import java.net.URI;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.client.loadbalancer.reactive.DeferringLoadBalancerExchangeFilterFunction;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerWebClientHttpServiceGroupConfigurer;
-import org.springframework.util.CollectionUtils;
 import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
 import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.reactive.function.client.support.WebClientHttpServiceGroupConfigurer;
@@ -17,16 +16,13 @@ public final class WebClientGroups extends HttpInterfaceGroups<WebClient.Builder
 
   /** Creates the post-processor, which is also the last configurer of the groups. */
   public WebClientGroups(ConfigurableListableBeanFactory beans) {
-    super(beans);
+    super(beans, WebClientHttpServiceGroupConfigurer.class);
   }
 
   @Override
-  public void configureGroups(Groups<WebClient.Builder> groups) {
-    super.configureGroups(groups);
-    var all =
-        beans.getBeanProvider(WebClientHttpServiceGroupConfigurer.class).orderedStream().toList();
-    if (equals(CollectionUtils.lastElement(all))) { // a later one may add filters
-      groups.forEachClient((group, client) -> LastFilter.addTo(client));
+  void finish(WebClient.Builder client) {
+    if (beans.getBeanProvider(WebClientBuilders.class).getIfAvailable() != null) {
+      LastFilter.addTo(client);
     }
   }
 

@@ -38,8 +38,8 @@ class SpiedBuildersTest {
     }
 
     @Bean
-    static LastFilter lastFilter(ConfigurableListableBeanFactory beans) {
-      return new LastFilter(beans);
+    static WebClientBuilders webClientBuilders(ConfigurableListableBeanFactory beans) {
+      return new WebClientBuilders(beans);
     }
 
     @Bean

@@ -117,7 +117,7 @@ class WebClientCallsTest {
   void aNativeImageHasTheProxies() {
     RuntimeHints hints = new RuntimeHints();
 
-    new LastFilter.Hints().registerHints(hints, getClass().getClassLoader());
+    new WebClientBuilders.Hints().registerHints(hints, getClass().getClassLoader());
 
     assertThat(hints)
         .matches(RuntimeHintsPredicates.proxies().forInterfaces(WebClient.class))
@@ -139,7 +139,9 @@ class WebClientCallsTest {
 
   private WebClient.Builder balanced(ClientHttpConnector connector) {
     try (var context = new AnnotationConfigApplicationContext()) {
-      context.getBeanFactory().addBeanPostProcessor(new LastFilter(context.getBeanFactory()));
+      context
+          .getBeanFactory()
+          .addBeanPostProcessor(new WebClientBuilders(context.getBeanFactory()));
       context.register(Balanced.class);
       context.refresh();
       return context.getBean(WebClient.Builder.class).clientConnector(connector).filter(balancer());

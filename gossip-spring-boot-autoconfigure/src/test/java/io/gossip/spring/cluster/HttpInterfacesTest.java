@@ -8,6 +8,7 @@ import io.gossip.spring.Cluster;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,10 +32,14 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.io.InputStreamResource;
 import org.springframework.core.io.Resource;
 import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.client.RestClient;
 import org.springframework.web.client.support.RestClientHttpServiceGroupConfigurer;
+import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.reactive.function.client.support.WebClientHttpServiceGroupConfigurer;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
@@ -123,6 +128,24 @@ class HttpInterfacesTest {
 
     assertThat(off.getBean(Who.class).who()).isEqualTo("outside");
     assertThat(requests).hasValue(1);
+  }
+
+  @Test
+  void withoutANodeTheClientOfAFixedHostGetsNeitherAFilterNorAnotherFactory() {
+    Kept kept =
+        cluster
+            .plain(
+                Kept.class,
+                "off",
+                "outside=" + outside,
+                "spring.http.serviceclient.rest.base-url=" + outside,
+                "spring.http.serviceclient.web.base-url=" + outside,
+                "gossip.enabled=false")
+            .getBean(Kept.class);
+
+    assertThat(kept.rest).singleElement().extracting("requestFactory").isSameAs(kept.factory);
+    assertThat(kept.web).hasSize(1);
+    kept.web.get(0).filters(all -> assertThat(all).isEmpty());
   }
 
   @ParameterizedTest
@@ -272,6 +295,25 @@ class HttpInterfacesTest {
     @Bean
     RestClientCustomizer url() {
       return client -> client.baseUrl(outside).defaultRequest(each -> requests.incrementAndGet());
+    }
+  }
+
+  @ImportHttpServices(group = "rest", types = Who.class)
+  @ImportHttpServices(group = "web", types = Later.class, clientType = ClientType.WEB_CLIENT)
+  static class Kept {
+    final ClientHttpRequestFactory factory = new JdkClientHttpRequestFactory();
+    final List<RestClient.Builder> rest = new ArrayList<>();
+    final List<WebClient.Builder> web = new ArrayList<>();
+
+    @Bean
+    RestClientHttpServiceGroupConfigurer keepRest() {
+      return groups ->
+          groups.forEachClient((group, client) -> rest.add(client.requestFactory(factory)));
+    }
+
+    @Bean
+    WebClientHttpServiceGroupConfigurer keepWeb() {
+      return groups -> groups.forEachClient((group, client) -> web.add(client));
     }
   }
 
