@@ -4,7 +4,6 @@ import common.CallsUnderWay;
 import common.FolderRegistry;
 import common.Members;
 import java.net.URI;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
@@ -12,7 +11,6 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
-import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.boot.restclient.RestTemplateBuilder;
 import org.springframework.boot.restclient.autoconfigure.RestClientBuilderConfigurer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -24,12 +22,6 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.http.HttpEntity;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.ResponseEntity;
-import org.springframework.http.client.BufferingClientHttpRequestFactory;
-import org.springframework.http.client.ClientHttpRequestFactory;
-import org.springframework.http.client.reactive.ClientHttpConnector;
-import org.springframework.http.client.reactive.HttpComponentsClientHttpConnector;
-import org.springframework.http.client.reactive.JdkClientHttpConnector;
-import org.springframework.http.client.reactive.JettyClientHttpConnector;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -40,13 +32,14 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.service.registry.HttpServiceProxyRegistry;
 import org.springframework.web.service.registry.ImportHttpServices;
 
 /** Passes a request on to a service with the client that its path names. */
 @SpringBootApplication
 @EnableFeignClients
 @ImportHttpServices(group = "any", types = Relay.Exchange.class)
-@Import({CallsUnderWay.class, FolderRegistry.class, Members.class})
+@Import({CallsUnderWay.class, FolderRegistry.class, Libraries.class, Members.class})
 @SuppressWarnings("removal")
 public class Relay {
 
@@ -104,42 +97,44 @@ public class Relay {
     private final Map<String, Exchange> clients = new HashMap<>();
 
     Web(
-        RestTemplate template,
+        @Qualifier("restTemplate") RestTemplate template,
+        Map<String, RestTemplate> templates,
         @Qualifier("rest") ObjectProvider<RestClient.Builder> rests,
         @Qualifier("bare") RestClient.Builder bare,
         @Qualifier("web") ObjectProvider<WebClient.Builder> webs,
-        Exchange exchange,
+        HttpServiceProxyRegistry interfaces,
         Feign feign) {
-      clients.put(
-          "rest-template",
-          (method, uri, body) ->
-              template.exchange(uri, method, new HttpEntity<>(body), String.class).getBody());
-      clients.put("http-interface", exchange);
+      add("rest-template", template);
+      templates.forEach(this::add);
+      clients.put("http-interface", interfaces.getClient("any", Exchange.class));
+      for (String group : interfaces.getGroupNames()) {
+        clients.put(group, interfaces.getClient(group, Exchange.class));
+      }
       clients.put(
           "feign",
           (method, uri, body) ->
               method == HttpMethod.GET
                   ? feign.get(uri)
                   : body == null ? feign.post(uri) : feign.post(uri, body));
-      HttpClientSettings patient =
-          HttpClientSettings.defaults().withReadTimeout(Duration.ofMinutes(5));
       add("rest-client", rests.getObject());
       add("bare-builder", bare);
-      Map.<String, ClientHttpRequestFactory>of(
-              "jetty", ClientHttpRequestFactoryBuilder.jetty().build(patient),
-              "apache", ClientHttpRequestFactoryBuilder.httpComponents().build(),
-              "url-connection", ClientHttpRequestFactoryBuilder.simple().build(),
-              "buffering",
-                  new BufferingClientHttpRequestFactory(
-                      ClientHttpRequestFactoryBuilder.jdk().build()))
-          .forEach((name, factory) -> add(name, rests.getObject().requestFactory(factory)));
+      for (String library : Libraries.BLOCKING) {
+        add(library + "-rest-client", rests.getObject().requestFactory(Libraries.factory(library)));
+      }
       add("web-client", webs.getObject());
       add("retrying-web-client", webs.getObject());
-      Map.<String, ClientHttpConnector>of(
-              "jdk-web-client", new JdkClientHttpConnector(),
-              "jetty-web-client", new JettyClientHttpConnector(),
-              "apache-web-client", new HttpComponentsClientHttpConnector())
-          .forEach((name, connector) -> add(name, webs.getObject().clientConnector(connector)));
+      for (String library : Libraries.REACTIVE) {
+        add(
+            library + "-web-client",
+            webs.getObject().clientConnector(Libraries.connector(library)));
+      }
+    }
+
+    private void add(String name, RestTemplate template) {
+      clients.put(
+          name,
+          (method, uri, body) ->
+              template.exchange(uri, method, new HttpEntity<>(body), String.class).getBody());
     }
 
     private void add(String name, RestClient.Builder builder) {

@@ -61,22 +61,14 @@ class ClientTableTest {
         relay(Relays.CLIENTS.with("io.github.openfeign:feign-hc5:13.6"));
     String blocking = "`RestClient`, `RestTemplate`, blocking HTTP interfaces | ";
     String reactive = "`WebClient`, reactive HTTP interfaces | ";
-    add(
-        blocking + "JDK, Reactor Netty, Jetty",
-        relay,
-        "rest-client",
-        "http-interface",
-        "rest-template",
-        "jetty");
-    add(blocking + "Apache, `HttpURLConnection`", relay, "apache", "url-connection");
-    add(
-        blocking + "[not seen](#let-the-starter-see-the-request-factory)",
-        relay,
-        "bare-builder",
-        "buffering");
-    add(reactive + "Reactor Netty", relay, "web-client");
-    add(reactive + "JDK, Apache", relay, "jdk-web-client", "apache-web-client");
-    add(reactive + "Jetty", relay, "jetty-web-client");
+    add(blocking + "JDK, Reactor Netty, Jetty", relay, blockingClients("jdk", "reactor", "jetty"));
+    add(blocking + "Apache, `HttpURLConnection`", relay, blockingClients("apache", "simple"));
+    String notSeen = blocking + "[not seen](#let-the-starter-see-the-request-factory)";
+    add(notSeen, relay, blockingClients("buffering"));
+    add(notSeen, relay, "bare-builder");
+    add(reactive + "Reactor Netty", relay, reactiveClients("reactor"));
+    add(reactive + "JDK, Apache", relay, reactiveClients("jdk", "apache"));
+    add(reactive + "Jetty", relay, reactiveClients("jetty"));
     add("Feign | `HttpURLConnection`", relay, "feign");
     add("Feign | JDK", feignOfJdk, "feign");
     add("Feign | JDK, with `follow-redirects=false`", feignWithoutRedirects, "feign");
@@ -198,6 +190,20 @@ class ClientTableTest {
     for (String path : paths) {
       rows.computeIfAbsent(row, any -> new ArrayList<>()).add(new Client(process, path));
     }
+  }
+
+  private static String[] blockingClients(String... libraries) {
+    return paths(libraries, "-rest-client", "-rest-template", "-interface");
+  }
+
+  private static String[] reactiveClients(String... libraries) {
+    return paths(libraries, "-web-client", "-reactive-interface");
+  }
+
+  private static String[] paths(String[] libraries, String... clients) {
+    return Stream.of(libraries)
+        .flatMap(library -> Stream.of(clients).map(library::concat))
+        .toArray(String[]::new);
   }
 
   private static ApplicationProcess relay(Pom pom, String... arguments) {

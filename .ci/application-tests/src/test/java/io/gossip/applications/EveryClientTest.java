@@ -42,10 +42,10 @@ class EveryClientTest {
     FEIGN,
     GATEWAY,
     MVC_GATEWAY,
-    JETTY,
+    JETTY_REST_CLIENT,
     // These are other connections of the same clients, and differ in how they report a refusal.
-    APACHE,
-    URL_CONNECTION,
+    APACHE_REST_CLIENT,
+    SIMPLE_REST_CLIENT,
     JDK_WEB_CLIENT,
     APACHE_WEB_CLIENT,
     /** It reads a body before it connects, so its POSTs are never repeated. */
@@ -55,7 +55,7 @@ class EveryClientTest {
 
     static final Set<Client> WITHOUT_RETRY = EnumSet.range(REST_TEMPLATE, JETTY_WEB_CLIENT);
     static final Set<Client> WITH_PROOF = EnumSet.range(REST_TEMPLATE, APACHE_WEB_CLIENT);
-    static final Set<Client> MAIN = EnumSet.range(REST_TEMPLATE, JETTY);
+    static final Set<Client> MAIN = EnumSet.range(REST_TEMPLATE, JETTY_REST_CLIENT);
 
     ApplicationProcess process() {
       return switch (this) {
