@@ -74,6 +74,10 @@ public final class GossipNode implements AutoCloseable {
   private volatile Runs runs = Runs.NONE;
   private volatile CompletableFuture<Membership> joined = new CompletableFuture<>();
   private volatile boolean closed;
+  private volatile boolean isWoundDown;
+
+  /** How long the stop of this run may still wait for listeners. */
+  private volatile long listenersNanos;
 
   GossipNode(GossipNodeBuilder builder) {
     this.protection = BuilderValues.protection(builder);
@@ -123,6 +127,8 @@ public final class GossipNode implements AutoCloseable {
     if (joined.isDone()) {
       joined = new CompletableFuture<>();
     }
+    isWoundDown = false;
+    listenersNanos = LISTENERS_NANOS;
     addOns.all.forEach(AddOn::prepare);
     dispatcher.open();
     try {
@@ -146,6 +152,9 @@ public final class GossipNode implements AutoCloseable {
         if (!closed && !failed.isLeaving()) {
           Map<String, String> initial = state.current();
           adopt(failed.replacement(nextGeneration(), initial, this::replace), initial);
+          if (isWoundDown) {
+            addOns.all.forEach(AddOn::windDown);
+          }
         }
       }
     } catch (ShellStartException e) {
@@ -433,6 +442,29 @@ public final class GossipNode implements AutoCloseable {
   }
 
   /**
+   * Ends all but membership until the next start, for an application that shuts down and still
+   * calls others. The node refuses messages and writes, takes no more messages, and asks no source
+   * of seeds. Its members, registrations and revocations stay current until it leaves. Gives the
+   * listeners up to a second for what waits for them.
+   */
+  public void windDown() {
+    if (!lockLifecycle()) {
+      return;
+    }
+    try {
+      Shell running = shell;
+      isWoundDown = true;
+      addOns.all.forEach(AddOn::windDown);
+      if (running != null && !running.isIoThread()) {
+        addOns.awaitEnd();
+        listenersNanos = dispatcher.awaitListeners(listenersNanos) ? LISTENERS_NANOS : 0;
+      }
+    } finally {
+      lifecycle.unlock();
+    }
+  }
+
+  /**
    * Leaves the cluster: the others see {@code LEFT}. The node still answers until it is stopped.
    *
    * @return completes when all members that can be reached have confirmed, or after the leave
@@ -525,6 +557,6 @@ public final class GossipNode implements AutoCloseable {
     if (!running.isIoThread()) {
       addOns.awaitEnd();
     }
-    dispatcher.close(running.isIoThread() ? 0 : LISTENERS_NANOS);
+    dispatcher.close(running.isIoThread() ? 0 : listenersNanos);
   }
 }

@@ -253,8 +253,7 @@ public record GossipProperties(
    * How the application leaves the cluster.
    *
    * @param drainDelay How long a stopping application still answers calls after it has told the
-   *     others that it leaves. At most spring.lifecycle.timeout-per-shutdown-phase. 200ms to 5s
-   *     unless set, depending on the number of members.
+   *     others that it leaves. 200ms to 5s unless set, depending on the number of members.
    * @param leaveTimeout Longest time to wait until the other members know that this node has left.
    *     3s unless set.
    */

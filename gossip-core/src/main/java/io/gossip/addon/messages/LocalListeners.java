@@ -27,6 +27,8 @@ final class LocalListeners {
   /** What is kept for listeners that subscribe later. */
   private volatile @Nullable ListenerCursor kept;
 
+  private volatile boolean isMuted;
+
   LocalListeners(
       EventDispatcher dispatcher,
       Protection protection,
@@ -63,8 +65,14 @@ final class LocalListeners {
     kept = keeps ? new ListenerCursor(message -> {}) : null;
   }
 
+  /** Muted listeners get only what waits for them already. */
+  void mute(boolean mutes) {
+    isMuted = mutes;
+  }
+
   boolean isAnyListening() {
-    return kept != null || cursors.stream().anyMatch(cursor -> cursor.listener.isListening());
+    return !isMuted
+        && (kept != null || cursors.stream().anyMatch(cursor -> cursor.listener.isListening()));
   }
 
   int waiting() {
@@ -88,6 +96,9 @@ final class LocalListeners {
   }
 
   private void offer(ListenerCursor.Item item) {
+    if (isMuted) {
+      return;
+    }
     if (kept != null) {
       kept.add(item, memory);
     }

@@ -196,6 +196,7 @@ public final class MessageExchange implements AddOn {
 
   @Override
   public void prepare() {
+    listeners.mute(false);
     askListeners(askedListenersAt);
   }
 
@@ -225,6 +226,13 @@ public final class MessageExchange implements AddOn {
   @Override
   public synchronized void refuseFurther() {
     accepting = null;
+  }
+
+  @Override
+  public void windDown() {
+    refuseFurther();
+    listeners.mute(true);
+    askListeners(askedListenersAt);
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,6 +97,14 @@ public final class CallQueue {
     }
   }
 
+  /** Waits until no call is in progress, and returns whether that was before the deadline. */
+  synchronized boolean awaitIdle(long deadline) throws InterruptedException {
+    while (draining && deadline - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+    }
+    return !draining;
+  }
+
   private void drain() {
     for (Runnable call = next(); call != null; call = next()) {
       calls.run(call);
@@ -106,6 +115,9 @@ public final class CallQueue {
     draining = false; // stays so if there is no memory for the call
     Runnable call = waiting.isEmpty() && backlog != null ? backlog.poll() : waiting.poll();
     draining = call != null;
+    if (!draining) {
+      notifyAll();
+    }
     return call;
   }
 }

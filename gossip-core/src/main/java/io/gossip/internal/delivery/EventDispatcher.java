@@ -173,6 +173,30 @@ public final class EventDispatcher {
   }
 
   /**
+   * Waits until each listener has had its waiting calls. A listener that calls this method does not
+   * wait.
+   *
+   * @return {@code false} if the time was too short
+   */
+  public boolean awaitListeners(long nanos) {
+    long deadline = System.nanoTime() + nanos;
+    try {
+      for (CallQueue queue : isOwnThread() ? List.<CallQueue>of() : queues) {
+        if (!queue.awaitIdle(deadline)) {
+          return false;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return true;
+  }
+
+  private boolean isOwnThread() {
+    return Thread.currentThread() instanceof DeliveryThread thread && thread.owner == this;
+  }
+
+  /**
    * Ends a run of the node. Waiting events are still delivered, then the threads end.
    *
    * @param nanos longest wait for the threads; a listener that calls this method does not wait
@@ -183,7 +207,7 @@ public final class EventDispatcher {
       return;
     }
     ended.shutdown();
-    if (Thread.currentThread() instanceof DeliveryThread thread && thread.owner == this) {
+    if (isOwnThread()) {
       return;
     }
     try {

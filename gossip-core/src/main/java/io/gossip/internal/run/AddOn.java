@@ -37,6 +37,11 @@ public interface AddOn {
   /** Refuses further work, before a leave or a stop. */
   default void refuseFurther() {}
 
+  /** Takes nothing more in for the application, whose node will stop later. */
+  default void windDown() {
+    refuseFurther();
+  }
+
   /** Ends a run, and the waits of its callers. */
   default void end() {}
 

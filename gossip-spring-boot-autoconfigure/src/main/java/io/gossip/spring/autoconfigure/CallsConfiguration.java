@@ -9,6 +9,7 @@ import io.gossip.spring.calls.LeastBusy;
 import io.gossip.spring.clients.AttemptRules;
 import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.lifecycle.AfterLastBean;
 import io.gossip.spring.loadbalancer.InstanceChoices;
 import io.gossip.spring.portcheck.DoubtedInstances;
 import io.gossip.spring.portcheck.LostCalls;
@@ -37,13 +38,14 @@ class CallsConfiguration {
 
   @Bean
   DoubtedInstances gossipDoubtedInstances(
-      CallTable table, GossipNode node, ObjectProvider<FlapScores> scores) {
+      CallTable table, GossipNode node, ObjectProvider<FlapScores> scores, AfterLastBean last) {
     DoubtedInstances doubted =
         new DoubtedInstances(
             table,
             node::reportFailure,
             id -> scores.ifAvailable(known -> known.penalizeReturn(id)));
     table.whenDoubted(doubted::add);
+    last.add(doubted::stop);
     return doubted;
   }
 
@@ -52,10 +54,13 @@ class CallsConfiguration {
       GossipNode node,
       InstanceChoices choices,
       DoubtedInstances doubted,
-      GossipProperties properties) {
+      GossipProperties properties,
+      AfterLastBean last) {
     Duration silence = properties.loadbalancer().endLostCallsAfter();
     PropertyRules.positive(PREFIX + "end-lost-calls-after", silence);
-    return new LostCalls(silence, node::members, choices::callees, doubted::addSilent);
+    LostCalls lost = new LostCalls(silence, node::members, choices::callees, doubted::addSilent);
+    last.add(lost::stop);
+    return lost;
   }
 
   @Bean

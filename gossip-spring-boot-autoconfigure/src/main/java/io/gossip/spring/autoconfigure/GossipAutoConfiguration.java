@@ -21,6 +21,7 @@ import io.gossip.spring.explain.CallReasons;
 import io.gossip.spring.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
+import io.gossip.spring.lifecycle.AfterLastBean;
 import io.gossip.spring.lifecycle.CheckpointListener;
 import io.gossip.spring.lifecycle.GossipLeaveLifecycle;
 import io.gossip.spring.lifecycle.GossipLifecycle;
@@ -70,6 +71,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.restart.PauseHandler;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -132,8 +134,14 @@ public final class GossipAutoConfiguration {
   }
 
   @Bean
+  static AfterLastBean gossipAfterLastBean() {
+    return new AfterLastBean();
+  }
+
+  @Bean(destroyMethod = "")
   @ConditionalOnMissingBean
   GossipNode gossipNode(
+      AfterLastBean last,
       GossipProperties properties,
       GossipInstanceProperties instance,
       RegistrySettings inherited,
@@ -170,6 +178,7 @@ public final class GossipAutoConfiguration {
             signing,
             filter.getIfAvailable(),
             Stream.concat(Stream.of(authority), customizers.orderedStream()));
+    last.add(node);
     identity.set(factory.generatedId(), signing);
     return node;
   }
@@ -287,9 +296,17 @@ public final class GossipAutoConfiguration {
       ServiceAnnouncement announcement,
       NodeStart start,
       SwimConfig swim,
-      ObjectProvider<MembershipListener> listeners) {
+      ObjectProvider<MembershipListener> listeners,
+      ConfigurableApplicationContext context,
+      AfterLastBean last) {
     return new GossipLifecycle(
-        node, announcement, start, swim.leaveTimeout(), listeners.orderedStream().toList());
+        node,
+        announcement,
+        start,
+        swim.leaveTimeout(),
+        listeners.orderedStream().toList(),
+        context::isClosed,
+        last);
   }
 
   @Bean
@@ -392,8 +409,11 @@ public final class GossipAutoConfiguration {
 
     @Bean
     WebServerListener gossipWebServerListener(
-        LocalService service, ServiceAnnouncement announcement, ApplicationContext context) {
-      return new WebServerListener(service, announcement, context);
+        LocalService service,
+        ServiceAnnouncement announcement,
+        ApplicationContext context,
+        GossipLeaveLifecycle leaving) {
+      return new WebServerListener(service, announcement, context, leaving);
     }
   }
 

@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.grpc.DiscoveryScheme;
 import io.gossip.spring.grpc.GrpcServers;
+import io.gossip.spring.lifecycle.AfterLastBean;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.ViewWatch;
 import io.grpc.ManagedChannelBuilder;
@@ -31,15 +32,19 @@ public final class GossipGrpcAutoConfiguration {
     DiscoveryScheme gossipGrpcScheme(
         ObjectProvider<GossipNode> node,
         ObjectProvider<GossipServices> services,
-        GossipProperties properties) {
+        GossipProperties properties,
+        AfterLastBean last) {
       boolean avoidsSuspects =
           properties.loadbalancer().suspect() == GossipProperties.Suspect.AVOID;
-      return new DiscoveryScheme(
-          new GrpcServers(
-              services::getObject,
-              avoidsSuspects,
-              InstantSource.system(),
-              task -> new ViewWatch(node.getObject(), task)));
+      DiscoveryScheme scheme =
+          new DiscoveryScheme(
+              new GrpcServers(
+                  services::getObject,
+                  avoidsSuspects,
+                  InstantSource.system(),
+                  task -> new ViewWatch(node.getObject(), task)));
+      last.add(scheme::stop);
+      return scheme;
     }
 
     @Bean

@@ -8,7 +8,6 @@ import io.grpc.NameResolverRegistry;
 import java.net.URI;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 
 /**
@@ -16,7 +15,7 @@ import org.springframework.beans.factory.InitializingBean;
  * for the whole process, so each channel of Spring's factory is also told to which context it
  * belongs.
  */
-public final class DiscoveryScheme implements InitializingBean, DisposableBean {
+public final class DiscoveryScheme implements InitializingBean {
 
   private static final String SCHEME = "discovery";
   private static final NameResolver.Args.Key<GrpcServers> SERVERS =
@@ -44,8 +43,8 @@ public final class DiscoveryScheme implements InitializingBean, DisposableBean {
     NameResolverRegistry.getDefaultRegistry().register(provider);
   }
 
-  @Override
-  public void destroy() throws Exception {
+  /** Ends the scheme, and the updates of its channels. */
+  public void stop() throws Exception {
     NameResolverRegistry.getDefaultRegistry().deregister(provider);
     servers.close();
   }

@@ -7,31 +7,32 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 
 /**
  * Lets callers stop calling before the web server stops. It tells the other members as soon as the
  * application begins to close, and delays the shutdown until the news can have reached them. Until
  * then, each call is answered.
  *
- * <p>Its phase is above that of the web server's graceful shutdown, so it stops before that, and
- * starts when the web server listens.
+ * <p>When the context closes, it waits in the first listener of that event, because executors and
+ * others begin to stop in later ones. For a stop or a pause of the context, its phase is above that
+ * of the web server's graceful shutdown. So it also starts when the web server listens.
  */
 public final class GossipLeaveLifecycle
-    implements SmartLifecycle, ApplicationListener<ContextClosedEvent> {
+    implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
 
   /** Phase half-way between the default phase and the web server's graceful shutdown. */
   public static final int PHASE = DEFAULT_PHASE - 512;
 
   private static final Logger log = LoggerFactory.getLogger(GossipLeaveLifecycle.class);
-  private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
   private static final Duration SHORTEST = Duration.ofMillis(200);
   private static final Duration LONGEST = Duration.ofSeconds(5);
 
@@ -41,6 +42,7 @@ public final class GossipLeaveLifecycle
   private final boolean readiness;
   private final @Nullable Duration drainDelay;
   private final Duration gossipInterval;
+  private final AtomicBoolean hasDrained = new AtomicBoolean();
   private volatile boolean running;
   private volatile long leftAt;
   private volatile CompletionStage<@Nullable SpreadResult> spreadResult =
@@ -71,36 +73,30 @@ public final class GossipLeaveLifecycle
   @Override
   public void start() {
     running = true;
-    Duration most =
-        Binder.get(context.getEnvironment())
-            .bind(PHASE_TIMEOUT, Duration.class)
-            .orElse(Duration.ofSeconds(30));
-    if (drainDelay != null && drainDelay.compareTo(most) > 0) {
-      log.warn(
-          "gossip.shutdown.drain-delay is {}, but Spring waits for {} only: raise {} as well",
-          drainDelay,
-          most,
-          PHASE_TIMEOUT);
-    }
     announcement.serving(!readiness);
   }
 
   @Override
   public void onApplicationEvent(ContextClosedEvent event) {
     ApplicationContext closing = event.getApplicationContext();
-    if (!running) {
-      return;
-    }
-    if (closing == context) {
+    if (running && (closing == context || announcement.isServedBy(closing))) {
       leave();
-      if (announcement.hasGrpcServer()) {
-        awaitDrained(); // Spring gRPC stops its server in the very first phase
-        running = false;
+      if (hasDrained.compareAndSet(false, true)) {
+        awaitDrained();
       }
-    } else if (announcement.isServedBy(closing)) {
-      leave();
-      awaitDrained(); // the web server of a child context stops next, and not in a later phase
+      running = closing != context;
     }
+  }
+
+  /** A listener of the application can still come first, for example to tell a proxy. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE + 100;
+  }
+
+  @Override
+  public boolean supportsAsyncExecution() {
+    return false;
   }
 
   private void awaitDrained() {
@@ -115,6 +111,7 @@ public final class GossipLeaveLifecycle
 
   private synchronized void leave() {
     if (announcement.leave()) {
+      hasDrained.set(false);
       leftAt = System.nanoTime();
       // Limited, because a listener may block the thread that completes it.
       spreadResult = Timeouts.completeAfter(LONGEST, node.spread().toCompletableFuture(), null);

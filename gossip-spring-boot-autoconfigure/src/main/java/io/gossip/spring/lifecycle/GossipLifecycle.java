@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,9 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Starts the node before all other components and stops it after them, so that it answers as long
  * as the application does anything. Can be started again.
+ *
+ * <p>When the context closes, beans can still call services after the last phase. So the node only
+ * winds down in its phase, and leaves {@link AfterLastBean}.
  */
 public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
 
@@ -34,6 +38,8 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
   private final GossipNode node;
   private final ServiceAnnouncement announcement;
   private final NodeStart start;
+  private final BooleanSupplier isClosing;
+  private final AfterLastBean last;
   private final Duration leaveTimeout;
   private final List<MembershipListener> listeners;
   private final List<Subscription> subscriptions = new ArrayList<>();
@@ -50,7 +56,11 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
       ServiceAnnouncement announcement,
       NodeStart start,
       Duration leaveTimeout,
-      List<MembershipListener> listeners) {
+      List<MembershipListener> listeners,
+      BooleanSupplier isClosing,
+      AfterLastBean last) {
+    this.isClosing = isClosing;
+    this.last = last;
     this.node = node;
     this.announcement = announcement;
     this.start = start;
@@ -96,11 +106,18 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
       return;
     }
     running = false;
-    leaveAndStop();
+    if (isClosing.getAsBoolean()) {
+      node.windDown();
+      destroy();
+      last.add(this::leaveAndStop);
+    } else {
+      leaveAndStop();
+    }
   }
 
   private void leaveAndStop() {
-    if (node.phase() != SwimReport.Phase.CONFLICT) { // otherwise the other process keeps the id
+    // In a conflict, the other process keeps the id.
+    if (node.isRunning() && node.phase() != SwimReport.Phase.CONFLICT) {
       leave();
     }
     node.stop();

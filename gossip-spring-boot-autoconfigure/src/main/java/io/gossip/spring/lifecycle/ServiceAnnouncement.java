@@ -99,10 +99,6 @@ public final class ServiceAnnouncement {
     return service.isAnnounced() && service.record().hasPort() && !service.isInContainer();
   }
 
-  boolean hasGrpcServer() {
-    return isCalled() && service.record().ports().containsKey(ServiceDefinition.GRPC);
-  }
-
   /** Returns whether the service is called at the web server of this context. */
   boolean isServedBy(ApplicationContext context) {
     return context == served;

@@ -9,6 +9,7 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Learns the ports of the web server and of the management server. The web server may belong to a
@@ -22,10 +23,15 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
   private final LocalService service;
   private final ServiceAnnouncement announcement;
   private final ApplicationContext context;
+  private final GossipLeaveLifecycle leaving;
 
   /** Creates a listener for the servers of this context and of its child contexts. */
   public WebServerListener(
-      LocalService service, ServiceAnnouncement announcement, ApplicationContext context) {
+      LocalService service,
+      ServiceAnnouncement announcement,
+      ApplicationContext context,
+      GossipLeaveLifecycle leaving) {
+    this.leaving = leaving;
     this.service = service;
     this.announcement = announcement;
     this.context = context;
@@ -42,6 +48,10 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
       if (counts(source)) {
         announcement.webServer(port, source);
         warnOfSecondServer(source, port);
+        if (source != context && source instanceof ConfigurableApplicationContext child) {
+          child.addApplicationListener(
+              leaving); // the parent hears of a close after the child's beans
+        }
       }
     } else if (counts(source.getParent())) {
       service.managementServer(port);

@@ -11,14 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.springframework.beans.factory.DisposableBean;
 
 /**
  * Checks instances that may be gone, so that no call is spent on them. The cluster probes a member,
  * and a connection is opened to an instance of another registry. A closed port of either is tried
  * once a second. Thread-safe.
  */
-public final class DoubtedInstances implements DisposableBean {
+public final class DoubtedInstances {
 
   private final CallTable table;
   private final Consumer<NodeId> probeMember;
@@ -85,8 +84,8 @@ public final class DoubtedInstances implements DisposableBean {
     return WebAddress.of(instance.identity()) == null;
   }
 
-  @Override
-  public void destroy() {
+  /** Ends the checks of ports. */
+  public void stop() {
     rounds.stop();
   }
 }

@@ -22,7 +22,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -32,7 +31,7 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>Once there is a doubt about an instance, its web port is tried in each round. A host that
  * refuses the connection is not silent: it delivers what its process has sent, and then closes.
  */
-public final class LostCalls implements DisposableBean {
+public final class LostCalls {
 
   /** Why the host of an instance may have vanished. */
   private enum Doubt {
@@ -231,8 +230,8 @@ public final class LostCalls implements DisposableBean {
     return waits.values().stream().anyMatch(each -> !each.isEmpty());
   }
 
-  @Override
-  public void destroy() {
+  /** Ends the checks of ports. */
+  public void stop() {
     rounds.stop();
   }
 }

@@ -19,6 +19,8 @@ import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.ResolvableType;
 
@@ -166,11 +168,19 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   void close() {
     isAnnounced = false;
     destroy();
-    beans
-        .getBeanProvider(AutoServiceRegistration.class)
-        .orderedStream()
-        .filter(each -> each instanceof AbstractAutoServiceRegistration)
-        .forEach(each -> tryUpdate(each, ((AbstractAutoServiceRegistration<?>) each)::stop));
+    beans.getBeanProvider(AutoServiceRegistration.class).orderedStream().forEach(this::stop);
+  }
+
+  /** Spring would stop a lifecycle only after the drain delay, which its callers need too. */
+  private void stop(AutoServiceRegistration registrar) {
+    if (registrar instanceof AbstractAutoServiceRegistration<?> usual) {
+      tryUpdate(registrar, usual::stop);
+    } else if (registrar instanceof Lifecycle lifecycle
+        && lifecycle.isRunning()
+        && beans instanceof ConfigurableApplicationContext context
+        && context.isClosed()) {
+      tryUpdate(registrar, lifecycle::stop);
+    }
   }
 
   @Override

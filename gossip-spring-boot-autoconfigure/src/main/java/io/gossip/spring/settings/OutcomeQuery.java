@@ -9,6 +9,7 @@ import io.gossip.setting.SettingUse.State;
 import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.service.ServiceStatus;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -100,12 +101,19 @@ final class OutcomeQuery {
     return outcome;
   }
 
+  /** Such a member may finish its jobs for minutes, and applies no more settings. */
+  private static boolean isShuttingDown(Member member) {
+    ServiceRecord record = ServiceRecord.read(member);
+    return record != null && record.status() == ServiceStatus.LEAVING;
+  }
+
   private Map<NodeId, SettingUse> askMembers(GossipNode node, Setting write, Duration timeout) {
     List<Member> members =
         node.members().members().stream()
             .filter(
                 member ->
                     service == null || service.equalsIgnoreCase(ServiceRecord.serviceId(member)))
+            .filter(member -> member.id().equals(node.id()) || !isShuttingDown(member))
             .toList();
     List<Member> open =
         members.stream()

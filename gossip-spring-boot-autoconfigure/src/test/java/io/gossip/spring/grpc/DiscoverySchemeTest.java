@@ -202,7 +202,7 @@ class DiscoverySchemeTest {
                   return () -> watchers.remove(task);
                 }));
     made.afterPropertiesSet();
-    opened.add(made::destroy);
+    opened.add(made::stop);
     return made;
   }
 

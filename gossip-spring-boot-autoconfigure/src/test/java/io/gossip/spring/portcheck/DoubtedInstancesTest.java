@@ -31,7 +31,7 @@ class DoubtedInstancesTest {
   @BeforeEach
   void checkOnlyWhenAsked() {
     table.whenDoubted(doubted::add);
-    doubted.destroy();
+    doubted.stop();
   }
 
   @Test

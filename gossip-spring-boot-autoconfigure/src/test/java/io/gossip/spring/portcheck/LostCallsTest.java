@@ -44,7 +44,7 @@ class LostCallsTest {
 
   @BeforeEach
   void checkOnlyWhenAsked() {
-    lost.destroy();
+    lost.stop();
   }
 
   @ParameterizedTest

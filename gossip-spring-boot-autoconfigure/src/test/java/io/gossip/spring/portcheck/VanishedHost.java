@@ -30,7 +30,7 @@ public final class VanishedHost {
           () -> now);
 
   public VanishedHost() {
-    lost.destroy(); // it checks only when time passes here
+    lost.stop(); // it checks only when time passes here
   }
 
   /** Returns its instance, which has this port of loopback. */

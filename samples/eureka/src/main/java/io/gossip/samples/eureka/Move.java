@@ -155,7 +155,6 @@ public final class Move {
     args.add("--server.port=" + ports.get(instance));
     if (instance == SLOWLY_DRAINED && by == By.BOTH) {
       args.add("--gossip.shutdown.drain-delay=" + UNTIL_ALL_KNOW_SECONDS + "s");
-      args.add("--spring.lifecycle.timeout-per-shutdown-phase=100s");
     }
     books[instance] = start("books-" + instance, Books.class, by != By.EUREKA, args, line -> {});
   }

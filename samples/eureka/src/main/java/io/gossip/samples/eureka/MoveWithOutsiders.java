@@ -88,8 +88,7 @@ final class MoveWithOutsiders {
             memberArgs(
                 name,
                 hasClient,
-                "--gossip.shutdown.drain-delay=" + UNTIL_CLIENTS_KNOW_SECONDS + "s",
-                "--spring.lifecycle.timeout-per-shutdown-phase=75s"),
+                "--gossip.shutdown.drain-delay=" + UNTIL_CLIENTS_KNOW_SECONDS + "s"),
             line -> {});
     await(() -> answers("http://127.0.0.1:" + port(name) + "/books"), name);
     pause(3); // until it is ready
