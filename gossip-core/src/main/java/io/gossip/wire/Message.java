@@ -160,7 +160,8 @@ public sealed interface Message
    * Tells the joiner that it was refused.
    *
    * @param generation for {@link RefusalReason#STALE_GENERATION}: the generation that the joiner
-   *     must exceed; otherwise 0
+   *     must exceed; with CONFLICT that of the other process, or 0 from an older version; otherwise
+   *     0
    * @param detail explanation for people, at most 256 bytes of UTF-8
    */
   record JoinRefused(long nonce, RefusalReason reason, long generation, String detail)

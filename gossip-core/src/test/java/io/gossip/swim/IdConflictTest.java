@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.sim.Published;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
@@ -11,6 +12,8 @@ import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests two processes with one id, and processes that started with a wrong clock. */
 class IdConflictTest {
@@ -57,6 +60,50 @@ class IdConflictTest {
           sim.crash(copy);
           sim.runUntilConverged(Duration.ofSeconds(30));
           assertThat(original.phase()).isEqualTo(Phase.JOINED);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void newerProcessKeepsTheIdAlsoIfTheOlderOneIsAmongItsSeeds(boolean isOnlySeed) {
+    Seeds.each(
+        10,
+        seed -> {
+          Simulation sim = new Simulation(seed).seeds(isOnlySeed ? 1 : 3).nodes(3);
+          sim.runUntilConverged(Duration.ofSeconds(10));
+          sim.run(Duration.ofSeconds(5));
+          SimNode older = sim.node(0);
+
+          SimNode newer = sim.start(older.spec().at(Simulation.address(50)));
+
+          sim.runUntil(
+              "the newer one has joined", () -> sim.node(1).sees(newer), Duration.ofSeconds(2));
+          sim.runUntil(
+              "the older one gives way",
+              () -> older.phase() == Phase.CONFLICT,
+              Duration.ofSeconds(20));
+          assertThat(newer.phase()).isEqualTo(Phase.JOINED);
+        });
+  }
+
+  @Test
+  void processThatALoneSeedHasRefusedWaitsForExactlyAsLongAsThatRuns() {
+    Seeds.each(
+        5,
+        seed -> {
+          Simulation sim = new Simulation(seed).seeds(1).nodes(1);
+          SimNode older = sim.node(0);
+          sim.run(Duration.ofSeconds(5));
+          SimNode newer = sim.start(older.spec().at(Simulation.address(50)));
+          sim.run(Duration.ofMinutes(5));
+          assertThat(newer.events().stream().map(Published::event))
+              .filteredOn(MembershipEvent.Conflict.class::isInstance)
+              .hasSize(1);
+
+          sim.stop(older);
+
+          sim.runUntil(
+              "it takes part", () -> newer.phase() != Phase.CONFLICT, Duration.ofSeconds(13));
         });
   }
 

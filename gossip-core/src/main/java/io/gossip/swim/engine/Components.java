@@ -21,6 +21,7 @@ import io.gossip.swim.join.Introductions;
 import io.gossip.swim.join.JoinRules;
 import io.gossip.swim.join.Joining;
 import io.gossip.swim.join.SeedList;
+import io.gossip.swim.join.SeedSearch;
 import io.gossip.swim.members.Convergence;
 import io.gossip.swim.members.Dissemination;
 import io.gossip.swim.members.EngineContext;
@@ -134,6 +135,7 @@ public final class Components {
   final Joining joining;
   final Introductions introductions;
   final SeedList seeds;
+  final SeedSearch seedSearch;
   final FormerMembers formerMembers;
   final Admission admission;
   final WatchLinks links;
@@ -268,10 +270,12 @@ public final class Components {
     UdpChecks udpChecks = new UdpChecks(checking, outbox);
     TcpChecks tcpChecks = new TcpChecks(checking, outbox);
     JoinParts joins =
-        new JoinParts(context, storm, seeds, self, tombstones, signatures, streams, outbox);
+        new JoinParts(
+            context, storm, seeds, self, idConflict, tombstones, signatures, streams, outbox);
     joining = joins.joining;
     introductions = joins.introductions;
     this.seeds = joins.seeds;
+    seedSearch = joins.seedSearch;
     prober =
         new Prober(
             context,

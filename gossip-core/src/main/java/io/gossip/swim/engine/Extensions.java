@@ -69,15 +69,6 @@ final class Extensions {
     return Arrays.stream(all).anyMatch(each -> each.delaysLeave(now));
   }
 
-  boolean haveLastingEntries() {
-    for (int i = 0; i < lasting.size(); i++) {
-      if (lasting.get(i).hasEntries()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private static boolean handlesAny(Extension extension, List<Message> messages) {
     for (int i = 0; i < messages.size(); i++) {
       if (extension.handles(messages.get(i))) {

@@ -224,6 +224,7 @@ public final class Swim {
   public void moved(long now, InetSocketAddress address) {
     enter(now);
     components.self.moved(now, address);
+    components.seeds.begin(now); // sources need the new address, and names may differ from there
     settle(now);
   }
 
@@ -360,9 +361,7 @@ public final class Swim {
     }
     components.reporter.updatePhase(now);
     components.extensions.tell(Extension::settle, now);
-    if (components.extensions.haveLastingEntries()) {
-      components.seeds.expectRestart(now);
-    }
+    components.seedSearch.proceed(now);
     components.pendingEvents.flush(output);
   }
 

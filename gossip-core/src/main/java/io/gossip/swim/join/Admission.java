@@ -166,7 +166,8 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     }
     if (joiners.size() >= config.maxJoins()
         || !signatures.budget().allowsCheck()
-        || !pages.hasRoom(now)) {
+        || !pages.hasRoom(now)
+        || isSentOn(now, stream, record)) {
       outbox.frame(now, stream, List.of(new Busy(join.nonce(), alternatives())));
       stats.add(Counter.JOINERS_REFUSED);
       return;
@@ -186,10 +187,16 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     timers.whileMember(now + REACH_NANOS, then -> check(then, stream, PING_AT_NANOS.length));
   }
 
+  /** This node cannot admit its own successor, but another member can. */
+  private boolean isSentOn(long now, long stream, Update.Alive record) {
+    return rules.isSuccessor(now, stream, record) && !alternatives().isEmpty();
+  }
+
   private boolean refuseAtOnce(long now, long stream, Joiner joiner) {
     JoinRules.Refusal refusal = rules.check(now, stream, joiner.record);
     if (refusal != null) {
-      refuse(now, stream, refusal.reason(), 0, refusal.detail());
+      long own = refusal.reason() == RefusalReason.CONFLICT ? list.self().member.generation() : 0;
+      refuse(now, stream, refusal.reason(), own, refusal.detail());
       return true;
     }
     return refuseOtherKey(now, stream, joiner) || refuseIdInUse(now, stream, joiner);
@@ -309,7 +316,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
             now,
             entry.getKey(),
             RefusalReason.CONFLICT,
-            0,
+            otherProcess.member.generation(),
             otherProcess.member.id() + " is alive at " + AddressText.of(from));
         return true;
       }

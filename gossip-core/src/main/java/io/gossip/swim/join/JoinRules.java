@@ -1,6 +1,7 @@
 package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
+import io.gossip.membership.Member;
 import io.gossip.swim.Output;
 import io.gossip.swim.members.AddressFamilies;
 import io.gossip.swim.members.EngineContext;
@@ -49,6 +50,15 @@ public final class JoinRules {
   /** Returns what is known about the cluster of a joiner. */
   Proofs.Verdict judge(long now, Join join, Update.Alive record) {
     return proofs.judge(now, join, record);
+  }
+
+  /** Returns whether the joiner is a newer process with this node's id, and would be accepted. */
+  boolean isSuccessor(long now, long stream, Update.Alive record) {
+    Member own = list.self().member;
+    return record.id().equals(own.id())
+        && record.generation() > own.generation()
+        && !self.isFuture(now, record.generation())
+        && checkIdentity(stream, record) == null;
   }
 
   /** Returns why a joiner with this record is refused; {@code null} if it is not. */

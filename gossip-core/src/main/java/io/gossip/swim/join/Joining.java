@@ -1,6 +1,7 @@
 package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
+import io.gossip.membership.Identity;
 import io.gossip.swim.Merge;
 import io.gossip.swim.Merge.Reason;
 import io.gossip.swim.Output;
@@ -15,6 +16,8 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.members.Timers;
+import io.gossip.swim.suspicion.IdConflictCheck;
+import io.gossip.swim.suspicion.IdConflictCheck.OtherProcess;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.Signatures;
@@ -32,7 +35,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,7 @@ public final class Joining implements Streams.Owner {
     final long nonce;
     final long since;
     final MergeCheck merge;
+    boolean isReached;
     boolean isConnected;
 
     Attempt(Lead lead, long nonce, long since, MergeCheck merge) {
@@ -90,6 +93,7 @@ public final class Joining implements Streams.Owner {
 
   private final SwimConfig config;
   private final LocalMember self;
+  private final IdConflictCheck idConflict;
   private final MembershipList list;
   private final Signatures signatures;
   private final Streams streams;
@@ -106,11 +110,13 @@ public final class Joining implements Streams.Owner {
       EngineContext context,
       Storm storm,
       LocalMember self,
+      IdConflictCheck idConflict,
       Signatures signatures,
       Streams streams,
       Outbox outbox) {
     this.config = context.config();
     this.self = self;
+    this.idConflict = idConflict;
     this.list = context.list();
     this.signatures = signatures;
     this.streams = streams;
@@ -245,6 +251,14 @@ public final class Joining implements Streams.Owner {
   // Going on
 
   @Override
+  public void reached(long stream) {
+    Attempt attempt = attempts.get(stream);
+    if (attempt != null) {
+      attempt.isReached = true;
+    }
+  }
+
+  @Override
   public void connected(long now, long stream) {
     Attempt attempt = attempts.get(stream);
     if (attempt != null && self.isLeaving()) {
@@ -275,6 +289,7 @@ public final class Joining implements Streams.Owner {
     }
     if (contact != null) {
       contact.answeredByMember(now, attempt.lead.address);
+      contact.answeredBy(by);
     }
     stats.add(Counter.JOINS_ACCEPTED);
     if (attempt.lead.proof != Proof.NONE) {
@@ -350,11 +365,8 @@ public final class Joining implements Streams.Owner {
       }
     } else if (refusal.reason() == RefusalReason.CONFLICT) {
       // If there are other members, they see from the two records which process is newer.
-      if (list.activeCount() == 1) {
-        // The seed names the address of the other process, unless it is that process itself.
-        self.conflict(
-            Objects.requireNonNullElse(
-                AddressText.atEndOf(refusal.detail()), attempt.lead.address));
+      if (list.activeCount() == 1 && attempts.isEmpty()) {
+        giveWay(attempt, by, refusal);
       }
     } else if (refusal.reason() == RefusalReason.STALE_GENERATION
         && !self.isFuture(now, refusal.generation())) {
@@ -362,6 +374,20 @@ public final class Joining implements Streams.Owner {
       if (!self.isInConflict()) {
         ask(now, attempt.lead);
       }
+    }
+  }
+
+  /** The seed names the address of the other process, unless it is that process itself. */
+  private void giveWay(Attempt attempt, long seed, JoinRefused refusal) {
+    InetSocketAddress named = AddressText.atEndOf(refusal.detail());
+    long generation = refusal.generation();
+    if (named == null) {
+      idConflict.giveWayTo(new OtherProcess(seed, generation, attempt.lead.address));
+    } else if (generation > 0) {
+      long handle = new Identity(list.self().member.id(), generation).handle();
+      idConflict.giveWayTo(new OtherProcess(handle, generation, named));
+    } else {
+      self.conflict(named); // older versions do not tell which process it is
     }
   }
 
@@ -373,6 +399,9 @@ public final class Joining implements Streams.Owner {
     }
     end(now, stream);
     reportProblem(attempt, "busy");
+    if (attempt.lead.contact != null) {
+      attempt.lead.contact.answeredBy(by);
+    }
     for (InetSocketAddress alternative : busy.alternatives()) {
       timers.always(
           now + random.nextLong(config.joinRetryInitial().toNanos()),
@@ -401,7 +430,7 @@ public final class Joining implements Streams.Owner {
 
   /** Handles a seed that has refused the stream itself, before it read the request. */
   public void declined(long now, long stream, String reason) {
-    Attempt attempt = remove(stream);
+    Attempt attempt = remove(now, stream);
     if (attempt != null) {
       reportProblem(attempt, reason);
       askWaiting(now);
@@ -410,7 +439,7 @@ public final class Joining implements Streams.Owner {
 
   @Override
   public void closed(long now, long stream, StreamEnd end) {
-    Attempt attempt = remove(stream);
+    Attempt attempt = remove(now, stream);
     if (attempt != null) {
       if (end == StreamEnd.REFUSED) {
         reportProblem(attempt, "connection refused");
@@ -432,14 +461,22 @@ public final class Joining implements Streams.Owner {
   }
 
   private void end(long now, long stream) {
-    remove(stream);
+    remove(now, stream);
     streams.close(stream);
     askWaiting(now);
   }
 
-  private @Nullable Attempt remove(long stream) {
+  private @Nullable Attempt remove(long now, long stream) {
     pages.forget(stream);
-    return attempts.remove(stream);
+    Attempt attempt = attempts.remove(stream);
+    if (attempt != null && attempt.lead.contact != null) {
+      attempt.lead.contact.attemptEnded(
+          now,
+          attempt.lead.address,
+          attempt.isReached || attempt.isConnected,
+          config.joinRetryMax().toNanos());
+    }
+    return attempt;
   }
 
   private void reportProblem(Attempt attempt, String problem) {

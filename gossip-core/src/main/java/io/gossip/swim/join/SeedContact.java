@@ -26,7 +26,15 @@ final class SeedContact {
    */
   private static final int SELF_ANSWERS_NEEDED = 3;
 
+  /** The first pause of the search at an address where some process has taken the connection. */
+  private static final long FIRST_REST_NANOS = 500_000_000L;
+
+  private record Rest(long until, long nanos) {}
+
   final Seed seed;
+
+  /** The time of the last look-up that was begun. */
+  long lookedUpAt = Peer.NEVER;
 
   /** The time of the next look-up. */
   long lookUpAt;
@@ -46,9 +54,14 @@ final class SeedContact {
   @Nullable SourceContact source;
 
   private final Map<InetSocketAddress, Integer> selfAnswers = new LinkedHashMap<>();
+  private final Map<InetSocketAddress, Rest> rests = new LinkedHashMap<>();
   private List<InetSocketAddress> addresses = List.of();
   private boolean lookedUp;
   private boolean wasAnsweredByMember;
+
+  /** The handle of the process that answered last, which may announce another address. */
+  private long answeredBy;
+
   private long resolvedAt = Peer.NEVER;
   private @Nullable Boolean reachable;
   private long lastContact = Peer.NEVER;
@@ -94,6 +107,7 @@ final class SeedContact {
       }
       addresses = List.copyOf(found);
       selfAnswers.keySet().retainAll(addresses);
+      rests.keySet().retainAll(addresses);
     }
     asksAll = false;
     return asked;
@@ -130,6 +144,38 @@ final class SeedContact {
   void answeredByThisNode(long now, InetSocketAddress address) {
     selfAnswers.merge(address, 1, Integer::sum);
     answered(now);
+  }
+
+  /** Records which process has answered, with an acceptance or that it is busy. */
+  void answeredBy(long handle) {
+    answeredBy = handle;
+  }
+
+  /**
+   * Records the end of an attempt. The search asks a process that has not become a member less and
+   * less often.
+   */
+  void attemptEnded(long now, InetSocketAddress address, boolean wasReached, long longestNanos) {
+    Rest last = rests.remove(address);
+    if (wasReached && addresses.contains(address)) {
+      long nanos = last == null ? FIRST_REST_NANOS : Math.min(longestNanos, 2 * last.nanos);
+      rests.put(address, new Rest(now + nanos, nanos));
+    }
+  }
+
+  boolean isWorthKnocking(long now, InetSocketAddress address) {
+    Rest rest = rests.get(address);
+    return rest == null || now >= rest.until;
+  }
+
+  void forgetAnswers() {
+    rests.clear();
+  }
+
+  /** Returns whether a member is known to be behind the seed; it may be this node. */
+  boolean leadsToMember(MembershipList list) {
+    Peer last = list.find(answeredBy);
+    return memberIn(list) != null || hasVirtualAddress() || (last != null && last.isActive());
   }
 
   private void answered(long now) {

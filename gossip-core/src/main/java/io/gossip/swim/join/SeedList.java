@@ -31,6 +31,9 @@ public final class SeedList {
   /** The average number of members of a cluster that ask a missing seed in each longest pause. */
   private static final int ASKERS = 4;
 
+  /** Up to so many members all take part in the {@link SeedSearch}, so that it needs no luck. */
+  private static final int SMALL_CLUSTER = 10;
+
   /**
    * The time between look-ups of a name while this node is alone: the DNS records may change at any
    * time.
@@ -42,9 +45,6 @@ public final class SeedList {
    * it. The next attempt may reach another member.
    */
   private static final long LED_HERE_NANOS = 4_000_000_000L;
-
-  private static final long RESTART_PAUSE_NANOS = 500_000_000L;
-  private static final long LONGEST_RESTART_NANOS = 300_000_000_000L;
 
   private final EngineContext context;
   private final SwimConfig config;
@@ -65,8 +65,7 @@ public final class SeedList {
   private boolean hasMetASeed;
 
   private long nextTick = Peer.NEVER;
-  private long restartCheckAt = Long.MIN_VALUE;
-  private long restartExpectedUntil = Long.MIN_VALUE;
+  private boolean looksUpOften;
 
   public SeedList(
       EngineContext context,
@@ -129,29 +128,16 @@ public final class SeedList {
     lookUpDue(now, true);
   }
 
-  /**
-   * Asks the seeds twice a second for some minutes after the last of them has gone. A restarted
-   * seed has nobody to ask, and its application waits only briefly for the tables. It has to be
-   * called after every input while this node holds entries.
-   */
-  public void expectRestart(long now) {
-    if (now < restartCheckAt || self.isLeaving() || self.isInConflict()) {
-      return;
-    }
-    restartCheckAt = now + RESTART_PAUSE_NANOS;
-    if (contacts.stream().anyMatch(contact -> contact.memberIn(list) != null)) {
-      restartExpectedUntil = now + LONGEST_RESTART_NANOS;
-    } else if (now < restartExpectedUntil) {
-      timers.whileStaying(restartCheckAt, then -> askAll());
-    }
-  }
-
-  private void askAll() {
-    if (isChosenToAsk()) {
+  /** Begins or ends to look the seeds up as often as a node that is alone does, for the search. */
+  void lookUpOften(long now, boolean isWanted) {
+    boolean begins = isWanted && !looksUpOften;
+    looksUpOften = isWanted;
+    if (begins) {
       for (SeedContact contact : contacts) {
-        contact.asksAll = true;
-        output.resolve(contact.seed);
+        long soon = Math.max(now, contact.lookedUpAt + LOOK_UP_NANOS);
+        contact.lookUpAt = Math.min(contact.lookUpAt, soon);
       }
+      arm();
     }
   }
 
@@ -176,6 +162,7 @@ public final class SeedList {
         contact.lookUpAt = nextLookUp(now, contact);
         if (all || !hasMetASeed || isChosenToAsk()) {
           contact.asksAll |= asks;
+          contact.lookedUpAt = now;
           output.resolve(contact.seed);
         }
       }
@@ -203,7 +190,7 @@ public final class SeedList {
    */
   boolean isChosenToAsk() {
     int members = list.activeCount();
-    return members <= ASKERS || random.nextInt(members) < ASKERS;
+    return members <= (looksUpOften ? SMALL_CLUSTER : ASKERS) || random.nextInt(members) < ASKERS;
   }
 
   /**
@@ -223,7 +210,7 @@ public final class SeedList {
   }
 
   private long nextLookUp(long now, SeedContact contact) {
-    return contact.seed.isName() && list.activeCount() == 1
+    return looksUpOften || (contact.seed.isName() && list.activeCount() == 1)
         ? Math.min(contact.askAt, now + jittered(LOOK_UP_NANOS))
         : contact.askAt;
   }

@@ -40,6 +40,13 @@ public final class IdConflictCheck implements PendingPings.Sender {
   /** The intervals until this node tries again if it does not know the other process. */
   private static final int INTERVALS_IF_UNKNOWN = 20;
 
+  /**
+   * A process with this node's id.
+   *
+   * @param generation 0 if it is not known
+   */
+  public record OtherProcess(long handle, long generation, InetSocketAddress address) {}
+
   private final LocalMember self;
   private final Outbox outbox;
   private final Timers timers;
@@ -48,7 +55,7 @@ public final class IdConflictCheck implements PendingPings.Sender {
   private final Timers.Action resumption;
 
   /** The process that is checked for being alive; {@code null} for none. */
-  private Update.@Nullable Alive otherProcess;
+  private @Nullable OtherProcess otherProcess;
 
   private long nonce;
   private int pingsSent;
@@ -74,10 +81,18 @@ public final class IdConflictCheck implements PendingPings.Sender {
   /** Begins to check a newer record with this node's id. Only one check runs at a time. */
   void checkNewerRecord(long now, Update.Alive record) {
     if (otherProcess == null) {
-      otherProcess = record;
+      otherProcess = new OtherProcess(record.handle(), record.generation(), record.address());
       newNonce();
       pingsSent = 0;
       ask(now, nonce);
+    }
+  }
+
+  /** Gives up the id for as long as this process answers, of which a seed has told. */
+  public void giveWayTo(OtherProcess other) {
+    if (!self.isLeaving() && !self.isInConflict()) {
+      otherProcess = other;
+      self.conflict(other.address());
     }
   }
 
@@ -114,7 +129,7 @@ public final class IdConflictCheck implements PendingPings.Sender {
       askWhileSilent(now);
       return;
     }
-    Update.Alive other = otherProcess;
+    OtherProcess other = otherProcess;
     if (other == null || self.isLeaving()) {
       otherProcess = null;
     } else if (pingsSent++ < PINGS) {
@@ -127,7 +142,7 @@ public final class IdConflictCheck implements PendingPings.Sender {
   }
 
   private void askWhileSilent(long now) {
-    Update.Alive other = otherProcess;
+    OtherProcess other = otherProcess;
     int first = other == null ? INTERVALS_IF_UNKNOWN : UNANSWERED_PINGS;
     int awaitedPings = Math.min(MAX_UNANSWERED_PINGS, first << resumptions);
     if (pingsSent++ < awaitedPings) {
@@ -159,7 +174,7 @@ public final class IdConflictCheck implements PendingPings.Sender {
 
   /** Handles an answer from an unknown sender. Returns whether it came from the other process. */
   public boolean acked(long answered, long sender, InetSocketAddress from) {
-    Update.Alive other = otherProcess;
+    OtherProcess other = otherProcess;
     if (other == null
         || answered != nonce
         || sender != other.handle()

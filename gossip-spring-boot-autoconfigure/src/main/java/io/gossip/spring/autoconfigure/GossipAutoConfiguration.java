@@ -287,7 +287,7 @@ public final class GossipAutoConfiguration {
       SwimConfig swim,
       ObjectProvider<LookUpPreparation> preparation) {
     return new NodeStart(
-        node, JoinWaits.of(properties.join(), swim, context), preparation.getIfAvailable());
+        node, JoinWaits.of(properties, swim, context), preparation.getIfAvailable());
   }
 
   @Bean
@@ -312,12 +312,14 @@ public final class GossipAutoConfiguration {
   @Bean
   GossipLeaveLifecycle gossipLeaveLifecycle(
       GossipNode node,
+      NodeStart start,
       ServiceAnnouncement announcement,
       ApplicationContext context,
       GossipProperties properties,
       SwimConfig swim) {
     return new GossipLeaveLifecycle(
         node,
+        start,
         announcement,
         context,
         properties.status().readiness(),

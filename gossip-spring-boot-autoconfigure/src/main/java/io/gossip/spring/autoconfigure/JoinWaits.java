@@ -20,12 +20,16 @@ final class JoinWaits {
    */
   private static final Duration WITHOUT_WEB_SERVER = Duration.ofSeconds(1);
 
-  /** Time for {@code min-members}. The others usually find a restarted seed within it. */
+  /** Time for {@code min-members}. */
   private static final Duration FOR_OTHER_MEMBERS = Duration.ofSeconds(10);
+
+  /** Two rounds of the members' search for a missing seed. */
+  private static final Duration TO_BE_FOUND = Duration.ofMillis(500);
 
   private JoinWaits() {}
 
-  static JoinWait of(GossipProperties.Join join, SwimConfig swim, ApplicationContext context) {
+  static JoinWait of(GossipProperties properties, SwimConfig swim, ApplicationContext context) {
+    GossipProperties.Join join = properties.join();
     Duration timeout = join.startupTimeout();
     if (timeout.isZero() && join.failFast()) {
       timeout = swim.joinTimeout();
@@ -34,7 +38,9 @@ final class JoinWaits {
     } else if (!isSet(context) && !hasWebServer(context)) {
       timeout = WITHOUT_WEB_SERVER;
     }
-    return new JoinWait(timeout, join.minMembers(), join.failFast());
+    boolean mayBeSeed = properties.bind().port() != 0;
+    Duration toBeFound = mayBeSeed && !isSet(context) ? TO_BE_FOUND : Duration.ZERO;
+    return new JoinWait(timeout, join.minMembers(), join.failFast(), toBeFound);
   }
 
   private static boolean isSet(ApplicationContext context) {

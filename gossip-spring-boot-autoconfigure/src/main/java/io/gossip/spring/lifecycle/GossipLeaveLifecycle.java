@@ -37,6 +37,7 @@ public final class GossipLeaveLifecycle
   private static final Duration LONGEST = Duration.ofSeconds(5);
 
   private final GossipNode node;
+  private final NodeStart start;
   private final ServiceAnnouncement announcement;
   private final ApplicationContext context;
   private final boolean readiness;
@@ -57,12 +58,14 @@ public final class GossipLeaveLifecycle
    */
   public GossipLeaveLifecycle(
       GossipNode node,
+      NodeStart start,
       ServiceAnnouncement announcement,
       ApplicationContext context,
       boolean readiness,
       @Nullable Duration drainDelay,
       Duration gossipInterval) {
     this.node = node;
+    this.start = start;
     this.announcement = announcement;
     this.context = context;
     this.readiness = readiness;
@@ -73,6 +76,7 @@ public final class GossipLeaveLifecycle
   @Override
   public void start() {
     running = true;
+    start.awaitSearch();
     announcement.serving(!readiness);
   }
 

@@ -24,13 +24,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The settings that decide how long the start of the application waits for the cluster, and whether
- * it fails without it. By default, it does not wait.
+ * it fails without it. By default, it hardly waits.
  *
  * @param timeout longest time to wait; zero to not wait
  * @param minMembers number of members to wait for, including this one
  * @param failFast whether the start fails if they are not found
+ * @param toBeFound how long a node that is alone listens before its application is ready
  */
-public record JoinWait(Duration timeout, int minMembers, boolean failFast) {
+public record JoinWait(Duration timeout, int minMembers, boolean failFast, Duration toBeFound) {
 
   private static final Logger log = LoggerFactory.getLogger(JoinWait.class);
 

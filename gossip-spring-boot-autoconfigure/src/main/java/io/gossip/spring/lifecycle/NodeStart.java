@@ -212,6 +212,22 @@ public final class NodeStart implements DisposableBean {
   }
 
   /**
+   * Gives members that search for their seed the time to find this node, if it is alone. The start
+   * of the web server has used up most of it.
+   */
+  void awaitSearch() {
+    try {
+      while (node.members().members().size() == 1
+          && node.isRunning()
+          && System.nanoTime() - startedAt < joinWait.toBeFound().toNanos()) {
+        Thread.sleep(CHECK_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
    * Ends the work for a look-up that has started the node.
    *
    * @return whether there was such a look-up; the caller then stops the node

@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.lifecycle.JoinWait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.GossipProperties;
@@ -23,12 +24,27 @@ class JoinWaitsTest {
   void webApplicationWaitsIfItAsksForOtherMembers(String properties, int seconds) {
     try (ServletWebServerApplicationContext context = new ServletWebServerApplicationContext()) {
       TestPropertyValues.of(properties.split(" ", -1)).applyTo(context);
-      GossipProperties.Join join =
-          Binder.get(context.getEnvironment())
-              .bindOrCreate("gossip", GossipProperties.class)
-              .join();
-
-      assertThat(JoinWaits.of(join, SwimConfig.lan(), context).timeout()).hasSeconds(seconds);
+      assertThat(waitOf(context).timeout()).hasSeconds(seconds);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gossip.bind.port=7946, 500",
+    "gossip.bind.port=0, 0",
+    "gossip.join.startup-timeout=0s, 0"
+  })
+  void aNodeThatMayBeASeedGivesTheOthersTimeToFindIt(String property, int millis) {
+    try (ServletWebServerApplicationContext context = new ServletWebServerApplicationContext()) {
+      TestPropertyValues.of(property).applyTo(context);
+
+      assertThat(waitOf(context).toBeFound()).hasMillis(millis);
+    }
+  }
+
+  private static JoinWait waitOf(ServletWebServerApplicationContext context) {
+    GossipProperties properties =
+        Binder.get(context.getEnvironment()).bindOrCreate("gossip", GossipProperties.class);
+    return JoinWaits.of(properties, SwimConfig.lan(), context);
   }
 }

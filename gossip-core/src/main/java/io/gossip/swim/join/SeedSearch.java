@@ -1,0 +1,104 @@
+package io.gossip.swim.join;
+
+import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.members.Peer;
+import io.gossip.swim.suspicion.LocalMember;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Knocks at the addresses of the seeds four times a second while none of them is a member. A seed
+ * that starts has nobody to ask, so the others must find it before its application is ready. The
+ * search ends when departed members are forgotten; {@link SeedList} goes on at its slow pace.
+ */
+public final class SeedSearch {
+
+  private static final long PAUSE_NANOS = 250_000_000L;
+
+  /** How long a member knocks after a look-up. In a large cluster, few members make one. */
+  private static final long TURN_NANOS = 4_500_000_000L;
+
+  private static final int MAX_ADDRESSES_AT_ONCE = 3;
+
+  private record Place(SeedContact contact, InetSocketAddress address) {}
+
+  private final EngineContext context;
+  private final MembershipList list;
+  private final LocalMember self;
+  private final SeedAddresses addresses;
+  private final SeedList seeds;
+  private final Joining joining;
+  private long nextAt = Long.MIN_VALUE;
+  private long missingSince = Peer.NEVER;
+  private boolean wasAlone = true;
+
+  public SeedSearch(
+      EngineContext context,
+      LocalMember self,
+      SeedAddresses addresses,
+      SeedList seeds,
+      Joining joining) {
+    this.context = context;
+    this.list = context.list();
+    this.self = self;
+    this.addresses = addresses;
+    this.seeds = seeds;
+    this.joining = joining;
+  }
+
+  /** Begins, continues or ends the search. It has to be called after every input. */
+  public void proceed(long now) {
+    if (now < nextAt || self.isLeaving() || self.isInConflict()) {
+      return;
+    }
+    nextAt = now + PAUSE_NANOS;
+    boolean isAlone = list.activeCount() == 1;
+    if (isAlone && !wasAlone) {
+      seeds.begin(now); // the last member may return at another address
+    }
+    wasAlone = isAlone;
+
+    if (!isEverySeedMissing()) {
+      missingSince = Peer.NEVER;
+    } else if (missingSince == Peer.NEVER) {
+      missingSince = now;
+      addresses.contacts().forEach(SeedContact::forgetAnswers);
+    }
+    boolean isOn =
+        missingSince != Peer.NEVER
+            && now - missingSince < context.config().departedRetention().toNanos();
+    seeds.lookUpOften(now, isOn);
+    if (isOn) {
+      knock(now);
+      context.timers().whileStaying(nextAt, this::proceed);
+    }
+  }
+
+  private boolean isEverySeedMissing() {
+    for (SeedContact contact : addresses.contacts()) {
+      if (contact.leadsToMember(list)) {
+        return false;
+      }
+    }
+    return !addresses.contacts().isEmpty();
+  }
+
+  private void knock(long now) {
+    List<Place> due = new ArrayList<>();
+    for (SeedContact contact : addresses.contacts()) {
+      if (contact.isResolvedSince(now - TURN_NANOS)) {
+        for (InetSocketAddress address : contact.addresses()) {
+          if (contact.isWorthKnocking(now, address) && joining.mayAsk(address)) {
+            due.add(new Place(contact, address));
+          }
+        }
+      }
+    }
+    while (due.size() > MAX_ADDRESSES_AT_ONCE) {
+      due.remove(context.random().nextInt(due.size()));
+    }
+    due.forEach(place -> joining.askSeed(now, place.address, place.contact));
+  }
+}
