@@ -8,11 +8,14 @@ import io.gossip.seed.SeedEntry;
 import io.gossip.seed.SeedSource;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimReport.SeedReport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SeedSourcesTest {
@@ -64,6 +67,22 @@ class SeedSourcesTest {
       nodes.awaitCluster();
       b.close();
       await().until(() -> directory.entries.size() == 1);
+    } finally {
+      never.complete(List.of());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aSourceWhoseCallNeverEndsIsAskedAgain() {
+    CompletableFuture<List<SeedEntry>> never = new CompletableFuture<>();
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    try {
+      start("a", directory);
+
+      GossipNode b = start("b", () -> isFirst.getAndSet(false) ? never.get() : directory.list());
+
+      assertThat(b.joined()).succeedsWithin(Duration.ofSeconds(40));
     } finally {
       never.complete(List.of());
     }

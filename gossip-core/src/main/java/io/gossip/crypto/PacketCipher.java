@@ -171,6 +171,11 @@ public final class PacketCipher {
     }
   }
 
+  /** Returns the id of the key of the datagram that was opened last. */
+  public int lastKeyId() {
+    return reader.getInt(SealedLayout.KEY_AT);
+  }
+
   /** Returns the keys in use. */
   public Keyring keyring() {
     return keys.ring();

@@ -6,6 +6,8 @@ import io.gossip.membership.OneLine;
 import io.gossip.revocation.RevocationList;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ public final class Protection {
   private final @Nullable MemberFilter filter;
   private final AtomicBoolean filterFailed = new AtomicBoolean();
   private final Refusals refusals = new Refusals();
+  private final Map<Integer, Long> secondaryUses = new ConcurrentHashMap<>();
   private volatile @Nullable Signing signing;
   private volatile @Nullable Keyring keyring;
   private volatile @Nullable StreamTls tls;
@@ -78,6 +81,20 @@ public final class Protection {
       throw new IllegalStateException("cannot set keys: the node was built without encryption");
     }
     keyring = keys;
+    secondaryUses.keySet().retainAll(keys.ids());
+  }
+
+  /** Counts a packet or stream that has come with this key. Only the node itself may call this. */
+  public void noteUse(int keyId) {
+    Keyring ring = keyring;
+    if (ring != null && ring.primary().id() != keyId) {
+      secondaryUses.merge(keyId, 1L, Long::sum);
+    }
+  }
+
+  /** Returns how many packets and streams have come with a key while it was not the primary one. */
+  public long secondaryUses(int keyId) {
+    return secondaryUses.getOrDefault(keyId, 0L);
   }
 
   /**

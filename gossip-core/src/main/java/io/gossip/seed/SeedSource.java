@@ -11,9 +11,9 @@ import java.util.List;
  * }</pre>
  *
  * <p>The node asks at its start, every few seconds while it is alone, and now and then afterwards.
- * The calls come one at a time, on a thread that serves only this source. They may block, but need
- * a time-out of their own: they are never interrupted. What they throw is logged, and the node goes
- * on.
+ * The calls come one at a time, on a thread that serves only this source. They may block, and are
+ * never interrupted, so they should have a time-out. One that takes more than 15 seconds is
+ * reported, and the next may then begin beside it. What they throw is logged, and the node goes on.
  */
 @FunctionalInterface
 public interface SeedSource {

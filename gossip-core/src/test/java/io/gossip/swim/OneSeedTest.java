@@ -132,11 +132,13 @@ class OneSeedTest {
     assertThat(attempts(List.of(joiner))).isLessThan(25);
   }
 
+  /** For 6,000, add {@code -Dmembers=6000 -Dtest-jvm=-Xmx8g}. */
   @Test
   @Tag("slow")
-  void sixThousandMembersDoNotFloodASeedThatReturns() {
+  void aLargeClusterDoesNotFloodASeedThatReturns() {
+    int members = Integer.getInteger("members", 1_000);
     Simulation sim =
-        new Simulation(1).seeds(2).keepEvents(false).watchFullyOneIn(1_000).assembled(6_000);
+        new Simulation(1).seeds(2).keepEvents(false).watchFullyOneIn(1_000).assembled(members);
     SimNode old = sim.node(0);
     sim.run(Duration.ofSeconds(1));
     leave(sim, sim.node(1));

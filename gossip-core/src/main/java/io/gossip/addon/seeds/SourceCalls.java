@@ -15,13 +15,12 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,20 +32,20 @@ public final class SourceCalls implements AddOn {
   /** A process that exits would otherwise leave its entry behind, also in a fast source. */
   private static final long REMOVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+  private static final String REACH = "reach";
   private static final Logger log = LoggerFactory.getLogger(SourceCalls.class);
 
   private final SeedSource source;
   private final String name;
   private final boolean replacesConfigured;
-  private final ThreadPoolExecutor thread;
+  private final SourceThreads threads = new SourceThreads(System::nanoTime);
   private volatile @Nullable SourceContact contact;
   private volatile @Nullable NodeDriver driver;
   private volatile CountDownLatch removed = new CountDownLatch(0);
   private volatile long removalBegan;
 
-  // For the source's thread only
-  private final Set<String> failing = new HashSet<>();
-  private @Nullable SeedEntry registered;
+  private final Set<String> failing = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable SeedEntry registered;
 
   /**
    * Starts no thread yet.
@@ -57,20 +56,6 @@ public final class SourceCalls implements AddOn {
     this.source = source;
     this.name = OneLine.of(source.name());
     this.replacesConfigured = replacesConfigured;
-    // Behind a call that blocks, only the latest request waits.
-    this.thread =
-        new ThreadPoolExecutor(
-            0,
-            1,
-            1,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(1),
-            task -> {
-              Thread created = new Thread(task, "gossip-seed-source");
-              created.setDaemon(true);
-              return created;
-            },
-            new ThreadPoolExecutor.DiscardOldestPolicy());
   }
 
   @Override
@@ -81,7 +66,7 @@ public final class SourceCalls implements AddOn {
   @Override
   public void begin(NodeDriver run, SwimConfig config) {
     driver = run;
-    thread.setKeepAliveTime(1, TimeUnit.MINUTES);
+    threads.keepAlive(1, TimeUnit.MINUTES);
     log.info("The gossip node asks {} for seeds", name);
   }
 
@@ -89,11 +74,23 @@ public final class SourceCalls implements AddOn {
     NodeDriver run = driver;
     SourceContact asking = contact;
     if (run != null && asking != null) {
+      if (threads.giveUpIfOverdue()) {
+        TimeoutException silence =
+            new TimeoutException(
+                "no answer within "
+                    + TimeUnit.NANOSECONDS.toSeconds(SourceThreads.TIMEOUT_NANOS)
+                    + " s");
+        failed(REACH, silence);
+        run.postToExtension(now -> asking.failed(now, silence.getMessage()));
+      }
       submit(
           () -> {
             register(SeedEntry.of(self));
             if (reads && driver == run) {
               run.postToExtension(read(asking));
+            }
+            if (failing.equals(Set.of(REACH))) {
+              succeeded(REACH);
             }
           });
     }
@@ -111,7 +108,7 @@ public final class SourceCalls implements AddOn {
             deregister();
             done.countDown();
           });
-      thread.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+      threads.keepAlive(1, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -124,7 +121,7 @@ public final class SourceCalls implements AddOn {
 
   private void submit(Runnable task) {
     try {
-      thread.execute(task);
+      threads.execute(task);
     } catch (OutOfMemoryError e) { // it would end the run of the node
       log.warn("Cannot create a thread to ask {}. Check the limit on threads", name, e);
     }

@@ -15,7 +15,10 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -267,8 +270,14 @@ public final class AddressChooser {
     long deadline = System.nanoTime() + SEEDS_NANOS;
     boolean onlyLoopback = true;
     AdvertisedAddress loopback = null;
-    for (Seed seed : seeds) {
-      List<InetAddress> addresses = resolver.await(seed.host(), deadline - System.nanoTime());
+    Map<Seed, CompletableFuture<List<InetAddress>>> lookUps = new LinkedHashMap<>();
+    seeds.stream()
+        .limit(SeedResolver.MAX_AT_ONCE / 2) // the join needs threads too
+        .forEach(seed -> lookUps.put(seed, resolver.begin(seed.host())));
+    for (Map.Entry<Seed, CompletableFuture<List<InetAddress>>> each : lookUps.entrySet()) {
+      Seed seed = each.getKey();
+      List<InetAddress> addresses =
+          SeedResolver.await(each.getValue(), deadline - System.nanoTime());
       onlyLoopback &= !addresses.isEmpty();
       for (InetAddress address : addresses) {
         onlyLoopback &= address.isLoopbackAddress();

@@ -136,6 +136,7 @@ public final class Datagrams {
       protection.refusals().add(from.getAddress(), reason(rejection), detail(opened), now);
       return;
     }
+    protection.noteUse(cipher.lastKeyId());
     if (namesThisProcess) { // else it may be recorded and sent again from any address
       rates.addKeyHolder(from, now);
     }

@@ -88,6 +88,7 @@ final class SealedStream extends ChannelDuplexHandler {
       return;
     }
     if (answer.hasRemaining()) {
+      protection.noteUse(cipher.keyId());
       ctx.writeAndFlush(Unpooled.wrappedBuffer(answer));
     }
     begin(ctx);

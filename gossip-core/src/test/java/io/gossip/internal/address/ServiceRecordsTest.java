@@ -1,6 +1,7 @@
 package io.gossip.internal.address;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossip.netty.ShellStats;
 import io.gossip.swim.Seed;
@@ -9,12 +10,14 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,8 @@ class ServiceRecordsTest {
   private final DatagramSocket server;
   private final ShellStats stats = new ShellStats();
   private final SeedResolver resolver;
+  private final AtomicInteger silences = new AtomicInteger();
+  private final CompletableFuture<Boolean> answers = new CompletableFuture<>();
   private volatile Supplier<SearchList> search = () -> SearchList.parse(List.of());
 
   ServiceRecordsTest() throws IOException {
@@ -36,13 +41,23 @@ class ServiceRecordsTest {
     thread.start();
     ServiceRecords records =
         new ServiceRecords("dns://127.0.0.1:" + server.getLocalPort(), () -> search.get());
-    resolver = new SeedResolver("service-records-test", stats, LocalPorts.NONE, records);
+    resolver =
+        new SeedResolver(
+            "service-records-test", stats, LocalPorts.NONE, records, this::addressesOf);
   }
 
   @AfterEach
   void close() {
+    answers.complete(true);
     resolver.close();
     server.close();
+  }
+
+  private InetAddress[] addressesOf(String name) throws UnknownHostException {
+    if (silences.getAndDecrement() > 0) {
+      answers.join();
+    }
+    return InetAddress.getAllByName(name);
   }
 
   private void serve() {
@@ -88,6 +103,23 @@ class ServiceRecordsTest {
     CompletableFuture<List<InetSocketAddress>> answer = new CompletableFuture<>();
     resolver.resolve(new Seed(host, 7946), answer::complete);
     return answer.get(20, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void aTargetAboutWhichTheNameServerIsSilentDelaysNoOther() throws Exception {
+    silences.set(1);
+
+    assertThat(resolve(SERVICE).stream().map(InetSocketAddress::getPort).distinct()).hasSize(1);
+  }
+
+  @Test
+  void norDoesSuchASeed() throws Exception {
+    silences.set(1);
+    resolver.resolve(new Seed("localhost", 1), none -> {});
+    await().until(() -> silences.get() == 0);
+
+    assertThat(resolve("localhost")).isNotEmpty();
+    assertThat(resolver.await("localhost", TimeUnit.SECONDS.toNanos(20))).isNotEmpty();
   }
 
   @Test

@@ -59,7 +59,8 @@ public final class GossipKeys implements SmartLifecycle {
   public GossipKeys(GossipNode node, Duration retireAfter, Duration interval) {
     this.node = node;
     Keyring ring = ring();
-    this.rotation = new KeyRotation(ring, retireAfter);
+    this.rotation =
+        new KeyRotation(ring, retireAfter, new Stragglers(node.protection()::secondaryUses));
     this.interval = interval;
     this.stage = new KeyRotation.Stage(ring, true, List.of(), "");
     node.put(MemberKeys.STATE_KEY, MemberKeys.text(ring));
@@ -152,7 +153,7 @@ public final class GossipKeys implements SmartLifecycle {
           "The change of the gossip keys waits, and continues by itself: {}", whyWaiting(next));
     }
     stage = next;
-    if (!stage.done()) {
+    if (!stage.done() || stage.ring().keys().size() > 1) { // a straggler may still come
       background.once(this::continueChange, interval);
     }
   }

@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes a key ring in steps, so that all members can always read each other's packets: a new key
  * is added at once, becomes the primary key when all members hold it, and an old key is removed
  * when no member has encrypted with it for a while. Each member does this on its own, based on the
- * keys that the others announce. Not thread-safe.
+ * keys that the others announce. If a process that lacks the new key returns while the old one is
+ * kept, the old one becomes the primary key again. Not thread-safe.
  */
 final class KeyRotation {
 
@@ -31,6 +33,7 @@ final class KeyRotation {
 
   private final long retireNanos;
   private final Map<Integer, Long> unusedSince = new HashMap<>();
+  private final Stragglers stragglers;
   private List<Key> wanted;
 
   /**
@@ -39,7 +42,8 @@ final class KeyRotation {
    * @param retireAfter how long no member must have encrypted with a key before it is removed: as
    *     long as a member may be away and return with that key
    */
-  KeyRotation(Keyring ring, Duration retireAfter) {
+  KeyRotation(Keyring ring, Duration retireAfter, Stragglers stragglers) {
+    this.stragglers = stragglers;
     this.wanted = ring.keys();
     this.retireNanos = retireAfter.toNanos();
   }
@@ -60,19 +64,33 @@ final class KeyRotation {
    * @param others the active members except this one
    */
   Stage advance(Keyring ring, List<Member> others, long now) {
+    stragglers.observe(ring, key -> isUsed(key, ring, others), now);
     Keyring held = hold(retire(ring, others, now));
     Key primary = wanted.get(0);
     if (held.find(primary.id()) == null) {
       return waiting(
           held, List.of(), "the key ring is full, so " + primary + " cannot be added yet");
     }
-    if (held.primary().id() != primary.id()) {
-      List<Member> behind = others.stream().filter(m -> !holds(m, primary)).toList();
-      if (!behind.isEmpty()) {
-        return waiting(held, behind, "not all members hold " + primary + " yet");
+    List<Member> behind = others.stream().filter(m -> !holds(m, primary)).toList();
+    if (!behind.isEmpty()) {
+      stragglers.haveJoined();
+      Key common = heldByAll(held.keys(), others);
+      Keyring readable = common == null ? held : held.promote(common.id());
+      if (!readable.primary().equals(primary)) {
+        return waiting(readable, behind, "not all members hold " + primary + " yet");
       }
-      held = held.promote(primary.id());
     }
+    Key missed =
+        heldByAll(
+            held.keys().stream()
+                .filter(key -> !key.equals(primary) && stragglers.need(key, now))
+                .toList(),
+            others);
+    if (missed != null) {
+      return waiting(
+          held.promote(missed.id()), List.of(), "a process that is no member still uses " + missed);
+    }
+    held = held.promote(primary.id());
     if (held.keys().size() > wanted.size()) {
       return waiting(
           held,
@@ -95,8 +113,7 @@ final class KeyRotation {
   private Keyring retire(Keyring ring, List<Member> others, long now) {
     Keyring left = ring;
     for (Key key : ring.keys()) {
-      boolean used = key.equals(ring.primary()) || others.stream().anyMatch(m -> uses(m, key));
-      if (used || wanted.contains(key)) {
+      if (isUsed(key, ring, others) || wanted.contains(key)) {
         unusedSince.remove(key.id());
       } else if (now - unusedSince.computeIfAbsent(key.id(), id -> now) >= retireNanos) {
         left = left.remove(key.id());
@@ -114,6 +131,17 @@ final class KeyRotation {
       }
     }
     return users;
+  }
+
+  private static boolean isUsed(Key key, Keyring ring, List<Member> others) {
+    return key.equals(ring.primary()) || others.stream().anyMatch(m -> uses(m, key));
+  }
+
+  private static @Nullable Key heldByAll(List<Key> keys, List<Member> others) {
+    return keys.stream()
+        .filter(key -> others.stream().allMatch(m -> holds(m, key)))
+        .findFirst()
+        .orElse(null);
   }
 
   private static boolean holds(Member member, Key key) {

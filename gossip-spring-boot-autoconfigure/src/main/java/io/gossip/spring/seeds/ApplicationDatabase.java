@@ -6,6 +6,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Properties;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -83,7 +84,7 @@ public final class ApplicationDatabase implements SeedTable.Access, SmartInitial
   }
 
   static Connection connectByUrl(GossipSeedTableProperties properties) throws SQLException {
-    String url = properties.url();
+    String url = Objects.requireNonNull(properties.url());
     try {
       DriverManager.getDriver(url); // the error of getConnection has the URL with its password
     } catch (SQLException e) {
@@ -91,7 +92,14 @@ public final class ApplicationDatabase implements SeedTable.Access, SmartInitial
           "No JDBC driver accepts gossip.seed-table.url. Correct it, or add the driver to the application",
           e);
     }
-    return DriverManager.getConnection(url, properties.username(), properties.password());
+    Properties login = LoginTimeouts.addedTo(new Properties(), url);
+    if (properties.username() != null) {
+      login.put("user", properties.username());
+    }
+    if (properties.password() != null) {
+      login.put("password", properties.password());
+    }
+    return DriverManager.getConnection(url, login);
   }
 
   private DataSource dataSource() {

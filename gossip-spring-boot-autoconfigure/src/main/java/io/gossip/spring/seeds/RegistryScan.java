@@ -2,15 +2,15 @@ package io.gossip.spring.seeds;
 
 import io.gossip.spring.registry.SeedMetadata;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
-/** Finds the members of one cluster among the instances of another registry. Not thread-safe. */
+/** Finds the members of one cluster among the instances of another registry. Thread-safe. */
 final class RegistryScan {
 
   /** Each service may cost a request. So those without members are read only now and then. */
@@ -18,7 +18,7 @@ final class RegistryScan {
 
   private final DiscoveryClient client;
   private final String cluster;
-  private final Map<String, Long> emptyAt = new HashMap<>();
+  private final Map<String, Long> emptyAt = new ConcurrentHashMap<>();
 
   RegistryScan(DiscoveryClient client, String cluster) {
     this.client = client;

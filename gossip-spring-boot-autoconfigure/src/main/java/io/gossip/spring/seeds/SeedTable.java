@@ -59,9 +59,9 @@ public final class SeedTable implements SeedSource {
   private final String table;
   private final String cluster;
   private final LongSupplier nanos;
-  private long failedAt;
-  private boolean isWritable;
-  private boolean mayHaveExpiredRows = true;
+  private volatile long failedAt;
+  private volatile boolean isWritable;
+  private volatile boolean mayHaveExpiredRows = true;
 
   /** Does not ask the database yet. */
   public SeedTable(Access access, String table, String cluster) {

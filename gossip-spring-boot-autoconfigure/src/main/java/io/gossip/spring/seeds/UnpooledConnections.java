@@ -28,7 +28,7 @@ final class UnpooledConnections {
         new DriverDataSource(
                 pool.getJdbcUrl(),
                 pool.getDriverClassName(),
-                pool.getDataSourceProperties(),
+                LoginTimeouts.addedTo(pool.getDataSourceProperties(), pool.getJdbcUrl()),
                 pool.getUsername(),
                 pool.getPassword())
             .getConnection();

@@ -1,9 +1,9 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.lifecycle.JoinWait;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.lifecycle.JoinWait;
 import io.gossip.swim.SwimConfig;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

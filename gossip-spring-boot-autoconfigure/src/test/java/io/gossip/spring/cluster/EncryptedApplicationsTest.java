@@ -100,6 +100,23 @@ class EncryptedApplicationsTest {
   }
 
   @Test
+  void anApplicationThatStartsWithTheOldKeyJoinsWhileThatIsKept() {
+    try (Cluster own = new Cluster()) {
+      ConfigurableApplicationContext desk = own.plain("desk", "gossip.encryption.keys=" + OLD);
+      refresh(desk, NEW);
+      assertThat(keys(desk)).containsExactly(NEW_ID, OLD_ID);
+
+      ConfigurableApplicationContext late = own.plain("late", "gossip.encryption.keys=" + OLD);
+      Cluster.awaitMembers(late, 2);
+
+      refresh(late, NEW);
+      await()
+          .atMost(Cluster.PATIENCE)
+          .until(() -> keys(desk).get(0).equals(NEW_ID) && keys(late).get(0).equals(NEW_ID));
+    }
+  }
+
+  @Test
   void anInvalidChangeIsRefusedWithAReasonAndWithoutTheKey() {
     assertThat(endpoints.text(HttpMethod.DELETE, "/gossipkeys/" + OLD_ID, null))
         .contains("primary cannot be removed");

@@ -21,8 +21,57 @@ class KeyRotationTest {
   private static final Keyring RING = Keyring.of(OLD);
   private static final Keyring CHANGED = Keyring.of(NEW);
 
-  private final KeyRotation rotation = new KeyRotation(RING, RETIRE_AFTER);
+  private long usesOfOldKey;
+  private final Stragglers stragglers = new Stragglers(id -> id == OLD.id() ? usesOfOldKey : 0);
+  private final KeyRotation rotation = new KeyRotation(RING, RETIRE_AFTER, stragglers);
   private long now = Long.MAX_VALUE - 1_000; // the time may overflow
+
+  @Test
+  void aProcessThatHasMissedTheChangeIsAnsweredWithTheOldKeyUntilItHasTheNewOne() {
+    rotation.setWantedKeys(CHANGED);
+    Keyring ring = rotation.advance(RING, List.of(), now).ring();
+    now += Duration.ofMinutes(9).toNanos();
+    usesOfOldKey++;
+
+    ring = rotation.advance(ring, List.of(), now).ring();
+    assertThat(ring.primary()).isEqualTo(OLD);
+
+    now += Duration.ofHours(1).toNanos();
+    KeyRotation.Stage stage = rotation.advance(ring, List.of(holding("b", OLD)), now);
+    assertThat(stage.ring().primary()).isEqualTo(OLD);
+    assertThat(stage.waitingFor()).containsExactly("b");
+    assertThat(rotation.advance(ring, List.of(holding("b", OLD, NEW)), now).ring().primary())
+        .isEqualTo(NEW);
+  }
+
+  @Test
+  void soItIsByTheMembersThatItHasNotAsked() {
+    rotation.setWantedKeys(CHANGED);
+    Keyring ring = rotation.advance(RING, List.of(), now).ring();
+
+    assertThat(rotation.advance(ring, List.of(holding("b", OLD)), now).ring().primary())
+        .isEqualTo(OLD);
+  }
+
+  @Test
+  void butNotAtTheCostOfAMemberThatHasOnlyTheNewKey() {
+    rotation.setWantedKeys(CHANGED);
+    Keyring ring = rotation.advance(RING, List.of(), now).ring();
+    now += Duration.ofMinutes(1).toNanos();
+    usesOfOldKey++;
+
+    assertThat(rotation.advance(ring, List.of(holding("b", NEW)), now).ring()).isEqualTo(ring);
+  }
+
+  @Test
+  void packetsThatWereOnTheirWayDoNotTurnAChangeBack() {
+    rotation.setWantedKeys(CHANGED);
+    Keyring ring = rotation.advance(RING, List.of(holding("b", OLD, NEW)), now).ring();
+    now += Duration.ofSeconds(1).toNanos();
+    usesOfOldKey++;
+
+    assertThat(rotation.advance(ring, List.of(holding("b", NEW, OLD)), now).ring()).isEqualTo(ring);
+  }
 
   @Test
   void withoutAChangeNothingIsDone() {
