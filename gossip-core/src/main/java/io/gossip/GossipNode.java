@@ -360,6 +360,15 @@ public final class GossipNode implements AutoCloseable {
     return running == null ? SwimReport.Phase.LEFT : running.phase();
   }
 
+  /**
+   * Returns whether this node knows no other member, and is a seed: it is among its own seeds, a
+   * source lists it, or it has no seeds. It may then be the first member of its cluster.
+   */
+  public boolean isSeedAlone() {
+    Shell running = running();
+    return running != null && running.isSeedAlone();
+  }
+
   /** Returns what is wrong at this node, the most serious first; at most a second old. */
   public List<Problem> problems() {
     Shell running = shell;

@@ -10,15 +10,23 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads seeds from configured text. A scheme, quotes, a byte-order mark and full-width characters
- * are accepted, because the meaning stays clear. Any other text that is not {@code host[:port]} is
- * refused.
+ * Reads seeds from configured text. A scheme, quotes, the brackets of a list, a byte-order mark and
+ * full-width characters are accepted, because the meaning stays clear. Any other text that is not
+ * {@code host[:port]} is refused.
  */
 final class SeedText {
 
   private static final Pattern SEPARATOR = Pattern.compile("[,;\\s]+");
   private static final Pattern SCHEME = Pattern.compile("^[A-Za-z][A-Za-z0-9+.-]*://");
-  private static final Pattern QUOTES = Pattern.compile("^[\"']+|[\"']+$");
+  private static final Pattern QUOTES =
+      Pattern.compile("^[\"'\\p{Pi}\\p{Pf}„]+|[\"'\\p{Pi}\\p{Pf}]+$");
+
+  /** The brackets of a list, as Helm and Terraform write it. Spring may have split it at commas. */
+  private static final Pattern LIST_BRACKETS =
+      Pattern.compile("^\\[(?=[\"']|[^:\\]]*(:[0-9]+)?]?$)|(?<=[\"'])]$");
+
+  private static final Pattern END_OF_LIST = Pattern.compile("^([^:\\[\\]]*(:[0-9]+)?)]$");
+
   private static final Pattern NAME =
       Pattern.compile("[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?");
   private static final Pattern ENDS_IN_NUMBER = Pattern.compile("(.*\\.)?[0-9]+\\.?");
@@ -44,7 +52,9 @@ final class SeedText {
   /** Reads all seeds in this text; returns an empty list if it is blank. */
   static List<Seed> all(String text, int defaultPort) {
     List<Seed> seeds = new ArrayList<>();
-    for (String part : SEPARATOR.split(plain(text), -1)) {
+    for (String inList : SEPARATOR.split(plain(text), -1)) {
+      String part =
+          END_OF_LIST.matcher(LIST_BRACKETS.matcher(inList).replaceAll("")).replaceAll("$1");
       if (!part.isEmpty()) {
         seeds.add(new SeedText(text, defaultPort).seed(part));
       }

@@ -143,6 +143,11 @@ public final class SimNode {
     return swim.phase();
   }
 
+  /** Returns whether it is a seed, and knows no other member. */
+  public boolean isSeedAlone() {
+    return view().members().size() == 1 && swim.isSeed();
+  }
+
   /** Returns whether it has begun to leave. */
   public boolean isLeaving() {
     return phase() == SwimReport.Phase.LEAVING || phase() == SwimReport.Phase.LEFT;

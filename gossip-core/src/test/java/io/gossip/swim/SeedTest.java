@@ -3,6 +3,7 @@ package io.gossip.swim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,5 +92,19 @@ class SeedTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Seed.parseAll("a:1,10.0.0.1/24", 7946))
         .withMessage("seed must be host[:port], but was 'a:1,10.0.0.1/24'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"[\"a\",\"b:1\"]", "[ \"a\", \"b:1\" ]", "[a b:1]", "[a, b:1]", "“a”,‘b:1’"})
+  void aListAsToolsAndEditorsWriteItIsReadAlsoAfterItWasSplitAtCommas(String text) {
+    assertThat(Stream.of(text.split(",", -1)).flatMap(part -> SeedText.all(part, 7).stream()))
+        .containsExactly(new Seed("a", 7), new Seed("b", 1));
+  }
+
+  @Test
+  void theBracketsOfAnAddressAreNotThoseOfAList() {
+    assertThat(SeedText.all("[\"[::1]:2\"] [::1] [::1]:3 []", 7))
+        .containsExactly(new Seed("::1", 2), new Seed("::1", 7), new Seed("::1", 3));
   }
 }

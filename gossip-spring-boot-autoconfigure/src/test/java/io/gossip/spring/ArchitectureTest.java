@@ -65,9 +65,11 @@ class ArchitectureTest {
           .haveNameMatching(
               "io\\.gossip\\.(Messages|Numbers|Settings|(addon|message|number|setting)\\..*)");
 
-  /** Limits and formats, of which a copy could drift apart from what the node accepts. */
+  /**
+   * Limits, formats and the recovery of a loop, of which a copy could drift apart from the node.
+   */
   private static final String SHARED_WITH_THE_CORE =
-      "JournalEntry|Limits|MessageType|NumberNames|PacketWriter|Protocol|Sha256|Table|TableEntry|TableName|Utf8";
+      "JournalEntry|LastingLoop(\\$.*)?|Limits|MessageType|NumberNames|PacketWriter|Protocol|Sha256|Table|TableEntry|TableName|Utf8";
 
   @ArchTest
   static final ArchRule ofTheInsideOfTheCoreOnlyLimitsAndFormatsAreUsed =

@@ -28,6 +28,8 @@ public final class Breakdown {
   /** Each attempt on a full heap costs the process a full collection. */
   private static final long MEMORY_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final int MAX_DOUBLINGS = 4; // 8 s
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private volatile @Nullable Throwable cause;
@@ -100,6 +102,16 @@ public final class Breakdown {
     if (signOfRoom.get() == null) {
       awaitMemory();
     }
+  }
+
+  /**
+   * Waits before a run is replaced: longer after each failure in a row, and until there is memory.
+   */
+  public void awaitNextStart(int failuresInARow) {
+    if (failuresInARow > 0) {
+      pause(FIRST_PAUSE_NANOS << Math.min(failuresInARow - 1, MAX_DOUBLINGS));
+    }
+    awaitMemory();
   }
 
   /** Waits for this time, or until the node stops. */

@@ -17,11 +17,17 @@ public final class EngineFaults {
   private static final Logger log = LoggerFactory.getLogger(EngineFaults.class);
 
   public final Breakdown breakdown = new Breakdown();
-  private final ShellStats stats;
+  private final String part;
+  private final Runnable count;
   private final Set<String> kinds = new HashSet<>();
 
   public EngineFaults(ShellStats stats) {
-    this.stats = stats;
+    this("state machine", () -> stats.add(ShellStats.Counter.ENGINE_FAULTS));
+  }
+
+  EngineFaults(String part, Runnable count) {
+    this.part = part;
+    this.count = count;
   }
 
   /** Never throws. */
@@ -36,13 +42,14 @@ public final class EngineFaults {
   }
 
   private synchronized void report(Throwable fault) {
-    stats.add(ShellStats.Counter.ENGINE_FAULTS);
+    count.run();
     StackTraceElement[] stack = fault.getStackTrace();
     String kind = fault.getClass().getName() + (stack.length == 0 ? "" : " in " + stack[0]);
     if (kinds.size() < MAX_KINDS && kinds.add(kind)) {
       log.error(
-          "Bug in the gossip state machine: {}. The node goes on. Please report this stack trace;"
+          "Bug in the gossip {}: {}. The node goes on. Please report this stack trace;"
               + " further exceptions of this kind are counted and not logged",
+          part,
           kind,
           fault);
     }

@@ -89,6 +89,7 @@ public final class NodeDriver implements NetworkInput {
   final NettyOutput output;
   final ProblemMonitor problems;
 
+  private volatile boolean isSeedAlone;
   private volatile SwimReport.Phase phase = SwimReport.Phase.ALONE;
 
   // For the event loop only
@@ -301,6 +302,10 @@ public final class NodeDriver implements NetworkInput {
 
   public SwimReport.Phase phase() {
     return phase;
+  }
+
+  boolean isSeedAlone() {
+    return isSeedAlone;
   }
 
   @Override
@@ -516,6 +521,7 @@ public final class NodeDriver implements NetworkInput {
       }
     }
     SwimReport.Phase reached = swim.phase();
+    isSeedAlone = current.members().size() == 1 && swim.isSeed();
     if (reached != phase) {
       if (reached == SwimReport.Phase.CONFLICT) {
         problems.check(now); // at once: the application may stop because of it

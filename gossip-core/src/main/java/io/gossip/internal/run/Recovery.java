@@ -4,7 +4,6 @@ import io.gossip.internal.io.Breakdown;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +14,6 @@ import org.slf4j.LoggerFactory;
  * thread, and none has to be created on a full heap.
  */
 final class Recovery implements Runnable {
-
-  private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-  private static final int MAX_DOUBLINGS = 4; // 8 s
 
   private static final Logger log = LoggerFactory.getLogger(Recovery.class);
 
@@ -62,11 +58,7 @@ final class Recovery implements Runnable {
     }
     inARow = before != null && before.isRecent() ? before.inARow() : 0;
     do {
-      if (inARow > 0) {
-        breakdown.pause(FIRST_PAUSE_NANOS << Math.min(inARow - 1, MAX_DOUBLINGS));
-      }
-      inARow++;
-      breakdown.awaitMemory();
+      breakdown.awaitNextStart(inARow++);
     } while (!attempt(action, cause) && !breakdown.isGivenUp());
   }
 

@@ -238,6 +238,11 @@ public final class Shell {
     return driver.phase();
   }
 
+  /** Returns whether the node is a seed, and knows no other member. */
+  public boolean isSeedAlone() {
+    return driver.isSeedAlone();
+  }
+
   /** Returns the problems that the last check found. */
   public List<Problem> problems() {
     Problem failed = recovery.problem();

@@ -391,6 +391,11 @@ public final class Swim {
     return components.self.phase();
   }
 
+  /** Returns whether this node is among its own seeds, a source lists it, or it has no seeds. */
+  public boolean isSeed() {
+    return components.seeds.isSeed();
+  }
+
   /** Returns a full report on this node, as of {@code now}. */
   public SwimReport report(long now) {
     return components.reporter.report(now);

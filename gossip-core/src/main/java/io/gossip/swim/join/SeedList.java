@@ -265,7 +265,7 @@ public final class SeedList {
    * Returns whether this node itself answers at one of its seeds, a source lists it, or it has no
    * seeds and so waits to be asked.
    */
-  boolean isSeed() {
+  public boolean isSeed() {
     if (contacts.isEmpty() && seeds.sources().isEmpty()) {
       return true;
     }

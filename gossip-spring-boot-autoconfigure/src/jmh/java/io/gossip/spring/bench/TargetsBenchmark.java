@@ -3,6 +3,7 @@ package io.gossip.spring.bench;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.prometheus.GossipTargetsEndpoint;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
@@ -56,7 +57,7 @@ public class TargetsBenchmark {
             new GossipServices(() -> view, true),
             () -> false,
             Duration.ZERO,
-            () -> Instant.ofEpochSecond(seconds.get()));
+            FirstWait.usual(() -> Instant.ofEpochSecond(seconds.get())));
     endpoint.onResync(view, 0);
     seconds.set(60);
     if (endpoint.targets(null).getStatus() != 200) {

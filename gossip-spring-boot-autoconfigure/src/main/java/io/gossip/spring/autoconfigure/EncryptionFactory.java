@@ -8,6 +8,8 @@ import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.env.Environment;
 
 /**
  * Reads the settings of encryption from the properties. No message of its exceptions contains a
@@ -47,6 +49,16 @@ final class EncryptionFactory {
           PREFIX + "verify-incoming", false, "must be true with gossip.security.require");
     }
     return new Encryption(ring(keys), encryption.verifyIncoming(), encryption.verifyOutgoing());
+  }
+
+  /** Tells a variable that was left empty by a slip from a laptop without keys. */
+  static void warnIfKeyIsEmpty(GossipProperties properties, Environment environment) {
+    if (!properties.encryption().keys().isEmpty()
+        || environment.containsProperty(PREFIX + "keys")) {
+      LoggerFactory.getLogger(EncryptionFactory.class)
+          .warn(
+              "gossip.encryption.keys is set, but empty, so any process can join this node. Set gossip.security.require=true where that must fail the start");
+    }
   }
 
   private static Keyring ring(List<Key> keys) {

@@ -103,7 +103,14 @@ public final class GossipAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean(GossipConnectionDetails.class)
-  PropertiesConnectionDetails gossipConnectionDetails(GossipProperties properties) {
+  PropertiesConnectionDetails gossipConnectionDetails(
+      GossipProperties properties, Environment environment) {
+    if (properties.seeds().isEmpty()) {
+      PropertyRules.noMap(
+          "gossip.seeds",
+          environment,
+          "must be a list of host:port, with no space after the colon");
+    }
     return new PropertiesConnectionDetails(properties);
   }
 

@@ -20,6 +20,7 @@ import org.springframework.cloud.context.environment.EnvironmentManager;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -36,6 +37,7 @@ import org.springframework.core.env.Environment;
       "org.springframework.cloud.commons.util.UtilAutoConfiguration",
       "org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration"
     })
+@Import(BuiltSwitches.Registrar.class) // here, because this applies whatever the switches say
 public final class GossipBeanNamesAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)

@@ -6,9 +6,10 @@ import io.gossip.spring.dns.DnsServer;
 import io.gossip.spring.dns.GossipDnsProperties;
 import io.gossip.spring.dns.ListedServices;
 import io.gossip.spring.service.CallerChoice;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.PhaseForOutsiders;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,13 +20,14 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
+import org.springframework.context.annotation.Import;
 
 /** The DNS server that {@code gossip.dns.port} turns on, and its meter. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @Conditional(GossipDnsAutoConfiguration.OnPort.class)
 @ConditionalOnBean(value = GossipServices.class, search = SearchStrategy.CURRENT)
 @EnableConfigurationProperties(GossipDnsProperties.class)
+@Import(OutsidersConfiguration.class)
 public final class GossipDnsAutoConfiguration {
 
   private static final String PORT = "gossip.dns.port";
@@ -33,15 +35,12 @@ public final class GossipDnsAutoConfiguration {
   @Bean
   ListedServices gossipDnsServices(
       GossipNode node,
-      Environment environment,
+      PhaseForOutsiders phase,
+      FirstWait wait,
       GossipServices services,
       ObjectProvider<CallerChoice> choice) {
     return new ListedServices(
-        node::members,
-        PhaseForOutsiders.of(node, environment),
-        services,
-        choice.getIfAvailable(() -> services::whyNotListed),
-        InstantSource.system());
+        node::members, phase, services, choice.getIfAvailable(() -> services::whyNotListed), wait);
   }
 
   /** Null if an application that was built ahead of time has no port when it runs. */

@@ -7,9 +7,10 @@ import io.gossip.spring.eureka.ClusterInstances;
 import io.gossip.spring.eureka.EurekaMeters;
 import io.gossip.spring.eureka.EurekaPort;
 import io.gossip.spring.eureka.GossipEurekaProperties;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.PhaseForOutsiders;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -22,7 +23,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
+import org.springframework.context.annotation.Import;
 import org.springframework.util.ClassUtils;
 
 /** The server for Eureka's clients that {@code gossip.eureka.port} turns on, and its meter. */
@@ -30,6 +31,7 @@ import org.springframework.util.ClassUtils;
 @Conditional(GossipEurekaPortAutoConfiguration.OnPort.class)
 @ConditionalOnBean(value = GossipServices.class, search = SearchStrategy.CURRENT)
 @EnableConfigurationProperties(GossipEurekaProperties.class)
+@Import(OutsidersConfiguration.class)
 public final class GossipEurekaPortAutoConfiguration {
 
   private static final String PORT = "gossip.eureka.port";
@@ -37,17 +39,18 @@ public final class GossipEurekaPortAutoConfiguration {
   @Bean
   ClusterInstances gossipEurekaInstances(
       GossipNode node,
-      Environment environment,
+      PhaseForOutsiders phase,
+      FirstWait wait,
       GossipServices services,
       GossipEurekaProperties properties) {
     return new ClusterInstances(
         node::members,
-        PhaseForOutsiders.of(node, environment),
+        phase,
         node::put,
         services,
         node.leases(),
         /* hidesSecrets= */ properties.openReading(),
-        InstantSource.system());
+        wait);
   }
 
   /** Null if an application that was built ahead of time has no port when it runs. */

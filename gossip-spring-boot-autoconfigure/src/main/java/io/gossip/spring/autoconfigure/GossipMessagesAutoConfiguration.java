@@ -13,7 +13,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
@@ -37,8 +36,10 @@ public final class GossipMessagesAutoConfiguration {
 
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
-  @ConditionalOnProperty("gossip.messages.buffer-size")
   GossipNodeCustomizer gossipMessageBuffer(Environment environment) {
+    if (!Binder.get(environment).bind("gossip.messages.buffer-size", String.class).isBound()) {
+      return builder -> {};
+    }
     DataSize size =
         Binder.get(environment)
             .bindOrCreate("gossip.messages", GossipMessagesProperties.class)

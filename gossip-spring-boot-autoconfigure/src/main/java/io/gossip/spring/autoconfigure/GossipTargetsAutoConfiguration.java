@@ -3,8 +3,9 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.prometheus.GossipTargetsEndpoint;
 import io.gossip.spring.prometheus.GossipTargetsProperties;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
-import java.time.InstantSource;
+import io.gossip.spring.service.PhaseForOutsiders;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
@@ -14,7 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
+import org.springframework.context.annotation.Import;
 
 /** The endpoint {@code gossiptargets}, at which Prometheus finds the instances. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
@@ -24,23 +25,25 @@ import org.springframework.core.env.Environment;
     endpoint = GossipTargetsEndpoint.class,
     exposure = EndpointExposure.WEB)
 @EnableConfigurationProperties(GossipTargetsProperties.class)
+@Import(OutsidersConfiguration.class)
 public final class GossipTargetsAutoConfiguration {
 
   @Bean
   @ConditionalOnMissingBean
   GossipTargetsEndpoint gossipTargetsEndpoint(
       GossipNode node,
-      Environment environment,
+      PhaseForOutsiders phase,
+      FirstWait wait,
       GossipServices services,
       GossipTargetsProperties properties) {
     PropertyRules.notNegative("gossip.targets.keep-failed", properties.keepFailed());
     return new GossipTargetsEndpoint(
         node::members,
-        PhaseForOutsiders.of(node, environment),
+        phase,
         node::put,
         services,
         node.leases()::isAwaited,
         properties.keepFailed(),
-        InstantSource.system());
+        wait);
   }
 }

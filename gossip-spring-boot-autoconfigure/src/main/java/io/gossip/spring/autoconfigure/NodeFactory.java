@@ -145,6 +145,9 @@ final class NodeFactory {
 
   private @Nullable Encryption encryption(SwimConfig swim, boolean signs) {
     Encryption encryption = EncryptionFactory.of(properties);
+    if (encryption == null) {
+      EncryptionFactory.warnIfKeyIsEmpty(properties, environment);
+    }
     int least =
         Limits.MIN_DATAGRAM_BYTES
             + (encryption == null ? 0 : PacketCipher.OVERHEAD)

@@ -13,6 +13,7 @@ import io.gossip.spring.prometheus.GossipTargetsProperties;
 import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.seeds.GossipSeedRegistryProperties;
 import io.gossip.spring.seeds.GossipSeedTableProperties;
+import io.gossip.spring.service.GossipListsProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import io.gossip.spring.status.GossipRegistryProperties;
 import java.util.Map;
@@ -30,6 +31,7 @@ final class PropertyRecords {
           Map.entry("gossip.cache", GossipCacheProperties.class),
           Map.entry("gossip.dns", GossipDnsProperties.class),
           Map.entry("gossip.eureka", GossipEurekaProperties.class),
+          Map.entry("gossip.lists", GossipListsProperties.class),
           Map.entry("gossip.messages", GossipMessagesProperties.class),
           Map.entry("gossip.owners", GossipOwnersProperties.class),
           Map.entry("gossip.registry", GossipRegistryProperties.class),

@@ -4,6 +4,9 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import java.time.Duration;
 import java.util.Map;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /** Checks the values of properties. */
 final class PropertyRules {
@@ -84,5 +87,20 @@ final class PropertyRules {
   private static Duration leastMaxSuppress(GossipProperties.FlapDamping damping) {
     double halfLives = Math.log((double) damping.suppress() / damping.reuse()) / Math.log(2);
     return Duration.ofMillis((long) (halfLives * damping.halfLife().toMillis()));
+  }
+
+  /** Refuses a list that is written as a map, of which Spring Boot binds nothing. */
+  static void noMap(String property, Environment environment, String rule) {
+    Binder binder = Binder.get(environment);
+    if (!environment.containsProperty(property)) {
+      binder
+          .bind(property, Bindable.mapOf(String.class, String.class))
+          .ifBound(
+              map -> {
+                if (!map.isEmpty()) {
+                  throw new InvalidGossipPropertyException(property, map, rule);
+                }
+              });
+    }
   }
 }

@@ -1,17 +1,21 @@
 package io.gossip.spring.dns;
 
 import io.gossip.membership.AddressText;
+import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
-import io.gossip.spring.service.PauseWatch;
+import io.gossip.spring.server.PauseWatch;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,15 +23,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /** Answers DNS queries for as long as the node runs. It can be started again. */
-public final class DnsServer implements SmartLifecycle {
+public final class DnsServer implements SmartLifecycle, AddOnHealth {
 
   /** The rest of the 253 characters of a name is for services and targets. */
   private static final Pattern DOMAIN = Pattern.compile("(?!.{129})([a-z0-9-]{1,63}\\.)+");
 
-  private static final int LOOK_UP_THREADS = 4;
+  private static final int LOOK_UP_THREADS = 16;
   private static final Logger log = LoggerFactory.getLogger(DnsServer.class);
 
-  private record Run(DnsSockets sockets, ExecutorService lookUps, int port) {}
+  private record Run(DnsSockets sockets, ExecutorService lookUps) {}
 
   private final String host;
   private final int port;
@@ -66,19 +70,24 @@ public final class DnsServer implements SmartLifecycle {
       throw new InvalidGossipPropertyException(
           "gossip.dns.host", host, "must be an address of this machine, or 0.0.0.0 for all");
     }
-    ExecutorService lookUps =
-        Executors.newFixedThreadPool(
-            LOOK_UP_THREADS, new DefaultThreadFactory("gossip-dns-hosts", /* daemon= */ true));
+    ThreadPoolExecutor lookUps =
+        new ThreadPoolExecutor(
+            LOOK_UP_THREADS,
+            LOOK_UP_THREADS,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(), // each name waits there once at most
+            new DefaultThreadFactory("gossip-dns-hosts", /* daemon= */ true));
+    lookUps.allowCoreThreadTimeOut(true);
     PauseWatch pauses = new PauseWatch(System::currentTimeMillis);
     ServiceDomain names =
         new ServiceDomain(
             domain, services, new HostAddresses(InetAddress::getByName, lookUps), pauses);
-    DnsSockets sockets = new DnsSockets(new QueryHandler(names, counts, System::nanoTime), pauses);
+    QueryHandler handler = new QueryHandler(names, counts, System::nanoTime);
     try {
-      run = new Run(sockets, lookUps, sockets.bind(address).getPort());
-      sockets.eachSecond(services::followRegistrations);
+      run =
+          new Run(new DnsSockets(address, handler, pauses, services::followRegistrations), lookUps);
     } catch (IOException e) {
-      sockets.close();
       throw new InvalidGossipPropertyException(
           "gossip.dns.port",
           port,
@@ -111,8 +120,16 @@ public final class DnsServer implements SmartLifecycle {
     return GossipLifecycle.PHASE + 2; // when the revocations are known
   }
 
+  @Override
+  public Map<String, ?> healthDetails() {
+    Run present = run;
+    String down = present == null ? null : present.sockets.problem();
+    String why = present == null || down != null ? down : services.whyUnknown();
+    return why == null ? Map.of() : Map.of("dnsWithheld", why);
+  }
+
   int port() {
-    return Objects.requireNonNull(run, "the server does not run").port;
+    return Objects.requireNonNull(run, "the server does not run").sockets.port();
   }
 
   QueryCounts counts() {

@@ -1,12 +1,18 @@
 package io.gossip.spring.dns;
 
-import io.gossip.spring.service.PauseWatch;
-import io.gossip.spring.service.ServerThread;
+import io.gossip.internal.io.LastingLoop;
+import io.gossip.spring.server.OpenConnections;
+import io.gossip.spring.server.PauseWatch;
+import io.gossip.spring.server.ServerThread;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.handler.codec.LengthFieldPrepender;
@@ -15,6 +21,7 @@ import io.netty.handler.codec.dns.TcpDnsQueryDecoder;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /** The UDP socket, the TCP socket and the thread of a running DNS server. */
 final class DnsSockets implements AutoCloseable {
@@ -30,23 +37,44 @@ final class DnsSockets implements AutoCloseable {
 
   private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(128 << 10, 256 << 10);
 
-  private final ServerThread thread;
   private final QueryHandler handler;
-
-  DnsSockets(QueryHandler handler, PauseWatch pauses) {
-    this.handler = handler;
-    this.thread = new ServerThread("gossip-dns", MAX_CONNECTIONS, UNSENT, pauses);
-  }
+  private final LastingLoop server;
+  private volatile int port;
 
   /**
-   * Listens at an address, and returns it. Port 0 stands for one that is free for both protocols.
+   * Listens at an address. Port 0 stands for one that is free for both protocols.
+   *
+   * @param task runs once a second on the thread of the server
    */
-  InetSocketAddress bind(InetSocketAddress address) throws IOException {
+  DnsSockets(InetSocketAddress address, QueryHandler handler, PauseWatch pauses, Runnable task)
+      throws IOException {
+    this.handler = handler;
+    port = address.getPort();
+    server =
+        ServerThread.start(
+            "gossip-dns",
+            "DNS server",
+            pauses,
+            thread -> {
+              bind(thread, new InetSocketAddress(address.getAddress(), port));
+              thread.eachSecond(task);
+            });
+  }
+
+  private void bind(ServerThread thread, InetSocketAddress address) throws IOException {
     for (int attempt = 1; ; attempt++) {
-      Channel streams = thread.listen(address, this::addStreamHandlers);
+      Channel streams = thread.listen(address, MAX_CONNECTIONS, UNSENT, this::addStreamHandlers);
       try {
-        thread.bind(datagrams(), streams.localAddress());
-        return (InetSocketAddress) streams.localAddress();
+        Channel datagrams = thread.bind(datagrams(), streams.localAddress());
+        thread.keepOpen(streams);
+        thread.keepOpen(datagrams);
+        port = ((InetSocketAddress) streams.localAddress()).getPort();
+        if (address.getAddress().isAnyLocalAddress()) {
+          new SocketPerAddress(
+                  datagrams, this::addDatagramHandlers, SocketPerAddress::ofThisMachine)
+              .followOn(thread);
+        }
+        return;
       } catch (IOException e) {
         streams.close().awaitUninterruptibly();
         if (address.getPort() != 0 || attempt == FREE_PORT_ATTEMPTS) {
@@ -59,34 +87,60 @@ final class DnsSockets implements AutoCloseable {
   private Bootstrap datagrams() {
     return new Bootstrap()
         .channelFactory((ChannelFactory<Channel>) NioDatagramChannel::new)
-        .option(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_SIZE)
         .handler(
             new ChannelInitializer<>() {
               @Override
               protected void initChannel(Channel channel) {
-                channel
-                    .pipeline()
-                    .addLast(new DatagramDnsQueryDecoder(new WholeRecordDecoder()), handler);
+                addDatagramHandlers(channel);
               }
             });
   }
 
-  private void addStreamHandlers(Channel channel) {
+  private void addDatagramHandlers(Channel channel) {
+    channel.config().setOption(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER_SIZE);
+    channel.pipeline().addLast(new DatagramDnsQueryDecoder(new WholeRecordDecoder()), handler);
+  }
+
+  private void addStreamHandlers(Channel channel, OpenConnections connections) {
     channel
         .pipeline()
         .addLast(
+            new UnsentAnswers(connections),
             new IdleStateHandler(0, IDLE_SECONDS, 0),
             new LengthFieldPrepender(2),
             new TcpDnsQueryDecoder(new WholeRecordDecoder(), MAX_QUERY_SIZE),
             handler);
   }
 
-  void eachSecond(Runnable task) {
-    thread.eachSecond(task);
+  /** Counts the bytes that a client has not read yet. */
+  private static final class UnsentAnswers extends ChannelOutboundHandlerAdapter {
+    private final OpenConnections connections;
+
+    UnsentAnswers(OpenConnections connections) {
+      this.connections = connections;
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // it is the promise
+    public void write(ChannelHandlerContext context, Object answer, ChannelPromise promise) {
+      int bytes = ((ByteBuf) answer).readableBytes();
+      connections.hold(context.channel(), bytes);
+      context.write(
+          answer,
+          promise.unvoid().addListener(sent -> connections.hold(context.channel(), -bytes)));
+    }
+  }
+
+  int port() {
+    return port;
+  }
+
+  @Nullable String problem() {
+    return server.problem();
   }
 
   @Override
   public void close() {
-    thread.close();
+    server.close();
   }
 }

@@ -86,7 +86,7 @@ final class HostAddresses {
     } catch (UnknownHostException e) {
       if (isFirst) {
         log.warn(
-            "DNS answers leave out the instances at {} until this machine can resolve that name. Check their gossip.instance.host",
+            "This machine cannot resolve {}. DNS answers have the ipAddr of an outside instance there, and leave a member out: check its gossip.instance.host",
             host);
       }
     }

@@ -4,21 +4,30 @@ import io.gossip.MembershipListener;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.registry.Lease;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.FirstView;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
+import io.gossip.spring.service.OutsideDirectory;
 import io.gossip.spring.service.OutsideInstance;
+import io.gossip.spring.service.OutsideRegistration;
 import io.gossip.spring.service.Reconnection;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.Suspects;
 import io.gossip.swim.SwimReport.Phase;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The instances that this member would call, and whether a proxy can rely on them. Thread-safe. */
 public final class ListedServices implements MembershipListener {
@@ -30,6 +39,8 @@ public final class ListedServices implements MembershipListener {
   private final CallerChoice choice;
   private final FirstView firstView;
   private final Reconnection reconnection;
+  private @Nullable OutsideDirectory addressesOf;
+  private Map<String, String> addresses = Map.of();
 
   /** Lists what a node with this view and phase knows. It needs all events of that node. */
   public ListedServices(
@@ -37,14 +48,15 @@ public final class ListedServices implements MembershipListener {
       Supplier<Phase> phase,
       GossipServices services,
       CallerChoice choice,
-      InstantSource clock) {
+      FirstWait wait) {
+    InstantSource clock = wait.clock();
     this.view = view;
     this.phase = phase;
     this.services = services;
     this.registered = new LastOutsideInstances(services, clock);
     this.choice = choice;
     this.reconnection = new Reconnection(clock);
-    this.firstView = new FirstView(clock, (key, value) -> {}); // DNS gives no whole list
+    this.firstView = new FirstView(wait, (key, value) -> {}); // DNS gives no whole list
   }
 
   @Override
@@ -66,6 +78,25 @@ public final class ListedServices implements MembershipListener {
 
   boolean knowsCluster() {
     return firstView.isUsable(view.get(), phase.get());
+  }
+
+  /** Returns why no service is answered; {@code null} if this node knows the cluster. */
+  @Nullable String whyUnknown() {
+    return knowsCluster() ? null : firstView.whyIncomplete(view.get(), phase.get());
+  }
+
+  /** Returns the IP address that an outside instance has registered beside this host name. */
+  synchronized @Nullable InetAddress registeredAddress(String host) {
+    OutsideDirectory present = registered.current();
+    if (!present.equals(addressesOf)) {
+      addressesOf = present;
+      addresses = new HashMap<>();
+      for (Lease lease : present.leases()) {
+        OutsideRegistration each = OutsideRegistration.of(lease);
+        addresses.put(each.text("hostName"), each.text("ipAddr"));
+      }
+    }
+    return NetUtil.createInetAddressFromIpAddressString(addresses.getOrDefault(host, ""));
   }
 
   Set<String> names() {

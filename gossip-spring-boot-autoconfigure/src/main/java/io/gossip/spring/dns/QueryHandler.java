@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 
 /** Answers the queries of all channels, which must have the same event loop. */
 @ChannelHandler.Sharable
@@ -85,6 +86,16 @@ final class QueryHandler extends SimpleChannelInboundHandler<DnsQuery> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    if (NestedExceptionUtils.getMostSpecificCause(cause) instanceof Error error) {
+      closeIfStream(context);
+      context
+          .executor()
+          .execute(
+              () -> { // no fault of the query: the loop deals with it
+                throw error;
+              });
+      return;
+    }
     log.debug("A DNS query is not answered", OneLine.trace(cause));
     if (cause instanceof IOException) {
       closeIfStream(context);

@@ -1,6 +1,6 @@
 package io.gossip.spring.dns;
 
-import io.gossip.spring.service.PauseWatch;
+import io.gossip.spring.server.PauseWatch;
 import io.gossip.spring.service.ServiceRecord;
 import io.netty.handler.codec.dns.DnsQuestion;
 import io.netty.handler.codec.dns.DnsRecord;
@@ -122,7 +122,7 @@ final class ServiceDomain {
         hosts.of(instances.stream().map(ServiceRecord::host).toList(), now);
     Map<InetSocketAddress, Integer> weights = new LinkedHashMap<>();
     for (ServiceRecord each : instances) {
-      InetAddress address = addresses.get(each.host());
+      InetAddress address = addresses.computeIfAbsent(each.host(), services::registeredAddress);
       if (address != null) {
         weights.put(new InetSocketAddress(address, port(each, port)), each.weight());
       }

@@ -7,6 +7,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.spring.service.FirstView;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Reconnection;
 import io.gossip.spring.service.ServiceRecord;
@@ -44,11 +45,14 @@ public final class ClusterInstances implements MembershipListener {
   private final FirstView firstView;
   private final Reconnection reconnection;
 
-  /** It stays true when the dead are forgotten. */
+  /** It stays true when the dead are forgotten, unless this node is a seed. */
   private boolean hasLostServiceInIsolation;
 
   /** Whether it has kept its list back in an isolation whose {@link Reconnection} is not over. */
   private boolean hasWithheldList;
+
+  /** Then a join does not take it back, though the new member may bring registrations. */
+  private boolean hasGivenList;
 
   /** Lists what a node with this view and phase knows. It needs all events of that node. */
   public ClusterInstances(
@@ -58,14 +62,15 @@ public final class ClusterInstances implements MembershipListener {
       GossipServices services,
       Leases leases,
       boolean hidesSecrets,
-      InstantSource clock) {
+      FirstWait wait) {
+    InstantSource clock = wait.clock();
     this.view = view;
     this.phase = phase;
     this.services = services;
     this.leases = leases;
     this.list = new CurrentList(services, hidesSecrets, clock);
     this.reconnection = new Reconnection(clock);
-    this.firstView = new FirstView(GIVES_LIST, clock, announce);
+    this.firstView = new FirstView(GIVES_LIST, wait, announce);
   }
 
   @Override
@@ -75,7 +80,8 @@ public final class ClusterInstances implements MembershipListener {
   }
 
   @Override
-  public void onResync(Membership after, int dropped) {
+  public synchronized void onResync(Membership after, int dropped) {
+    hasGivenList &= dropped > 0;
     firstView.onResync(after, dropped);
     noteChange();
   }
@@ -93,7 +99,9 @@ public final class ClusterInstances implements MembershipListener {
       return "This node has just found the cluster again. Ask again in a few seconds";
     }
     String why = firstView.whyIncomplete(view.get(), phase.get());
-    return why != null ? why : whyAwaited();
+    why = why != null || hasGivenList ? why : whyAwaited();
+    hasGivenList |= why == null;
+    return why;
   }
 
   /** Returns why clients should write at another member; {@code null} if they need not. */

@@ -5,11 +5,13 @@ import io.gossip.membership.AddressText;
 import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
-import io.gossip.spring.service.PauseWatch;
+import io.gossip.spring.server.OpenConnections;
+import io.gossip.spring.server.PauseWatch;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,6 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
 
   private static final Logger log = LoggerFactory.getLogger(EurekaPort.class);
 
-  private record Run(HttpSockets sockets, int port) {}
-
   private final InetSocketAddress address;
   private final @Nullable ServerTls tls;
   private final RequestGuard guard;
@@ -35,7 +35,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
   private final ClusterInstances cluster;
   private final LeaseKeeper keeper;
   private final RegistryProblems problems;
-  private volatile @Nullable Run run;
+  private volatile @Nullable HttpSockets run;
 
   /**
    * Opens no socket yet.
@@ -87,13 +87,21 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
     if (run != null) {
       return;
     }
-    HttpSockets sockets = new HttpSockets(this::addHandlers, pauses);
     keeper.check();
     problems.logNew();
     try {
-      run = new Run(sockets, sockets.bind(address));
+      run =
+          new HttpSockets(
+              address,
+              this::addHandlers,
+              pauses,
+              List.of(
+                  keeper::check,
+                  problems::logNew,
+                  cluster::noteChange,
+                  cluster.list::follow,
+                  routes.writes()::catchUp));
     } catch (IOException e) {
-      sockets.close();
       keeper.stop();
       throw new InvalidGossipPropertyException(
           "gossip.eureka.port",
@@ -104,26 +112,22 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
               + e.getMessage()
               + ")");
     }
-    sockets.eachSecond(keeper::check);
-    sockets.eachSecond(problems::logNew);
-    sockets.eachSecond(cluster::noteChange);
-    sockets.eachSecond(cluster.list::follow);
     log.info("Answering Eureka's clients at {}", url());
   }
 
-  private void addHandlers(ChannelPipeline pipeline) {
+  private void addHandlers(ChannelPipeline pipeline, OpenConnections connections) {
     if (tls != null) {
       pipeline.addLast(tls.newHandler());
     }
-    new Exchange(guard, routes, requests, unsent).addTo(pipeline);
+    new Exchange(guard, routes, requests, unsent, connections).addTo(pipeline);
   }
 
   @Override
   public synchronized void stop() {
-    Run ending = run;
+    HttpSockets ending = run;
     run = null;
     if (ending != null) {
-      ending.sockets.close();
+      ending.close();
       keeper.stop();
     }
   }
@@ -140,11 +144,21 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
 
   @Override
   public Map<String, ?> healthDetails() {
-    return isRunning() ? problems.current() : Map.of();
+    HttpSockets sockets = run;
+    if (sockets == null) {
+      return Map.of();
+    }
+    Map<String, String> details = problems.current();
+    String down = sockets.problem();
+    String why = down != null ? down : cluster.whyIncomplete();
+    if (why != null) {
+      details.put("eurekaListWithheld", why);
+    }
+    return details;
   }
 
   String url() {
-    int port = Objects.requireNonNull(run, "the server does not run").port;
+    int port = Objects.requireNonNull(run, "the server does not run").port();
     return (tls == null ? "http://" : "https://")
         + AddressText.of(address.getHostString(), port)
         + "/eureka";

@@ -1,16 +1,21 @@
 package io.gossip.spring.eureka;
 
 import io.gossip.membership.OneLine;
+import io.gossip.spring.server.OpenConnections;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -28,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Answers the first request of a connection, and closes it. Clients ask rarely, and thousands of
@@ -38,6 +44,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
   private static final int MAX_LINE_SIZE = 4096;
   private static final int MAX_HEADERS_SIZE = 16_384;
+  private static final int MAX_HEADERS = 100;
   private static final int MAX_BODY_SIZE = 65_536;
   private static final int MAX_WAIT_MILLIS = 3_000;
   private static final int WAIT_STEP_MILLIS = 100;
@@ -49,29 +56,64 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
   private final Routes routes;
   private final RequestLog requests;
   private final UnsentBodies unsent;
+  private final OpenConnections connections;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
   private String client = "";
   private @Nullable Reply refusal;
   private @Nullable HttpRequest request;
+  private int headers;
+  private boolean isProven;
   private boolean isOver;
 
-  Exchange(RequestGuard guard, Routes routes, RequestLog requests, UnsentBodies unsent) {
+  Exchange(
+      RequestGuard guard,
+      Routes routes,
+      RequestLog requests,
+      UnsentBodies unsent,
+      OpenConnections connections) {
     super(HttpObject.class);
     this.guard = guard;
     this.routes = routes;
     this.requests = requests;
     this.unsent = unsent;
+    this.connections = connections;
   }
 
   void addTo(ChannelPipeline pipeline) {
     pipeline.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    pipeline.addFirst(new ByteCount());
     pipeline.addLast(
         new HttpServerCodec(
             new HttpDecoderConfig()
                 .setMaxInitialLineLength(MAX_LINE_SIZE)
-                .setMaxHeaderSize(MAX_HEADERS_SIZE)),
+                .setMaxHeaderSize(MAX_HEADERS_SIZE)
+                .setHeadersFactory(counting(DefaultHttpHeadersFactory.headersFactory()))
+                .setTrailersFactory(counting(DefaultHttpHeadersFactory.trailersFactory()))),
         new ChunkedWriteHandler(),
         this);
+  }
+
+  /** An empty header takes four bytes on the wire, and a hundred in memory. */
+  private HttpHeadersFactory counting(DefaultHttpHeadersFactory usual) {
+    return usual.withNameValidator(
+        name -> {
+          usual.getNameValidator().validateName(name);
+          if (++headers > MAX_HEADERS) {
+            throw new IllegalArgumentException("too many headers");
+          }
+        });
+  }
+
+  /** Counts what a client sends until it has shown the password, or its request is complete. */
+  private final class ByteCount extends ChannelInboundHandlerAdapter {
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      if (!isProven) {
+        connections.hold(context.channel(), ((ByteBuf) bytes).readableBytes());
+      }
+      context.fireChannelRead(bytes);
+    }
   }
 
   @Override
@@ -92,7 +134,8 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
                   + MAX_LINE_SIZE
                   + " bytes in its first line and "
                   + MAX_HEADERS_SIZE
-                  + " in its headers"));
+                  + " in its headers, of which there may be "
+                  + MAX_HEADERS));
       return;
     }
     if (part instanceof HttpRequest head) {
@@ -116,6 +159,10 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
     request = head;
     client = NetUtil.toAddressString(address);
     refusal = guard.refusal(head, address);
+    if (guard.hasPassword(head)) {
+      isProven = true;
+      connections.release(context.channel());
+    }
     if (refusal == null && HttpUtil.getContentLength(head, 0L) > MAX_BODY_SIZE) {
       refusal = TOO_LARGE;
     }
@@ -131,6 +178,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
   private void answer(ChannelHandlerContext context, HttpRequest head, int waitedMillis) {
     isOver = true;
+    connections.release(context.channel());
     try {
       if (refusal == null
           && waitedMillis < MAX_WAIT_MILLIS
@@ -147,7 +195,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
       (refusal != null ? refusal.now() : routes.answer(head, body.toByteArray(), client))
           .whenCompleteAsync(
               (reply, bug) -> send(context, bug == null ? reply : failed(bug)), context.executor());
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | OutOfMemoryError e) {
       send(context, failed(e));
     }
   }
@@ -164,7 +212,7 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
     } else {
       requests.add(request, client, reply);
     }
-    unsent.add(reply.body, context.channel());
+    unsent.add(reply.body.pieces, context.channel());
     context.write(reply.head());
     context.writeAndFlush(reply.bodyInPieces()).addListener(ChannelFutureListener.CLOSE);
   }
@@ -179,9 +227,14 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    log.debug("A request at the Eureka port is not answered", OneLine.trace(cause));
-    if (!isOver && !(cause instanceof IOException)) {
-      requests.add(Outcome.MALFORMED);
+    if (NestedExceptionUtils.getMostSpecificCause(cause) instanceof Error) {
+      requests.add(Outcome.FAILED);
+      requests.failed(cause);
+    } else {
+      log.debug("A request at the Eureka port is not answered", OneLine.trace(cause));
+      if (!isOver && !(cause instanceof IOException)) {
+        requests.add(Outcome.MALFORMED);
+      }
     }
     isOver = true;
     context.close();

@@ -3,7 +3,6 @@ package io.gossip.spring.eureka;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.BufferedWriter;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
@@ -12,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPOutputStream;
 
 /** The form in which a client wants a document. */
 record Format(boolean isJson, boolean isCompressed) {
@@ -30,17 +28,17 @@ record Format(boolean isJson, boolean isCompressed) {
     return String.join(",", headers.getAll(name)).toLowerCase(Locale.ROOT);
   }
 
-  byte[] write(Consumer<DocumentWriter> document) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (Writer text =
-            new BufferedWriter(
-                new OutputStreamWriter(
-                    isCompressed ? new GZIPOutputStream(bytes) : bytes, StandardCharsets.UTF_8));
-        DocumentWriter out = isJson ? new JsonDocumentWriter(text) : new XmlDocumentWriter(text)) {
-      document.accept(out);
+  Body write(Consumer<DocumentWriter> document) {
+    try {
+      Body.Output bytes = new Body.Output(isCompressed);
+      try (Writer text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8));
+          DocumentWriter out =
+              isJson ? new JsonDocumentWriter(text) : new XmlDocumentWriter(text)) {
+        document.accept(out);
+      }
+      return bytes.body(isCompressed);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return bytes.toByteArray();
   }
 }

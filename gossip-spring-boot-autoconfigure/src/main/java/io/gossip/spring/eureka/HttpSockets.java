@@ -1,15 +1,19 @@
 package io.gossip.spring.eureka;
 
-import io.gossip.spring.service.PauseWatch;
-import io.gossip.spring.service.ServerThread;
+import io.gossip.internal.io.LastingLoop;
+import io.gossip.spring.server.OpenConnections;
+import io.gossip.spring.server.PauseWatch;
+import io.gossip.spring.server.ServerThread;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.WriteBufferWaterMark;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The listening socket, the connections and the thread of a running server. */
 final class HttpSockets implements AutoCloseable {
@@ -19,34 +23,60 @@ final class HttpSockets implements AutoCloseable {
 
   private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(8 << 10, 16 << 10);
 
-  private final ServerThread thread;
-  private final Consumer<ChannelPipeline> handlers;
+  private final LastingLoop server;
+  private volatile int port;
 
-  HttpSockets(Consumer<ChannelPipeline> handlers, PauseWatch pauses) {
-    this.handlers = handlers;
-    this.thread = new ServerThread("gossip-eureka", MAX_CONNECTIONS, UNSENT, pauses);
+  /**
+   * Listens at an address.
+   *
+   * @param tasks run once a second on the thread of the server
+   */
+  HttpSockets(
+      InetSocketAddress address,
+      BiConsumer<ChannelPipeline, OpenConnections> handlers,
+      PauseWatch pauses,
+      List<Runnable> tasks)
+      throws IOException {
+    port = address.getPort();
+    server =
+        ServerThread.start(
+            "gossip-eureka",
+            "port for Eureka's clients",
+            pauses,
+            thread -> {
+              Channel socket =
+                  thread.listen(
+                      new InetSocketAddress(address.getAddress(), port),
+                      MAX_CONNECTIONS,
+                      UNSENT,
+                      (channel, connections) -> {
+                        limitTime(channel);
+                        handlers.accept(channel.pipeline(), connections);
+                      });
+              thread.keepOpen(socket);
+              port = ((InetSocketAddress) socket.localAddress()).getPort();
+              tasks.forEach(thread::eachSecond);
+            });
   }
 
-  /** Listens at an address, and returns the port. */
-  int bind(InetSocketAddress address) throws IOException {
-    return ((InetSocketAddress) thread.listen(address, this::accept).localAddress()).getPort();
+  int port() {
+    return port;
   }
 
-  void eachSecond(Runnable task) {
-    thread.eachSecond(task);
+  @Nullable String problem() {
+    return server.problem();
   }
 
-  private void accept(Channel channel) {
+  private static void limitTime(Channel channel) {
     Future<?> deadline =
         channel
             .eventLoop()
-            .schedule(() -> ServerThread.drop(channel), MAX_SECONDS, TimeUnit.SECONDS);
+            .schedule(() -> OpenConnections.drop(channel), MAX_SECONDS, TimeUnit.SECONDS);
     channel.closeFuture().addListener(closed -> deadline.cancel(false));
-    handlers.accept(channel.pipeline());
   }
 
   @Override
   public void close() {
-    thread.close();
+    server.close();
   }
 }

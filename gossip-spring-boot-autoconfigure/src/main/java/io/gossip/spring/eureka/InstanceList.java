@@ -15,7 +15,7 @@ final class InstanceList {
 
   private final Map<String, List<ListedInstance>> byApp =
       new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-  private final Map<Format, byte[]> written = new HashMap<>();
+  private final Map<Format, Body> written = new HashMap<>();
 
   InstanceList(List<ListedInstance> instances) {
     instances.forEach(
@@ -30,10 +30,14 @@ final class InstanceList {
     return byApp.getOrDefault(app, List.of());
   }
 
-  /** Returns the whole list. All clients share the array. */
-  byte[] in(Format format) {
-    return written.computeIfAbsent(
-        format, any -> format.write(out -> writeApps(out, 1, hash(), byApp.values())));
+  /** Returns the whole list. All clients share its bytes. */
+  Body in(Format format) {
+    Body sibling = written.get(new Format(format.isJson(), !format.isCompressed()));
+    Body shared = sibling == null ? null : sibling.inOtherForm();
+    return shared != null
+        ? shared
+        : written.computeIfAbsent(
+            format, any -> format.write(out -> writeApps(out, 1, hash(), byApp.values())));
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.gossip.spring.eureka;
 
-import io.gossip.spring.service.PauseWatch;
+import io.gossip.spring.server.PauseWatch;
 import java.util.List;
 import java.util.stream.Stream;
 

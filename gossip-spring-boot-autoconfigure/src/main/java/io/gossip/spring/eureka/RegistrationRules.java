@@ -75,6 +75,15 @@ final class RegistrationRules {
         seconds == 0 ? DEFAULT_SECONDS : Math.min(seconds, Limits.LEASE_SECONDS));
   }
 
+  /** Returns {@code UNKNOWN} if the registration asks for none. */
+  static String override(Map<String, String> sent) {
+    String status =
+        sent.getOrDefault("overriddenStatus", sent.getOrDefault("overriddenstatus", ""))
+            .strip()
+            .toUpperCase(Locale.ROOT);
+    return OutsideRegistration.STATUSES.contains(status) ? status : "UNKNOWN";
+  }
+
   static void putMetadata(Map<String, String> fields, String key, String value) {
     if (!key.isBlank() && !key.equals("@class")) {
       fields.put(OutsideRegistration.METADATA + name("metadata's keys", key), value);

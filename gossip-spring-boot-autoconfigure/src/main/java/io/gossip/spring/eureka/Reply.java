@@ -5,9 +5,6 @@ import io.netty.handler.codec.http.HttpChunkedInput;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.stream.ChunkedStream;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,31 +14,29 @@ import java.util.concurrent.CompletionStage;
 final class Reply {
 
   /** It has no text, because Spring's clients would try to read that as an instance. */
-  static final Reply NOT_FOUND = new Reply(Outcome.NOT_FOUND, new byte[0], Map.of());
+  static final Reply NOT_FOUND = new Reply(Outcome.NOT_FOUND, Body.EMPTY, Map.of());
 
-  static final Reply OK = new Reply(Outcome.OK, new byte[0], Map.of());
-  static final Reply REGISTERED = new Reply(Outcome.REGISTERED, new byte[0], Map.of());
+  static final Reply OK = new Reply(Outcome.OK, Body.EMPTY, Map.of());
+  static final Reply REGISTERED = new Reply(Outcome.REGISTERED, Body.EMPTY, Map.of());
   static final Reply UNSUPPORTED =
       refusal(Outcome.UNSUPPORTED, "Eureka's protocol has no such request");
   static final Reply UNAUTHORIZED =
       new Reply(
           Outcome.UNAUTHORIZED,
-          new byte[0],
+          Body.EMPTY,
           Map.of("WWW-Authenticate", "Basic realm=\"gossip.eureka\""));
 
-  private static final int PIECE_SIZE = 16 << 10;
-
   final Outcome outcome;
-  final byte[] body;
+  final Body body;
   private final Map<String, String> headers;
 
-  private Reply(Outcome outcome, byte[] body, Map<String, String> headers) {
+  private Reply(Outcome outcome, Body body, Map<String, String> headers) {
     this.outcome = outcome;
     this.body = body;
     this.headers = headers;
   }
 
-  static Reply document(Format format, byte[] body) {
+  static Reply document(Format format, Body body) {
     Map<String, String> headers = new HashMap<>();
     headers.put("Content-Type", format.isJson() ? "application/json" : "application/xml");
     if (format.isCompressed()) {
@@ -51,10 +46,7 @@ final class Reply {
   }
 
   static Reply refusal(Outcome outcome, String reason) {
-    return new Reply(
-        outcome,
-        reason.getBytes(StandardCharsets.UTF_8),
-        Map.of("Content-Type", "text/plain;charset=UTF-8"));
+    return new Reply(outcome, Body.of(reason), Map.of("Content-Type", "text/plain;charset=UTF-8"));
   }
 
   /** Returns a response with the reason, where clients allow one. */
@@ -77,12 +69,11 @@ final class Reply {
     head.headers()
         .set("Connection", "close")
         .set("Cache-Control", "no-store")
-        .setInt("Content-Length", body.length);
+        .setInt("Content-Length", body.length());
     return head;
   }
 
-  /** Netty would otherwise copy a whole list for each client that reads it. */
   HttpChunkedInput bodyInPieces() {
-    return new HttpChunkedInput(new ChunkedStream(new ByteArrayInputStream(body), PIECE_SIZE));
+    return new HttpChunkedInput(new BodyInput(body));
   }
 }

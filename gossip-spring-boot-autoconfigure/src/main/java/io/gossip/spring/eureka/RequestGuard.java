@@ -43,7 +43,11 @@ final class RequestGuard {
     boolean isAllowed =
         password == null
             || (isReadingOpen && EurekaRequest.onlyReads(request))
-            || password.isIn(request.headers().get(HttpHeaderNames.AUTHORIZATION));
+            || hasPassword(request);
     return isAllowed ? null : Reply.UNAUTHORIZED;
+  }
+
+  boolean hasPassword(HttpRequest request) {
+    return password != null && password.isIn(request.headers().get(HttpHeaderNames.AUTHORIZATION));
   }
 }

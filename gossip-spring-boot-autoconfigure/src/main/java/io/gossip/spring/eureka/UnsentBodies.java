@@ -1,6 +1,6 @@
 package io.gossip.spring.eureka;
 
-import io.gossip.spring.service.ServerThread;
+import io.gossip.spring.server.OpenConnections;
 import io.netty.channel.Channel;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,31 +19,35 @@ final class UnsentBodies {
   /** So many always have room, because the largest list is larger than that. */
   private static final int LEAST_BODIES = 4;
 
+  /** But not with more bytes than this, unless it is a single one. */
+  private static final int MOST_BYTES_OF_FEW = 48 << 20;
+
   private static final int SMALL = 16 << 10;
 
-  /** The oldest first. Clients share an array. */
-  private final Map<Object, Set<Channel>> readers = new LinkedHashMap<>();
+  /** The oldest first. Clients share the bytes. */
+  private final Map<Body.Pieces, Set<Channel>> readers = new LinkedHashMap<>();
 
   private long bytes;
 
-  void add(byte[] body, Channel reader) {
-    if (body.length <= SMALL) {
+  void add(Body.Pieces body, Channel reader) {
+    if (body.size() <= SMALL) {
       return;
     }
-    bytes += readers.containsKey(body) ? 0 : body.length;
+    bytes += readers.containsKey(body) ? 0 : body.size();
     readers.computeIfAbsent(body, any -> new HashSet<>()).add(reader);
     reader.closeFuture().addListener(closed -> remove(body, reader));
-    if (bytes > MOST_BYTES && readers.size() > LEAST_BODIES) {
-      List.copyOf(readers.values().iterator().next()).forEach(ServerThread::drop);
+    if (bytes > (readers.size() > LEAST_BODIES ? MOST_BYTES : MOST_BYTES_OF_FEW)
+        && readers.size() > 1) {
+      List.copyOf(readers.values().iterator().next()).forEach(OpenConnections::drop);
     }
   }
 
-  private void remove(byte[] body, Channel reader) {
+  private void remove(Body.Pieces body, Channel reader) {
     Set<Channel> all = Objects.requireNonNull(readers.get(body));
     all.remove(reader);
     if (all.isEmpty()) {
       readers.remove(body);
-      bytes -= body.length;
+      bytes -= body.size();
     }
   }
 }

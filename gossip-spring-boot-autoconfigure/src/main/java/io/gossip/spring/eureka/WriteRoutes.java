@@ -6,6 +6,7 @@ import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.OutsideRegistration;
 import io.gossip.spring.status.StatusChanges;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,12 +23,14 @@ final class WriteRoutes {
   private final LeaseKeeper keeper;
   private final Registrations registrations;
   private final StatusChanges statuses;
+  private final LateCancellations late;
 
   WriteRoutes(ClusterInstances cluster, LeaseKeeper keeper, GossipNode node) {
     this.cluster = cluster;
     this.keeper = keeper;
     this.registrations = new Registrations(node.leases());
     this.statuses = new StatusChanges(node);
+    this.late = new LateCancellations(node.leases(), InstantSource.system());
   }
 
   /**
@@ -51,7 +54,11 @@ final class WriteRoutes {
       return Reply.refusal(Outcome.FORBIDDEN, readOnly).now();
     }
     String notNow = cluster.whyNoWrites();
+    late.remove(request.leaseKey());
     if (notNow != null) {
+      if (method.equals("DELETE") && request.part().isEmpty()) {
+        late.add(request.leaseKey());
+      }
       return Reply.refusal(Outcome.UNAVAILABLE, notNow).now();
     }
     return isRegistration
@@ -59,12 +66,24 @@ final class WriteRoutes {
         : change((method + " " + request.part()).strip(), request);
   }
 
+  /** Carries out the cancellations that it had to refuse, if it can write by now. */
+  void catchUp() {
+    if (keeper.whyReadOnly() == null && cluster.whyNoWrites() == null) {
+      late.carryOut(registrations::cancel);
+    }
+  }
+
   private CompletionStage<Reply> register(EurekaRequest request) {
     Map<String, String> sent = RegistrationBody.read(request.body().array());
     OutsideRegistration registration = RegistrationRules.check(request.name(), sent);
     List<Member> members = cluster.list.members().find(registration.app(), registration.id());
     if (members.isEmpty()) {
-      return registrations.register(registration, RegistrationRules.duration(sent));
+      late.remove(registration.key());
+      return registrations
+          .register(registration, RegistrationRules.duration(sent))
+          .thenCompose(
+              reply ->
+                  override(registration.key(), RegistrationRules.override(sent), request, reply));
     }
     boolean isOwnClient = members.stream().anyMatch(registration::isAtAddressOf);
     return (isOwnClient
@@ -75,6 +94,19 @@ final class WriteRoutes {
                     + members.get(0).id()
                     + " has this id at another address. Choose another eureka.instance.instance-id"))
         .now();
+  }
+
+  /** As at Eureka's server, an override in a registration counts unless there is one already. */
+  private CompletionStage<Reply> override(
+      String key, String status, EurekaRequest request, Reply reply) {
+    boolean isFree = cluster.leases.find(key).filter(held -> held.note().isEmpty()).isPresent();
+    return reply.outcome == Outcome.REGISTERED && isFree && !status.equals("UNKNOWN")
+        ? statuses.ofOutside(key, status, through(request)).thenApply(answer -> reply)
+        : reply.now();
+  }
+
+  private static String through(EurekaRequest request) {
+    return "the Eureka port (client " + request.client() + ")";
   }
 
   private CompletionStage<Reply> change(String what, EurekaRequest request) {
@@ -152,7 +184,7 @@ final class WriteRoutes {
     // Scripts put an instance back with UP. A member would then ignore its readiness and health.
     boolean endsOverride = value.equals("UNKNOWN") || (value.equals("UP") && !members.isEmpty());
     String status = endsOverride ? LocalService.CANCEL_OVERRIDE : value;
-    String through = "the Eureka port (client " + request.client() + ")";
+    String through = through(request);
     return (members.isEmpty()
             ? statuses.ofOutside(request.leaseKey(), status, through)
             : statuses.ofMember(members.get(0), status, through))

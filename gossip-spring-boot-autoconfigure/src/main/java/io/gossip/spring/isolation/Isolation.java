@@ -16,15 +16,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
 
 /**
  * The settings of an isolated test: no seeds, a free port on loopback, and a cluster name that no
  * other process has. Each gives way to a setting of the test. That is decided when it is read,
  * because dynamic properties may be added later.
  */
-final class Isolation extends EnumerablePropertySource<Object> {
+final class Isolation extends EnumerablePropertySource<Isolation.Own> {
 
-  private static final String NAME = "gossip: isolated test";
+  /** What a wrapper of this source, such as one that decrypts values, passes on. */
+  record Own(String cluster) {}
+
+  static final String NAME = "gossip: isolated test";
   private static final String CLUSTER = "gossip.cluster-name";
   private static final String HOST = "gossip.bind.host";
   private static final String PORT = "gossip.bind.port";
@@ -45,12 +49,9 @@ final class Isolation extends EnumerablePropertySource<Object> {
 
   /** Creates the settings, with the cluster of a parent context if that has one. */
   Isolation(ConfigurableEnvironment environment) {
-    super(NAME);
+    super(NAME, new Own(clusterOf(environment)));
     this.environment = environment;
-    this.cluster =
-        environment.getPropertySources().get(NAME) instanceof Isolation parent
-            ? parent.cluster
-            : "test-" + UUID.randomUUID();
+    this.cluster = getSource().cluster;
     values.put(TestSettings.SEEDS, "");
     SOURCES.forEach(source -> values.put(source, "false"));
     values.put(CLUSTER, cluster);
@@ -69,6 +70,13 @@ final class Isolation extends EnumerablePropertySource<Object> {
     values.put("gossip.settings.file", "");
     values.put("gossip.settings.startup-timeout", "0s");
     values.put("gossip.shutdown.drain-delay", "0s");
+  }
+
+  private static String clusterOf(ConfigurableEnvironment environment) {
+    PropertySource<?> parent = environment.getPropertySources().get(NAME);
+    return parent != null && parent.getSource() instanceof Own own
+        ? own.cluster
+        : "test-" + UUID.randomUUID();
   }
 
   @Override

@@ -40,7 +40,7 @@ final class TestSettings {
   TestSettings(ConfigurableEnvironment environment) {
     List<PropertySource<?>> others =
         environment.getPropertySources().stream()
-            .filter(source -> !(source instanceof Isolation))
+            .filter(source -> !source.getName().equals(Isolation.NAME)) // it may be wrapped
             .filter(
                 source ->
                     !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))

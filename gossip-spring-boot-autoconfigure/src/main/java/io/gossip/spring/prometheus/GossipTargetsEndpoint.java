@@ -4,8 +4,10 @@ import io.gossip.MembershipListener;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.revocation.RevocationList;
+import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.actuate.PlainText;
 import io.gossip.spring.service.FirstView;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.OutsideInstance;
@@ -38,7 +40,7 @@ import org.springframework.util.StringUtils;
  * /actuator/gossiptargets}.
  */
 @WebEndpoint(id = "gossiptargets", defaultAccess = Access.READ_ONLY)
-public final class GossipTargetsEndpoint implements MembershipListener {
+public final class GossipTargetsEndpoint implements MembershipListener, AddOnHealth {
 
   /** The marker lets Actuator's own mapper write the list, whatever the application's does. */
   @SuppressWarnings("serial")
@@ -67,14 +69,14 @@ public final class GossipTargetsEndpoint implements MembershipListener {
       GossipServices services,
       BooleanSupplier awaitsOutside,
       Duration keepFailed,
-      InstantSource clock) {
+      FirstWait wait) {
     this.view = view;
     this.phase = phase;
     this.services = services;
     this.awaitsOutside = awaitsOutside;
-    this.clock = clock;
+    this.clock = wait.clock();
     this.reconnection = new Reconnection(clock);
-    this.firstView = new FirstView(clock, announce);
+    this.firstView = new FirstView(wait, announce);
     this.failed = new FailedTargets(keepFailed);
   }
 
@@ -103,6 +105,7 @@ public final class GossipTargetsEndpoint implements MembershipListener {
     if (why != null) {
       return PlainText.unavailable(why);
     }
+    firstView.announceIfComplete(view.get());
     if (!firstView.hasWaitedForOthers(view.get(), phase.get()) && awaitsOutside.getAsBoolean()) {
       return PlainText.unavailable(
           "The outside instances have not reached this node yet. Ask again in a few seconds");
@@ -131,6 +134,12 @@ public final class GossipTargetsEndpoint implements MembershipListener {
           }
         });
     return new WebEndpointResponse<>(groups);
+  }
+
+  @Override
+  public Map<String, ?> healthDetails() {
+    String why = firstView.whyIncomplete(view.get(), phase.get());
+    return why == null ? Map.of() : Map.of("targetsWithheld", why);
   }
 
   /** An outside instance replaces a failed member at its address, but nothing else. */

@@ -26,9 +26,6 @@ public final class FirstView implements MembershipListener {
   /** The time after a join in which the members arrive. */
   private static final Duration ARRIVAL = Duration.ofSeconds(3);
 
-  /** The time within which running members find a new one at a seed, or in a source. */
-  private static final Duration FOUND_WITHIN = Duration.ofMinutes(1);
-
   /**
    * A key of the state. Its value is the generation, because the state outlasts a run of the node.
    */
@@ -38,6 +35,8 @@ public final class FirstView implements MembershipListener {
 
   private final String key;
   private final InstantSource clock;
+  private final Duration foundWithin;
+  private final Duration arrival;
   private final BiConsumer<String, String> announce;
   private @Nullable Instant joinedAt;
   private @Nullable Instant metListingMemberAt;
@@ -50,15 +49,17 @@ public final class FirstView implements MembershipListener {
    *
    * @param announce puts an entry into the state of the node
    */
-  public FirstView(InstantSource clock, BiConsumer<String, String> announce) {
-    this(GIVES_LIST, clock, announce);
+  public FirstView(FirstWait wait, BiConsumer<String, String> announce) {
+    this(GIVES_LIST, wait, announce);
   }
 
   /** Creates a check that trusts only the members that announce this key. */
-  public FirstView(String key, InstantSource clock, BiConsumer<String, String> announce) {
+  public FirstView(String key, FirstWait wait, BiConsumer<String, String> announce) {
     this.key = key;
     this.announce = announce;
-    this.clock = clock;
+    this.clock = wait.clock();
+    this.foundWithin = wait.longest();
+    this.arrival = wait.atMost(ARRIVAL);
   }
 
   @Override
@@ -103,10 +104,11 @@ public final class FirstView implements MembershipListener {
     if (why != null) {
       return why;
     }
-    announceIfComplete(view);
     return hasWaited || knowsRunningMembers()
         ? null
-        : "Running members may not have found this node yet. It answers a minute after its join at the latest";
+        : "Running members may not have found this node yet. It answers "
+            + inWords()
+            + " after its join at the latest";
   }
 
   private @Nullable String whyUnusable(Membership view, Phase phase) {
@@ -115,24 +117,35 @@ public final class FirstView implements MembershipListener {
     }
     noteMembers(view); // a look-up may have joined the node before its listeners were subscribed
     if (joinedAt != null) {
-      hasWaited |= isOver(joinedAt, FOUND_WITHIN);
-      return isOver(joinedAt, ARRIVAL)
+      hasWaited |= isOver(joinedAt, foundWithin);
+      return hasWaited || isOver(joinedAt, arrival)
           ? null
           : "This node has just joined. Ask again in a few seconds";
     }
+    Instant startedAt = Instant.ofEpochMilli(view.self().generation());
     if (phase != Phase.ALONE) {
-      wasSeenJoining = true;
+      wasSeenJoining |= isOver(startedAt, ARRIVAL.multipliedBy(2)); // before, each node is joining
       aloneSince = null;
       return "This node has not joined the cluster yet. If that lasts, its log says why";
     }
     if (aloneSince == null) {
-      aloneSince =
-          wasSeenJoining ? clock.instant() : Instant.ofEpochMilli(view.self().generation());
+      aloneSince = wasSeenJoining ? clock.instant() : startedAt;
     }
-    hasWaited |= isOver(aloneSince, FOUND_WITHIN);
+    if (!hasWaited && isOver(aloneSince, foundWithin)) {
+      hasWaited = true;
+      log.info(
+          "This node has found no other member within {} (gossip.lists.first-wait), and answers from what it knows. If it is cut off from running members, its lists lack their instances",
+          inWords());
+    }
     return hasWaited
         ? null
-        : "This node knows no other member yet. It waits a minute for them before it answers";
+        : "This node knows no other member yet. It waits "
+            + inWords()
+            + " for them before it answers (gossip.lists.first-wait)";
+  }
+
+  private String inWords() {
+    return foundWithin.equals(Duration.ofMinutes(1)) ? "a minute" : foundWithin.toSeconds() + " s";
   }
 
   private void noteMembers(Membership view) {
@@ -140,7 +153,7 @@ public final class FirstView implements MembershipListener {
       joinedAt = clock.instant();
     }
     if (metListingMemberAt == null
-        && !isOver(joinedAt, FOUND_WITHIN)
+        && !isOver(joinedAt, foundWithin)
         && view.members().stream().anyMatch(this::givesList)) {
       metListingMemberAt = clock.instant();
     }
@@ -152,7 +165,7 @@ public final class FirstView implements MembershipListener {
   }
 
   private boolean knowsRunningMembers() {
-    return isOver(joinedAt, FOUND_WITHIN) || isOver(metListingMemberAt, ARRIVAL);
+    return isOver(joinedAt, foundWithin) || isOver(metListingMemberAt, arrival);
   }
 
   /** Tells new members that they need not wait, if this node's own wait is over. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
 
   /** A gateway makes a URI of each name, and loses all routes if that fails. */
   private static final Pattern SERVICE_NAME = Pattern.compile("[A-Za-z0-9._-]{1,255}");
+
+  private static final Pattern HEALTH_URL =
+      Pattern.compile("https?://[^/]+(?<base>/[^?#]+)/health");
 
   public static OutsideRegistration of(Lease lease) {
     return new OutsideRegistration(lease.fields(), lease.note());
@@ -174,7 +178,17 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
         fields.get(METADATA + "version"),
         fields.get(METADATA + "region"),
         grpcPort == 0 ? Map.of() : Map.of("grpc", grpcPort),
-        below(METADATA));
+        metadata());
+  }
+
+  /** Eureka's clients tell a context path only in the URL of their health. */
+  private Map<String, String> metadata() {
+    Map<String, String> metadata = below(METADATA);
+    Matcher health = HEALTH_URL.matcher(text("healthCheckUrl"));
+    if (health.matches() && !health.group("base").equals("/actuator")) {
+      metadata.putIfAbsent("management.context-path", health.group("base"));
+    }
+    return metadata;
   }
 
   private String ownStatusWithTime() {

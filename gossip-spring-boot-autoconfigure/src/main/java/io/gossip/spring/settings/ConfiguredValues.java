@@ -19,8 +19,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -102,8 +102,9 @@ final class ConfiguredValues {
     boolean isWrittenSo =
         configured != null
             && configured.getSource() != null
-            && configured.getSource().getUnderlyingSource() instanceof MapPropertySource file
-            && file.getSource().containsKey(spelled);
+            && configured.getSource().getUnderlyingSource()
+                instanceof EnumerablePropertySource<?> file
+            && List.of(file.getPropertyNames()).contains(spelled);
     return isFlag(name) && isWrittenSo ? spelled : key;
   }
 

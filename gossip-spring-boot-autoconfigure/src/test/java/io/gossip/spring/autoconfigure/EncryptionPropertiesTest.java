@@ -9,10 +9,13 @@ import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.MemberKeys;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 class EncryptionPropertiesTest {
 
@@ -37,6 +40,14 @@ class EncryptionPropertiesTest {
               assertThat(context).doesNotHaveBean(GossipKeys.class);
               assertThat(context.getBean(GossipNode.class).protection().seals()).isFalse();
             });
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void aKeyThatIsEmptyIsNamedInTheLog(CapturedOutput log) {
+    runner
+        .withPropertyValues("gossip.encryption.keys=")
+        .run(context -> assertThat(log).contains("gossip.encryption.keys is set, but empty"));
   }
 
   @Test

@@ -107,6 +107,8 @@ class EncryptedApplicationsTest {
       assertThat(keys(desk)).containsExactly(NEW_ID, OLD_ID);
 
       ConfigurableApplicationContext late = own.plain("late", "gossip.encryption.keys=" + OLD);
+      GossipKeys atDesk = desk.getBean(GossipKeys.class);
+      await().atMost(Cluster.PATIENCE).until(() -> !atDesk.state().waitingFor().isEmpty());
       Cluster.awaitMembers(late, 2);
 
       refresh(late, NEW);

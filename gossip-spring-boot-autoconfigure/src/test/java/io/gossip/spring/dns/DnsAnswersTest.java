@@ -6,10 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
+import io.gossip.registry.Lease;
+import io.gossip.spring.server.PauseWatch;
 import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
+import io.netty.handler.codec.dns.DefaultDnsQuestion;
+import io.netty.handler.codec.dns.DnsRecord;
+import io.netty.handler.codec.dns.DnsRecordType;
+import java.net.UnknownHostException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +40,29 @@ class DnsAnswersTest {
     assertThat(dig("+short SRV " + BOOKS).lines())
         .containsExactly(
             "1 256 81 ip-10-0-0-1-81.gossip.internal.", "1 256 90 ip-10-0-0-1-90.gossip.internal.");
+  }
+
+  @Test
+  void oneWhoseHostNameDoesNotResolveHasTheAddressThatItHasRegistered() {
+    Lease usual = FixedLease.of("books", 90, "UP");
+    Map<String, String> fields = new HashMap<>(usual.fields());
+    fields.putAll(Map.of("hostName", "container", "ipAddr", "10.0.0.7"));
+    served.leases = List.of(new FixedLease(usual.key(), fields, Map.of(), usual.duration(), 1));
+    served.join(instance("mail", "10.0.0.3", 83));
+    HostAddresses none =
+        new HostAddresses(
+            name -> {
+              throw new UnknownHostException(name);
+            },
+            Runnable::run);
+    ServiceDomain domain =
+        new ServiceDomain("gossip.internal.", served.listed, none, new PauseWatch(() -> 0));
+
+    Answer answer = domain.answer(new DefaultDnsQuestion(BOOKS, DnsRecordType.SRV), 0);
+
+    assertThat(answer.additional())
+        .extracting(DnsRecord::name)
+        .containsExactly("ip-10-0-0-7-90.gossip.internal.");
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.gossip.spring.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.dns.QueryCounts.Outcome;
-import io.gossip.spring.service.PauseWatch;
+import io.gossip.spring.server.PauseWatch;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.DatagramPacket;

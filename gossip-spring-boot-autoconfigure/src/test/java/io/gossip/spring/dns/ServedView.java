@@ -4,6 +4,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
@@ -31,7 +32,8 @@ final class ServedView implements AutoCloseable {
           () -> CompletableFuture.completedFuture(null),
           () -> leases);
   final ListedServices listed =
-      new ListedServices(() -> view, () -> phase, services, services::whyNotListed, () -> now);
+      new ListedServices(
+          () -> view, () -> phase, services, services::whyNotListed, FirstWait.usual(() -> now));
   final DnsServer server =
       new DnsServer(new GossipDnsProperties(0, "127.0.0.1", "Gossip.Internal."), listed);
 

@@ -7,6 +7,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.revocation.RevocationList;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
@@ -73,7 +74,7 @@ final class AnsweringMember implements AutoCloseable {
             services,
             node.leases(),
             properties.openReading(),
-            () -> now);
+            FirstWait.usual(() -> now));
     port = new EurekaPort(properties, NetUtil.LOCALHOST4, bundles, members, node);
     port.start();
   }

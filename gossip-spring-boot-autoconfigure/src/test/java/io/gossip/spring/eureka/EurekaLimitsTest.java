@@ -2,8 +2,8 @@ package io.gossip.spring.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.server.PauseWatch;
 import io.gossip.spring.service.Members;
-import io.gossip.spring.service.PauseWatch;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -72,11 +72,19 @@ class EurekaLimitsTest {
         Stream.generate(() -> new EmbeddedChannel(new ChannelInboundHandlerAdapter()))
             .limit(6)
             .toList();
-    readers.forEach(each -> unsent.add(new byte[3 << 20], each));
+    readers.forEach(each -> unsent.add(Body.of("x".repeat(3 << 20)).pieces, each));
 
     assertThat(readers)
         .extracting(EmbeddedChannel::isOpen)
         .containsExactly(false, true, true, true, true, true);
+  }
+
+  @Test
+  void requestMayHaveAHundredHeaders() throws IOException {
+    String start = "GET /eureka/apps HTTP/1.1\r\n";
+
+    assertThat(exchange(start + "a:\r\n".repeat(100) + "\r\n")).startsWith("HTTP/1.1 200");
+    assertThat(exchange(start + "a:\r\n".repeat(101) + "\r\n")).startsWith("HTTP/1.1 400");
   }
 
   @Test

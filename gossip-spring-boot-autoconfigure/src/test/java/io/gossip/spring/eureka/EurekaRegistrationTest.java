@@ -8,6 +8,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
 import io.gossip.registry.Lease;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.service.ManagementAddress;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.wire.Protocol;
@@ -66,6 +67,36 @@ class EurekaRegistrationTest {
 
     register("'lastDirtyTimestamp':4", "'ipAddr':'127.0.0.2'");
     assertThat(field("ipAddr")).isEqualTo("127.0.0.2");
+  }
+
+  @Test
+  void overrideInARegistrationCountsUnlessThereIsOneAlready() {
+    register("'overriddenStatus':'OUT_OF_SERVICE'");
+    assertThat(field("status")).isEqualTo("OUT_OF_SERVICE");
+
+    register("'overriddenStatus':'DOWN'");
+    assertThat(field("status")).isEqualTo("OUT_OF_SERVICE");
+  }
+
+  @Test
+  void cancellationThatGets503IsCarriedOutWhenTheMemberCanWrite() {
+    register();
+    member.see(Phase.CONFLICT, Members.view(AnsweringMember.SELF));
+    assertThat(member.write("DELETE", ONE, "")).startsWith("503");
+
+    member.join();
+
+    await().atMost(Cluster.PATIENCE).until(() -> member.node.leases().all().isEmpty());
+  }
+
+  @Test
+  void contextPathInTheUrlOfItsHealthLeadsToItsActuator() {
+    register("'healthCheckUrl':'http://old:80/shop/actuator/health'");
+
+    assertThat(
+            ManagementAddress.of(member.services.outside().all().get(0).service())
+                .path("prometheus"))
+        .isEqualTo("/shop/actuator/prometheus");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.gossip.spring.server.OpenConnections;
 import io.gossip.spring.service.Members;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -93,7 +94,11 @@ class ExchangeTest {
 
   private void send(Routes routes, String line) {
     new Exchange(
-            new RequestGuard(null, false, () -> 0), routes, new RequestLog(), new UnsentBodies())
+            new RequestGuard(null, false, () -> 0),
+            routes,
+            new RequestLog(),
+            new UnsentBodies(),
+            new OpenConnections(1))
         .addTo(client.pipeline());
     client.writeInbound(
         Unpooled.copiedBuffer(line + " HTTP/1.1\r\n\r\n", StandardCharsets.US_ASCII));

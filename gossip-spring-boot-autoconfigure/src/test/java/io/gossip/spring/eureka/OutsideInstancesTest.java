@@ -85,7 +85,8 @@ class OutsideInstancesTest {
 
       assertThat(Cluster.instances(seed, "old")).containsExactly("1", "2");
       assertThat(seed.getBean(EurekaPort.class).healthDetails())
-          .containsOnlyKeys("eurekaHeartbeatsMissing");
+          .containsKey("eurekaHeartbeatsMissing")
+          .doesNotContainKeys("eurekaReadOnly", "eurekaOlderMembers");
     } finally {
       living.forEach(each -> each.stop(0));
     }

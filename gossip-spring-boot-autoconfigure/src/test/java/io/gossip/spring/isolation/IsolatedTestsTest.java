@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.support.DelegatingSmartContextLoader;
 import org.springframework.test.context.support.TestPropertySourceUtils;
@@ -25,6 +27,25 @@ class IsolatedTestsTest {
     isolate();
     assertThat(environment.getProperty("gossip.seeds")).isEmpty();
     assertThat(environment.getProperty("gossip.bind.host")).isEqualTo("127.0.0.1");
+  }
+
+  @Test
+  void soTheyAreIfALibraryWrapsEachPropertySource() {
+    application("gossip.seeds", "prod.internal");
+    isolate();
+
+    for (PropertySource<?> each : environment.getPropertySources().stream().toList()) {
+      PropertySource<?> wrapper =
+          new PropertySource<Object>(each.getName(), each.getSource()) {
+            @Override
+            public @Nullable Object getProperty(String name) {
+              return each.getProperty(name);
+            }
+          };
+      environment.getPropertySources().replace(each.getName(), wrapper);
+    }
+
+    assertThat(environment.getProperty("gossip.seeds")).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
+import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;
@@ -54,7 +55,7 @@ class GossipTargetsEndpointTest {
               () -> leases),
           () -> awaitsOutside,
           KEEP,
-          () -> now);
+          FirstWait.usual(() -> now));
 
   @Test
   void outsideInstanceIsMarkedAndReplacesAFailedMemberAtItsAddress() {

@@ -20,6 +20,8 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -46,6 +48,14 @@ class SeedSourceBeansTest {
               "gossip.bind.host=127.0.0.1", "gossip.bind.port=0", "gossip.shutdown.drain-delay=0s");
   private final ApplicationContextRunner withTable =
       runner.withPropertyValues("gossip.seed-table.enabled=true");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gossip.seeds.shop=7946", "gossip.seeds[0].shop=7946"})
+  void seedsThatAreAMapFailTheStart(String property) {
+    runner
+        .withPropertyValues(property)
+        .run(context -> assertThat(context).getFailure().hasStackTraceContaining("gossip.seeds"));
+  }
 
   @Test
   void firstMemberStartsDespiteFailFastAndOneWithOnlyAUrlFindsIt() {

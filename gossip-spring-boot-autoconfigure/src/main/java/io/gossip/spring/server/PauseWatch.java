@@ -1,4 +1,4 @@
-package io.gossip.spring.service;
+package io.gossip.spring.server;
 
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
