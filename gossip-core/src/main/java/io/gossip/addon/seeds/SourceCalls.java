@@ -75,13 +75,10 @@ public final class SourceCalls implements AddOn {
     SourceContact asking = contact;
     if (run != null && asking != null) {
       if (threads.giveUpIfOverdue()) {
-        TimeoutException silence =
-            new TimeoutException(
-                "no answer within "
-                    + TimeUnit.NANOSECONDS.toSeconds(SourceThreads.TIMEOUT_NANOS)
-                    + " s");
-        failed(REACH, silence);
-        run.postToExtension(now -> asking.failed(now, silence.getMessage()));
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(SourceThreads.TIMEOUT_NANOS);
+        String silence = "no answer within " + seconds + " s";
+        failed(REACH, new TimeoutException(silence));
+        run.postToExtension(now -> asking.failed(now, silence));
       }
       submit(
           () -> {
