@@ -69,6 +69,7 @@ record FleetPromises(Ledger ledger) {
                 .filter(each -> WHOLE.contains(each.work) && each.receivers.size() == 1)
                 .filter(each -> each.endedAt - each.beganAt < longest)
                 .filter(each -> !String.valueOf(each.failure).contains("Timeout"))
+                .filter(each -> !hasLostRaceInJetty(each))
                 .filter(each -> wasAnswering(each.receivers.get(0), each))
                 .filter(each -> faultsMetBy(each).findAny().isPresent())
                 .filter(each -> silence(each).compareTo(LONGEST_SILENCE) <= 0));
@@ -157,6 +158,15 @@ record FleetPromises(Ledger ledger) {
             .filter(read -> request.beganAt - read.endedAt < UNCHECKED_MILLIS)
             .anyMatch(
                 read -> read.receivers.stream().anyMatch(life -> life.stoppedAt < read.endedAt));
+  }
+
+  /**
+   * Jetty's reactive client 4.1.5 may read twice at once if a slow consumer asks for more. That is
+   * so rare that a control does not show it (jetty-reactive-httpclient, issue 999).
+   */
+  private static boolean hasLostRaceInJetty(Request request) {
+    return request.work == Work.LARGE
+        && String.valueOf(request.failure).contains("ReadPendingException");
   }
 
   /** The caller hears of a new process a moment after it is ready. */
