@@ -66,11 +66,14 @@ class StormTest {
       state.put("key" + key, "x".repeat(1_000));
     }
 
-    new Simulation(1)
-        .signing()
-        .initialState(state)
-        .nodes(16)
-        .runUntilConverged(Duration.ofSeconds(30));
+    Seeds.each(
+        4,
+        seed ->
+            new Simulation(seed)
+                .signing()
+                .initialState(state)
+                .nodes(16)
+                .runUntilConverged(Duration.ofSeconds(30)));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Storm;
 import io.gossip.swim.members.Tombstones;
+import io.gossip.swim.members.VersionedState;
 import io.gossip.swim.probe.Prober;
 import io.gossip.swim.suspicion.Reconciler;
 import io.gossip.swim.transmit.DelayedReplies;
@@ -48,6 +49,8 @@ public final class AntiEntropy {
   private static final int MAX_DATAGRAMS = 16;
   private static final int PACKETS_PER_ANSWER = 8;
   private static final int MAX_ANSWER = 512;
+
+  private static final long TURN_FOR_REST_NANOS = 1_000_000_000L;
 
   /**
    * The most bits whose bucket hashes fit a small datagram, for members that large ones do not
@@ -90,6 +93,9 @@ public final class AntiEntropy {
    * there is no bandwidth left for the records that they lead to.
    */
   private int datagramsAtOnce = MAX_DATAGRAMS;
+
+  private long askedForRest;
+  private long askedForRestUntil = Long.MIN_VALUE;
 
   /** The handle where the next digests continue, because the last ones had no room for it. */
   private long cursor;
@@ -446,8 +452,24 @@ public final class AntiEntropy {
    */
   public void fillGap(long now, Peer from, long handle) {
     Peer subject = list.find(handle);
-    if (subject != null && outbox.hasRoom(now)) {
+    if (subject != null && outbox.hasRoom(now) && mayAskForRest(now, from, subject)) {
       outbox.send(now, from, null, new Fetch(List.of(Digests.entry(subject))));
     }
+  }
+
+  /**
+   * Parts of a signed state that overtake each other leave a gap, and so does the next answer. If
+   * more members answer than there is room for, they would push out each other's parts for ever. So
+   * then one member at a time is asked.
+   */
+  private boolean mayAskForRest(long now, Peer from, Peer subject) {
+    if (subject.state.resets().size() < VersionedState.MOST_RESETS) {
+      return true;
+    }
+    if (now >= askedForRestUntil) {
+      askedForRest = from.handle;
+      askedForRestUntil = now + TURN_FOR_REST_NANOS;
+    }
+    return askedForRest == from.handle;
   }
 }
