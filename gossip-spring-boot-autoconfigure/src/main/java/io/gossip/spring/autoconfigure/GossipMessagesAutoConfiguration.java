@@ -11,6 +11,7 @@ import io.gossip.spring.message.MessageDelivery;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
@@ -36,6 +37,7 @@ public final class GossipMessagesAutoConfiguration {
 
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
+  @ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
   GossipNodeCustomizer gossipMessageBuffer(Environment environment) {
     if (!Binder.get(environment).bind("gossip.messages.buffer-size", String.class).isBound()) {
       return builder -> {};
