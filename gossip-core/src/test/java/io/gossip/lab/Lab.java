@@ -4,10 +4,13 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +39,10 @@ public final class Lab implements AutoCloseable {
   private final Path output;
   private final Map<String, Host> hosts = new LinkedHashMap<>();
   private final Set<String> networks = new LinkedHashSet<>();
+
+  /** A card keeps its address when its host boots again, so neighbours need not ask anew. */
+  private final Map<String, String> hardwareAddresses = new HashMap<>();
+
   private final List<Node> nodes = new CopyOnWriteArrayList<>();
   private String subnet = "10.44.0.";
   private int firewalls;
@@ -184,7 +191,15 @@ public final class Lab implements AutoCloseable {
         ("ip -n " + switches + " link add " + port + " type veth peer name " + card + " netns ")
             .concat(namespace)
             .split(" "));
+    String hardware = hardwareAddresses.computeIfAbsent(port, any -> nextHardwareAddress());
+    Command.run("ip", "-n", namespace, "link", "set", card, "address", hardware);
     setPort(port, "master", network, "up");
+  }
+
+  private String nextHardwareAddress() {
+    return "02:00:"
+        + HexFormat.ofDelimiter(":")
+            .formatHex(ByteBuffer.allocate(4).putInt(hardwareAddresses.size() + 1).array());
   }
 
   /** Changes a port of a switch, with arguments of {@code ip link set}. */
