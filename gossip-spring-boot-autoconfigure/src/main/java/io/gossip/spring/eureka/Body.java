@@ -88,6 +88,7 @@ final class Body {
       return size;
     }
 
+    @SuppressWarnings("JdkObsolete") // SequenceInputStream takes nothing else
     private InputStream open() {
       Iterator<byte[]> each = all.iterator();
       return new SequenceInputStream(

@@ -151,7 +151,7 @@ class ListsInEveryOrderTest {
     }
 
     World play() {
-      for (char step : history.toCharArray()) {
+      for (int step : history.chars().toArray()) {
         if (step >= 'a') {
           cut = cut == null ? step - 'a' : null;
           hasBeenCut = true;
@@ -188,7 +188,10 @@ class ListsInEveryOrderTest {
     }
 
     List<Integer> answering() {
-      return running.keySet().stream().filter(index -> running.get(index).answers()).toList();
+      return running.entrySet().stream()
+          .filter(each -> each.getValue().answers())
+          .map(Map.Entry::getKey)
+          .toList();
     }
 
     private void startOrKill(int index) {
