@@ -15,8 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("once") // runs on the first of two JDKs only
 class SelfCheckTest {
 
+  /** Each case has about 1,000 failed probes or more, so 15 % are over four standard deviations. */
   @ParameterizedTest
-  @CsvSource({"0.05, 1, 300", "0.1, 1, 100", "0.1, 3, 2000", "0.3, 1, 30", "0.3, 3, 30"})
+  @CsvSource({"0.05, 1, 1500", "0.1, 1, 400", "0.1, 3, 2000", "0.3, 1, 60", "0.3, 3, 120"})
   void probesFailAsOftenAsTheFormulaSays(double loss, int relays, int seconds) {
     double measured = SelfCheck.failures(loss, relays, 64, Duration.ofSeconds(seconds), 1).rate();
     assertThat(measured).isCloseTo(SelfCheck.formula(loss, relays), Percentage.withPercentage(15));
