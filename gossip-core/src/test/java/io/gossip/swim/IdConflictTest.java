@@ -87,6 +87,28 @@ class IdConflictTest {
   }
 
   @Test
+  void olderProcessGivesWayAlsoWhileItSearchesASeedThatIsSilent() {
+    Seeds.each(
+        10,
+        seed -> {
+          Simulation sim = new Simulation(seed).seeds(2).nodes(3);
+          sim.runUntilConverged(Duration.ofSeconds(10));
+          sim.silence(sim.node(0));
+
+          SimNode older =
+              sim.start(
+                  sim.node(2)
+                      .spec()
+                      .at(Simulation.address(50))
+                      .withClockOffset(Duration.ofHours(-1)));
+
+          sim.runUntil(
+              "it gives way", () -> older.phase() == Phase.CONFLICT, Duration.ofSeconds(20));
+          assertThat(sim.node(2).phase()).isEqualTo(Phase.JOINED);
+        });
+  }
+
+  @Test
   void processThatALoneSeedHasRefusedWaitsForExactlyAsLongAsThatRuns() {
     Seeds.each(
         5,

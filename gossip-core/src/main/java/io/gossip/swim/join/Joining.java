@@ -80,6 +80,7 @@ public final class Joining implements Streams.Owner {
     final long nonce;
     final long since;
     final MergeCheck merge;
+    boolean isKnock;
     boolean isReached;
     boolean isConnected;
 
@@ -157,6 +158,13 @@ public final class Joining implements Streams.Owner {
     ask(now, new Lead(address, contact, Join.SEED, Proof.NONE));
   }
 
+  /** Asks at an address for the {@link SeedSearch}, which soon tries again if there is no room. */
+  void knock(long now, InetSocketAddress address, SeedContact contact) {
+    if (mayAsk(address) && hasRoom(now)) {
+      open(now, new Lead(address, contact, Join.SEED, Proof.NONE)).isKnock = true;
+    }
+  }
+
   /** Asks the process with this handle, which has found a proof, unless it is a member already. */
   void askProven(long now, InetSocketAddress address, long process, Proof proof) {
     if (!isKnownElsewhere(process, address)) {
@@ -176,7 +184,7 @@ public final class Joining implements Streams.Owner {
 
   /** Asks a member for all members that it knows, as a joiner does. */
   public void askForMembers(long now, Peer member) {
-    if (!isAsked(member.address()) && hasRoom(now)) {
+    if (takesPart() && !isAsked(member.address()) && hasRoom(now)) {
       open(now, Lead.via(member.address(), member.handle));
     }
   }
@@ -237,15 +245,14 @@ public final class Joining implements Streams.Owner {
     return !self.isLeaving() && !self.isInConflict();
   }
 
-  private void open(long now, Lead lead) {
-    if (!takesPart()) {
-      return;
-    }
+  private Attempt open(long now, Lead lead) {
     long stream = streams.next(this);
-    attempts.put(stream, new Attempt(lead, random.nextLong(), now, new MergeCheck(now, list)));
+    Attempt attempt = new Attempt(lead, random.nextLong(), now, new MergeCheck(now, list));
+    attempts.put(stream, attempt);
     stats.add(Counter.JOINS_ATTEMPTED);
     timers.always(now + config.joinTimeout().toNanos(), then -> timedOut(then, stream));
     streams.connect(stream, lead.address);
+    return attempt;
   }
 
   // Going on
@@ -365,7 +372,7 @@ public final class Joining implements Streams.Owner {
       }
     } else if (refusal.reason() == RefusalReason.CONFLICT) {
       // If there are other members, they see from the two records which process is newer.
-      if (list.activeCount() == 1 && attempts.isEmpty()) {
+      if (list.activeCount() == 1 && !awaitsOtherAnswer()) {
         giveWay(attempt, by, refusal);
       }
     } else if (refusal.reason() == RefusalReason.STALE_GENERATION
@@ -375,6 +382,11 @@ public final class Joining implements Streams.Owner {
         ask(now, attempt.lead);
       }
     }
+  }
+
+  /** The search always has an attempt under way at a seed whose host is silent. */
+  private boolean awaitsOtherAnswer() {
+    return attempts.values().stream().anyMatch(attempt -> attempt.isConnected || !attempt.isKnock);
   }
 
   /** The seed names the address of the other process, unless it is that process itself. */

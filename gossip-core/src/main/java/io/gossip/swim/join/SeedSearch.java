@@ -99,6 +99,6 @@ public final class SeedSearch {
     while (due.size() > MAX_ADDRESSES_AT_ONCE) {
       due.remove(context.random().nextInt(due.size()));
     }
-    due.forEach(place -> joining.askSeed(now, place.address, place.contact));
+    due.forEach(place -> joining.knock(now, place.address, place.contact));
   }
 }
