@@ -39,7 +39,12 @@ import org.springframework.util.StringUtils;
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnDiscoveryEnabled
 @ConditionalOnBooleanProperty(name = "gossip.loadbalancer.enabled", matchIfMissing = true)
-@Import({ServiceInstancesConfiguration.class, CallsConfiguration.class, ClientsConfiguration.class})
+@Import({
+  ServiceInstancesConfiguration.class,
+  CallsConfiguration.class,
+  ClientsConfiguration.class,
+  BuiltLoadBalancers.class
+})
 @LoadBalancerClients(
     defaultConfiguration = {GossipLoadBalancerClientConfiguration.class, ConfigurationOrder.class})
 public final class GossipLoadBalancerAutoConfiguration {

@@ -53,6 +53,7 @@ class AheadOfTimeTest {
   private static final String ENDPOINTS = "--management.endpoints.web.exposure.include=*";
 
   private static final String KEYS_ENDPOINT = "--management.endpoint.gossipkeys.access=read-only";
+  private static final String ERROR_MESSAGES = "--spring.web.error.include-message=always";
   private static final Path OUTPUT = Path.of("target", "ahead-of-time.log");
 
   private final List<Process> processes = new ArrayList<>();
@@ -113,26 +114,48 @@ class AheadOfTimeTest {
     assertThat(get(port, "/order/apple")).isEqualTo("An inventory answered with status 500\n");
   }
 
+  @Test
+  void callToAServiceThatTheBuildDidNotKnowNamesTheRemedy() throws Exception {
+    String without = "--spring.cloud.loadbalancer.eager-load.clients=pricing";
+    String built = build(without) + File.pathSeparator + CLASSES;
+    int port = freePort();
+
+    List<String> arguments =
+        List.of("--server.port=" + port, "--gossip.bind.port=0", "--gossip.seeds=", without);
+    java(
+        built,
+        List.of("-Dspring.aot.enabled=true"),
+        ShopApplication.class.getName(),
+        Stream.concat(arguments.stream(), Stream.of(ERROR_MESSAGES)).toList(),
+        Map.of());
+
+    await().atMost(Duration.ofMinutes(2)).until(() -> !get(port, "/order/apple").isEmpty());
+    assertThat(get(port, "/order/apple"))
+        .contains("'inventory'", "spring.cloud.loadbalancer.eager-load.clients");
+  }
+
   /**
    * Runs Spring's own processor as its Maven plugin does, and returns the folder with the result.
    */
-  private Path build() throws Exception {
+  private Path build(String... more) throws Exception {
     Path sources = folder.resolve("sources");
     Path classes = Files.createDirectories(folder.resolve("classes"));
+    Stream<String> arguments =
+        Stream.of(
+            ShopApplication.class.getName(),
+            sources.toString(),
+            classes.toString(),
+            classes.toString(),
+            "shop",
+            "shop",
+            ENDPOINTS,
+            KEYS_ENDPOINT);
     Process processor =
         java(
             CLASSES,
             List.of(),
             "org.springframework.boot.SpringApplicationAotProcessor",
-            List.of(
-                ShopApplication.class.getName(),
-                sources.toString(),
-                classes.toString(),
-                classes.toString(),
-                "shop",
-                "shop",
-                ENDPOINTS,
-                KEYS_ENDPOINT),
+            Stream.concat(arguments, Stream.of(more)).toList(),
             Map.of());
     assertThat(processor.waitFor()).as("%s says why", OUTPUT).isZero();
     String path = classes + File.pathSeparator + CLASSES;
