@@ -153,6 +153,19 @@ class EurekaTest {
   }
 
   @Test
+  void aGatewayThatReadsItsRoutesInABeanCreatesNoBeanInAnotherThread() {
+    Pom pom = Pom.of(Pom.STARTER, CLIENT, Pom.cloud("gateway-server-webflux"));
+    try (ApplicationProcess gateway =
+        movers.start(
+            Application.compile("gatewaydocs.GatewayDocs", pom),
+            "docs",
+            "--spring.cloud.gateway.server.webflux.discovery.locator.enabled=true")) {
+      assertThat(gateway.awaitLine("Documented: ")).containsIgnoringCase("_desk");
+      assertThat(gateway.awaitStarted().output()).doesNotContain("singleton lock");
+    }
+  }
+
+  @Test
   void anApplicationStillFindsTheLoadBalancersInterceptorAmongAllOthers() {
     Application injecting = Application.compile("eurekacaller.EurekaCaller", Movers.pom(CLIENT));
     try (ApplicationProcess caller = movers.start(injecting, "injecting").awaitStarted()) {

@@ -85,7 +85,11 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
               // Only the first reading can have to wait for the cluster.
               Supplier<List<T>> local = () -> ofCluster.toFuture().getNow(first);
               Callable<List<T>> all = () -> addRegistries.apply(local, registries);
-              return mayWait ? LookUpThreads.run(all, keepsThread) : Mono.fromCallable(all);
+              if (!mayWait) {
+                return Mono.fromCallable(all);
+              }
+              others.get().prepareForOtherThread();
+              return LookUpThreads.run(all, keepsThread);
             })
         .flatMapIterable(Function.identity());
   }

@@ -1,6 +1,8 @@
 package io.gossip.spring.external;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
@@ -13,6 +15,7 @@ public final class BeanLocks {
 
   private final @Nullable ConfigurableListableBeanFactory beans;
   private final Thread creator = Thread.currentThread();
+  private boolean hasCreatedClient;
 
   /** Creates it in the thread that creates the beans of this factory. */
   public BeanLocks(@Nullable ConfigurableListableBeanFactory beans) {
@@ -31,6 +34,25 @@ public final class BeanLocks {
   boolean areHeldByCurrentThread() {
     return (areHeldByStart() && creator.equals(Thread.currentThread()))
         || (beans != null && beans.isCurrentlyInCreation(EurekaRefresh.CLIENT));
+  }
+
+  /**
+   * Creates Eureka's client now if this is the thread of the start, which would do that soon
+   * anyway. Another thread would have to create the client's beans without the lock.
+   */
+  void createClientInStart() {
+    if (beans == null || !creator.equals(Thread.currentThread()) || hasCreatedClient) {
+      return;
+    }
+    hasCreatedClient = true;
+    if (beans.containsBean(EurekaRefresh.CLIENT) && !areHeldByCurrentThread()) {
+      try {
+        awaitEndOfRefresh();
+        beans.getBean(EurekaRefresh.CLIENT);
+      } catch (BeansException e) { // the request meets it again, and reports it
+        LoggerFactory.getLogger(BeanLocks.class).debug("Eureka's client cannot be created yet", e);
+      }
+    }
   }
 
   void awaitEndOfRefresh() {

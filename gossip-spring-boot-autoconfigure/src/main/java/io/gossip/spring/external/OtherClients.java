@@ -140,6 +140,10 @@ public final class OtherClients {
     return !locks.areHeldByStart();
   }
 
+  void createInStart() {
+    locks.createClientInStart();
+  }
+
   void close() {
     clients.values().forEach(RegistryClient::close);
   }

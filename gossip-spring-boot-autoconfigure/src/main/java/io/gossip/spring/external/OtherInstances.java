@@ -91,6 +91,11 @@ public final class OtherInstances {
     return registries.answerInCallersThread();
   }
 
+  /** Has to be called before a look-up leaves its thread, which may be creating beans. */
+  public void prepareForOtherThread() {
+    registries.createClientsInStart();
+  }
+
   /** Returns the names of the services that are called. */
   public Set<String> calledServices() {
     return registries.answers().keySet();

@@ -87,6 +87,10 @@ public final class OtherRegistries implements DisposableBean {
     return OtherClients.hasClientOf(registries(), registry);
   }
 
+  void createClientsInStart() {
+    clients.createInStart();
+  }
+
   boolean answerInCallersThread() {
     return registries().stream().allMatch(OtherClients::answersInCallersThread);
   }

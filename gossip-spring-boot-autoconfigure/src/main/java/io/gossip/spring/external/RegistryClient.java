@@ -173,6 +173,7 @@ final class RegistryClient {
     }
 
     Answer<T> ask(boolean hasOthers) {
+      locks.createClientInStart();
       long now = nanoTime.getAsLong();
       asked = now;
       if (locks.areHeldByCurrentThread()) {
