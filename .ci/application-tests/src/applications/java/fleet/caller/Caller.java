@@ -2,7 +2,7 @@ package fleet.caller;
 
 import fleet.Audit;
 import fleet.Client;
-import fleet.Ledger;
+import fleet.Console;
 import fleet.Load;
 import fleet.ThroughRestClient;
 import java.io.IOException;
@@ -37,9 +37,12 @@ public class Caller {
   public static void main(String[] args) throws IOException {
     ApplicationContext context = SpringApplication.run(Caller.class, args);
     Client client = context.getBean(Client.class);
-    Ledger.ready();
-    System.in.read();
-    Load.start(client, context.getEnvironment());
+    Console.serve(
+        context,
+        () -> {
+          Load.start(client, context.getEnvironment());
+          context.getBeanProvider(Job.class).ifAvailable(Job::begin);
+        });
   }
 
   private static boolean audits(Environment settings) {

@@ -1,6 +1,6 @@
 package fleet.gateway;
 
-import fleet.Ledger;
+import fleet.Console;
 import fleet.Load;
 import java.io.IOException;
 import org.springframework.boot.SpringApplication;
@@ -13,8 +13,6 @@ public class Gateway {
 
   public static void main(String[] args) throws IOException {
     ApplicationContext context = SpringApplication.run(Gateway.class, args);
-    Ledger.ready();
-    System.in.read();
-    Load.start(new Browser(), context.getEnvironment());
+    Console.serve(context, () -> Load.start(new Browser(), context.getEnvironment()));
   }
 }

@@ -2,7 +2,9 @@ package io.gossip.applications;
 
 import io.gossip.lab.Firewall;
 import io.gossip.lab.Host;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,19 @@ final class FleetFaults {
     REBOOT,
     /** The same, but another service then runs there. */
     TAKEOVER,
+    /** {@code kill -9}, and no new process. */
+    REMOVAL,
+    /** A new process on another host, and SIGTERM for the old one when that is ready. */
+    OVERLAP,
+    /**
+     * The caller stops, and its job goes on. Meanwhile an instance is replaced with an overlap, and
+     * another service takes its host.
+     */
+    JOINT_DEPLOYMENT,
+    /** Each member is refreshed with a new key, one after the other. */
+    NEW_KEY,
+    /** The database of the seeds answers no login, and then fails over. */
+    STALL,
     PAUSE,
     /** The cable of the host is out. */
     CABLE,
@@ -30,7 +45,15 @@ final class FleetFaults {
     REJECTION;
 
     boolean endsProcess() {
-      return compareTo(TAKEOVER) <= 0;
+      return compareTo(JOINT_DEPLOYMENT) <= 0;
+    }
+
+    boolean needsSpareHost() {
+      return this == OVERLAP || this == JOINT_DEPLOYMENT;
+    }
+
+    boolean isInGoodOrder() {
+      return this == DEPLOYMENT || this == NEW_KEY || needsSpareHost();
     }
   }
 
@@ -38,7 +61,7 @@ final class FleetFaults {
    * One fault.
    *
    * @param member the index of its member
-   * @param seconds how long it lasts, or how long there is no process
+   * @param seconds how long it lasts, how long there is no process, or how long there are two
    */
   record Event(Kind kind, int member, int seconds) {
 
@@ -77,18 +100,36 @@ final class FleetFaults {
   /** Begins a fault, and returns what ends it. */
   private Runnable begin(Event event, FleetMember member) {
     Host host = member.host;
-    String service = event.kind == Kind.TAKEOVER ? "other" : member.service();
+    String service = event.kind == Kind.TAKEOVER ? Fleet.OTHER : member.service();
     return switch (event.kind) {
       case DEPLOYMENT, KILL -> {
-        member.stop(event.kind);
+        stop(member, event.kind);
         yield () -> member.start(service);
       }
       case REBOOT, TAKEOVER -> {
-        member.stop(event.kind);
+        stop(member, event.kind);
         yield () -> {
           host.boot();
           member.start(service);
         };
+      }
+      case REMOVAL -> {
+        stop(member, Kind.KILL);
+        yield () -> {};
+      }
+      case OVERLAP -> {
+        startSuccessor(event.member);
+        yield () -> stop(member, Kind.DEPLOYMENT);
+      }
+      case JOINT_DEPLOYMENT -> beginJointDeployment(event.member);
+      case NEW_KEY -> {
+        fleet.writeKey(newKey());
+        member.refresh();
+        yield () -> fleet.running().forEach(FleetMember::refresh);
+      }
+      case STALL -> {
+        fleet.database().stall();
+        yield fleet.database()::failOver;
       }
       case PAUSE -> {
         member.signal("STOP");
@@ -111,6 +152,53 @@ final class FleetFaults {
         yield firewall(event.member)::opens;
       }
     };
+  }
+
+  private Runnable beginJointDeployment(int index) {
+    FleetMember caller = fleet.members.get(0);
+    FleetMember old = fleet.members.get(index);
+    caller.beginStop(Kind.DEPLOYMENT);
+    startSuccessor(index);
+    fleet.lab.pass(Duration.ofSeconds(1));
+    stop(old, Kind.DEPLOYMENT);
+    old.start(Fleet.OTHER);
+    old.awaitReady();
+    return () -> {
+      caller.endJob();
+      caller.awaitEnd();
+      caller.start(caller.service());
+    };
+  }
+
+  /** Lets a process on a spare host take the place of a member, and waits until it is ready. */
+  private void startSuccessor(int index) {
+    FleetMember old = fleet.members.get(index);
+    if (fleet.setup.hasFixedIds()) {
+      fleet.ledger.replaced(old.life());
+    }
+    fleet.members.add(old);
+    fleet.members.set(index, old.copyOn(fleet.spareHosts.remove()));
+    fleet.members.get(index).awaitReady();
+  }
+
+  private void stop(FleetMember member, Kind kind) {
+    boolean isInstance = member.service().equals(Fleet.STOCK);
+    long drained = System.currentTimeMillis() + fleet.setup.drainSeconds() * 1_000L;
+    if (kind == Kind.DEPLOYMENT && !isInstance) {
+      member.endJob();
+    }
+    member.beginStop(kind);
+    if (kind == Kind.DEPLOYMENT && isInstance) {
+      Runnable pause = () -> fleet.lab.pass(Duration.ofMillis(200));
+      fleet.ledger.refusedOutsider(fleet.outsider.callUntil(drained, member.host, pause));
+    }
+    member.awaitEnd();
+  }
+
+  private static String newKey() {
+    byte[] key = new byte[32];
+    new SecureRandom().nextBytes(key);
+    return Base64.getEncoder().encodeToString(key);
   }
 
   private Firewall firewall(int before) {

@@ -33,12 +33,29 @@ final class FleetMember {
     this.host = host;
     this.ledger = ledger;
     this.command = command;
-    life = ledger.started(host.name(), service);
+    life = ledger.started(host, service);
     process = launch(life);
+  }
+
+  /** Starts the same application on another host, and does not wait for it. */
+  FleetMember copyOn(Host other) {
+    return new FleetMember(other, ledger, life.service, command);
+  }
+
+  Ledger.Life life() {
+    return life;
   }
 
   String service() {
     return life.service;
+  }
+
+  boolean isRunning() {
+    return life.stoppedBy == null;
+  }
+
+  boolean answersOutsiders() {
+    return command.containsAll(FleetOutsider.PORTS);
   }
 
   boolean isReady() {
@@ -62,20 +79,34 @@ final class FleetMember {
     process.tell("");
   }
 
-  /** Ends the process in this way, and waits until it is gone. */
-  void stop(Kind kind) {
+  /** Lets the application read its configuration again, and waits until it has. */
+  void refresh() {
+    process.tell("refresh");
+    awaitReport();
+  }
+
+  /** Lets the job end for which a stopping caller waits. */
+  void endJob() {
+    process.tell("end of job");
+  }
+
+  /** Begins to end the process in this way. */
+  void beginStop(Kind kind) {
     ledger.stopped(life, kind);
     switch (kind) {
       case DEPLOYMENT -> signal("TERM");
       case KILL -> signal("KILL");
       default -> host.losePower();
     }
+  }
+
+  void awaitEnd() {
     await(host + " ends").atMost(PATIENCE).until(() -> !process.isAlive());
   }
 
   /** Starts another process, and does not wait for it. */
   void start(String service) {
-    life = ledger.started(host.name(), service);
+    life = ledger.started(host, service);
     process = launch(life);
   }
 
@@ -84,8 +115,7 @@ final class FleetMember {
   }
 
   Map<String, Long> awaitFigures() {
-    String report =
-        await(host + " reports").atMost(PATIENCE).until(reports::poll, Objects::nonNull);
+    String report = awaitReport();
     Map<String, Long> figures = new LinkedHashMap<>();
     FIGURE
         .matcher(report)
@@ -94,15 +124,20 @@ final class FleetMember {
     return figures;
   }
 
+  private String awaitReport() {
+    return await(host + " reports").atMost(PATIENCE).until(reports::poll, Objects::nonNull);
+  }
+
   private HostProcess launch(Ledger.Life next) {
     List<String> named = new ArrayList<>(command);
+    named.add("--host=" + host.name());
     named.add("--spring.application.name=" + next.service);
     return host.start(
         host.name(),
         named,
         Map.of(),
         line -> {
-          if (line.startsWith("#figures")) {
+          if (line.startsWith("#figures") || line.equals("#refreshed")) {
             reports.add(line);
           } else {
             ledger.read(next, line);

@@ -1,7 +1,6 @@
 package io.gossip.applications;
 
 import io.gossip.applications.FleetFaults.Event;
-import io.gossip.applications.FleetFaults.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param readTimeout {@code null} if the caller sets no time-outs
  * @param audits whether an interceptor writes to a file
  * @param hasWatchdog whether the caller interrupts its long calls when they are overdue
+ * @param job where the caller runs a job that outlasts its stop; {@code null} if it has none
  */
 record FleetPlan(
     long seed,
@@ -29,6 +29,8 @@ record FleetPlan(
     boolean audits,
     boolean hasWatchdog,
     Set<Work> works,
+    @Nullable JobPlace job,
+    FleetSetup setup,
     List<Step> steps) {
 
   enum Client {
@@ -38,7 +40,11 @@ record FleetPlan(
     HTTP_INTERFACE,
     FEIGN,
     GATEWAY,
-    MVC_GATEWAY
+    MVC_GATEWAY;
+
+    boolean isBlocking() {
+      return this != WEB_CLIENT && this != GATEWAY && this != MVC_GATEWAY;
+    }
   }
 
   /** The calls of the applications' class Load. */
@@ -55,7 +61,15 @@ record FleetPlan(
     UPLOAD,
     STREAM,
     /** Large answers with a slow consumer. */
-    LARGE
+    LARGE,
+    /** The quick calls of the applications' class Job. */
+    JOB
+  }
+
+  enum JobPlace {
+    EXECUTOR,
+    SCHEDULER,
+    PRE_DESTROY
   }
 
   /** An event, and the calm seconds after it. */
@@ -67,39 +81,23 @@ record FleetPlan(
     }
   }
 
-  /** Those that are listed several times are drawn more often. */
-  private static final List<Kind> KINDS =
-      List.of(
-          Kind.DEPLOYMENT,
-          Kind.DEPLOYMENT,
-          Kind.DEPLOYMENT,
-          Kind.KILL,
-          Kind.KILL,
-          Kind.REBOOT,
-          Kind.REBOOT,
-          Kind.TAKEOVER,
-          Kind.PAUSE,
-          Kind.CABLE,
-          Kind.CABLE);
-
   private static final List<Client> COMMONEST = List.of(Client.REST_CLIENT, Client.WEB_CLIENT);
-
-  /** No event begins after the planned ones have taken this many seconds. */
-  private static final int SECONDS = 40;
-
-  private static final int MOST_EVENTS = 3;
 
   static FleetPlan draw(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    int instances = anyOf(random, List.of(1, 2, 2, 2, 2, 2, 3, 3));
+    int instances = anyOf(random, List.of(0, 1, 1, 1, 2, 2, 2, 2, 2, 2, 3, 3));
     Client client = anyOf(random, random.nextInt(4) == 0 ? COMMONEST : List.of(Client.values()));
     String library = anyOf(random, libraries(client));
     boolean hasVirtualThreads = random.nextInt(3) == 0;
     int timeout = anyOf(random, List.of(0, 0, 0, 5, 30));
     Set<Work> works = EnumSet.of(Work.QUICK);
-    EnumSet.complementOf(EnumSet.of(Work.QUICK)).stream()
+    EnumSet.complementOf(EnumSet.of(Work.QUICK, Work.JOB)).stream()
         .filter(work -> random.nextInt(6) < (work == Work.BURST ? 3 : 4))
         .forEach(works::add);
+    // Spring stops a gateway's server and Reactor's client before it waits for jobs.
+    boolean mayHaveJob = client.isBlocking() && !library.equals("reactor") && instances > 0;
+    JobPlace job = mayHaveJob ? anyOf(random, List.of(JobPlace.values())) : null;
+    FleetSetup setup = FleetSetup.draw(random, instances + 1);
     return new FleetPlan(
         seed,
         instances,
@@ -110,7 +108,13 @@ record FleetPlan(
         /* audits= */ random.nextInt(3) > 0,
         /* hasWatchdog= */ random.nextInt(3) == 0,
         works,
-        drawSteps(random, instances));
+        job,
+        setup,
+        FleetSteps.draw(random, instances, setup, job != null));
+  }
+
+  int spareHosts() {
+    return (int) steps.stream().filter(step -> step.event().kind().needsSpareHost()).count();
   }
 
   /** Returns the arguments of the caller. */
@@ -134,6 +138,13 @@ record FleetPlan(
             "spring.cloud.openfeign.httpclient.hc5.enabled=" + library.equals("http-components"));
       }
       default -> settings.add("spring.http.clients.imperative.factory=" + library);
+    }
+    if (job != null) {
+      settings.add("load.job=" + job);
+      for (String pool : List.of("execution", "scheduling")) {
+        settings.add("spring.task." + pool + ".shutdown.await-termination=true");
+        settings.add("spring.task." + pool + ".shutdown.await-termination-period=5m");
+      }
     }
     if (readTimeout != null) {
       long millis = readTimeout.toMillis();
@@ -163,31 +174,7 @@ record FleetPlan(
     };
   }
 
-  private static List<Step> drawSteps(SplittableRandom random, int instances) {
-    List<Step> steps = new ArrayList<>();
-    boolean mayLoseOne = instances > 1;
-    for (int seconds = 0; seconds < SECONDS && steps.size() < MOST_EVENTS; ) {
-      Kind kind = anyOf(random, KINDS);
-      kind = kind == Kind.TAKEOVER && !mayLoseOne ? Kind.REBOOT : kind;
-      mayLoseOne &= kind != Kind.TAKEOVER;
-      int member = random.nextInt(kind.endsProcess() ? 1 : 0, instances + 1);
-      Event event = new Event(kind, member, drawSeconds(random, kind));
-      steps.add(new Step(event, random.nextBoolean() ? random.nextInt(1, 8) : 20));
-      seconds += event.seconds() + steps.get(steps.size() - 1).calmSeconds;
-    }
-    return steps;
-  }
-
-  private static int drawSeconds(SplittableRandom random, Kind kind) {
-    return switch (kind) {
-      case CABLE -> random.nextInt(2, random.nextBoolean() ? 20 : 41);
-      case PAUSE -> random.nextInt(2, 20);
-      case REBOOT, TAKEOVER -> random.nextInt(random.nextBoolean() ? 3 : 31);
-      default -> random.nextInt(3);
-    };
-  }
-
-  private static <T> T anyOf(SplittableRandom random, List<T> all) {
+  static <T> T anyOf(SplittableRandom random, List<T> all) {
     return all.get(random.nextInt(all.size()));
   }
 }

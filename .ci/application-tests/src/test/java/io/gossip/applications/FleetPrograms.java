@@ -34,8 +34,9 @@ final class FleetPrograms {
 
   private FleetPrograms() {}
 
-  static List<String> stock() {
-    return command(stockApplication());
+  /** Returns the command of the member with this index, which is an instance. */
+  static List<String> stock(FleetSetup setup, int index) {
+    return command(withLibrariesFor(setup, index, stockApplication()));
   }
 
   static List<String> caller(FleetPlan plan) {
@@ -60,6 +61,7 @@ final class FleetPrograms {
                       "org.eclipse.jetty:jetty-reactive-httpclient",
                       "org.apache.httpcomponents.core5:httpcore5-reactive"));
         };
+    caller = withLibrariesFor(plan.setup(), 0, caller);
     boolean isOldJdk = Runtime.version().feature() < 21;
     boolean isVirtual = plan.hasVirtualThreads() && !(isOldJdk && NEWER_JDK.isEmpty());
     List<String> command =
@@ -82,6 +84,18 @@ final class FleetPrograms {
 
   private static Application stockApplication() {
     return compile("fleet.stock.Stock", STOCK);
+  }
+
+  private static Application withLibrariesFor(FleetSetup setup, int index, Application plain) {
+    List<Path> entries = new ArrayList<>(plain.classPath().entries());
+    if (setup.seeding().hasTable()) {
+      entries.addAll(Pom.of("org.postgresql:postgresql").classPath().entries());
+    }
+    if (setup.answering().contains(index)) {
+      entries.addAll(Pom.of(Pom.boot("actuator")).classPath().entries());
+    }
+    ClassPath all = new ClassPath(entries.stream().distinct().toList());
+    return new Application(plain.mainClass(), plain.classes(), all);
   }
 
   private static List<String> command(Application application) {

@@ -14,11 +14,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The product's promises about calls, as invariants of a ledger. Each returns what breaks it. */
+/** The product's promises, as invariants of a ledger. Each returns what breaks it. */
 record FleetPromises(Ledger ledger) {
 
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
   private static final long HEALING_MILLIS = 15_000;
+
+  /** News reaches each member of a small fleet within this time. */
+  private static final long NEWS_MILLIS = 2_000;
+
+  /** Members find each other again within this time after a cut, or after their database. */
+  private static final long REUNION_MILLIS = 30_000;
 
   private static final long QUICK_MILLIS = 1_000;
   private static final long UNCHECKED_MILLIS = 2_000;
@@ -47,7 +53,7 @@ record FleetPromises(Ledger ledger) {
     return read(
         () ->
             failed()
-                .filter(each -> each.work == Work.QUICK || each.work == Work.BURST)
+                .filter(each -> EnumSet.of(Work.QUICK, Work.BURST, Work.JOB).contains(each.work))
                 .filter(each -> !hasWaitedInCaller(each))
                 .filter(each -> ledger.faults.stream().noneMatch(fault -> mayFail(fault, each)))
                 .filter(each -> !mayHaveTakenClosedConnection(each))
@@ -80,6 +86,24 @@ record FleetPromises(Ledger ledger) {
     return read(() -> ledger.damages.stream().distinct());
   }
 
+  /** The application is whole while it drains. */
+  List<String> refusedWhileDraining() {
+    return read(ledger.refusals::stream);
+  }
+
+  /** The right service: returns the calls that went to an address whose instance had gone. */
+  List<Request> atWrongService() {
+    return read(
+        () ->
+            ledger.requests().stream()
+                .filter(each -> each.beganAt != Ledger.NEVER && !isOfStoppedLoad(each))
+                .filter(
+                    each ->
+                        each.receivers.stream()
+                            .filter(life -> life.service.equals(Fleet.OTHER))
+                            .anyMatch(other -> couldKnowOfDeparture(other.host, each))));
+  }
+
   /** It heals: returns the new processes that got no calls in their first 15 s without a fault. */
   List<Life> newButNotCalled() {
     long now = System.currentTimeMillis();
@@ -87,6 +111,7 @@ record FleetPromises(Ledger ledger) {
         () ->
             instances()
                 .filter(life -> !ledger.hasDamping && life.readyAt < now - HEALING_MILLIS)
+                .filter(life -> hadCaller(life.readyAt, life.readyAt + HEALING_MILLIS))
                 .filter(life -> ledger.faults.stream().anyMatch(fault -> fault.to < life.readyAt))
                 .filter(life -> isCalm(life.readyAt, life.readyAt + HEALING_MILLIS))
                 .filter(
@@ -110,6 +135,7 @@ record FleetPromises(Ledger ledger) {
         () ->
             ledger.requests().stream()
                 .filter(each -> each.beganAt < moment && each.endedAt == Ledger.NEVER)
+                .filter(each -> !isOfStoppedLoad(each))
                 .filter(
                     each -> each.receivers.stream().anyMatch(life -> wasAnswering(life, each))));
   }
@@ -121,7 +147,33 @@ record FleetPromises(Ledger ledger) {
   }
 
   private Stream<Request> failed() {
-    return ledger.requests().stream().filter(each -> each.failure != null);
+    return ledger.requests().stream()
+        .filter(each -> each.failure != null && !isOfStoppedLoad(each));
+  }
+
+  /** Spring does not wait for the threads of the load, and closes its clients under them. */
+  private static boolean isOfStoppedLoad(Request request) {
+    return request.work != Work.JOB
+        && request.caller != null
+        && request.caller.stoppedAt < request.endedAt;
+  }
+
+  private boolean couldKnowOfDeparture(String host, Request request) {
+    return instances()
+        .filter(life -> life.host.equals(host) && life.missedAt < request.beganAt - NEWS_MILLIS)
+        .anyMatch(life -> !wasCut(life.stoppedAt - REUNION_MILLIS, request.beganAt));
+  }
+
+  private boolean hadCaller(long from, long to) {
+    return ledger.lives.stream()
+        .filter(life -> life.service.equals(Fleet.CALLER))
+        .anyMatch(life -> life.readyAt < from && life.stoppedAt > to);
+  }
+
+  private boolean wasCut(long from, long to) {
+    return ledger.faults.stream()
+        .filter(fault -> fault.kind == Kind.CABLE || fault.kind == Kind.PAUSE)
+        .anyMatch(fault -> !fault.overlap(from, to).isZero());
   }
 
   private Stream<Life> instances() {
@@ -134,9 +186,14 @@ record FleetPromises(Ledger ledger) {
 
   /** After most faults a pool may hold dead connections, which fail a call at any later time. */
   private static boolean mayFail(Fault fault, Request request) {
-    return fault.kind != Kind.DEPLOYMENT
-        && fault.from <= request.endedAt
-        && (fault.kind != Kind.KILL || request.beganAt - AFTER_KILL_MILLIS <= fault.to);
+    if (fault.kind.isInGoodOrder() || fault.from > request.endedAt) {
+      return false;
+    }
+    return switch (fault.kind) {
+      case KILL, REMOVAL -> request.beganAt - AFTER_KILL_MILLIS <= fault.to;
+      case STALL -> request.beganAt - REUNION_MILLIS <= fault.to;
+      default -> true;
+    };
   }
 
   /**
@@ -170,10 +227,10 @@ record FleetPromises(Ledger ledger) {
   }
 
   /** The caller hears of a new process a moment after it is ready. */
-  private static boolean wasReadyFor(Life life, Request request) {
-    return !life.received.isEmpty()
-        && life.received.get(0) < request.beganAt
-        && life.stoppedAt > request.endedAt;
+  private boolean wasReadyFor(Life life, Request request) {
+    boolean wasCalled = !life.received.isEmpty() && life.received.get(0) < request.beganAt;
+    boolean isKnown = !ledger.hasDamping && life.readyAt < request.beganAt - NEWS_MILLIS;
+    return (wasCalled || isKnown) && Math.min(life.stoppedAt, life.replacedAt) > request.endedAt;
   }
 
   /** An operating system delivers what a process has sent, even if that process is killed. */

@@ -3,6 +3,8 @@ package io.gossip.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.applications.FleetFaults.Kind;
+import io.gossip.applications.FleetSetup.Seeding;
 import io.gossip.applications.Ledger.Life;
 import io.gossip.applications.Ledger.Request;
 import io.gossip.lab.Lab;
@@ -29,10 +31,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FleetTest {
 
   /**
-   * What a fleet has shown. Both lists can have causes without the starter, such as a pool that is
-   * full of calls to a host that has rebooted.
+   * What a fleet has shown. The first two lists can have causes without the starter, such as a pool
+   * that is full of calls to a host that has rebooted.
    */
-  private record Outcome(FleetPromises promises, List<Request> brokenOff, List<Life> notCalled) {
+  private record Outcome(
+      FleetPromises promises,
+      List<Request> brokenOff,
+      List<Life> notCalled,
+      List<String> wrongLists) {
 
     boolean needsControl() {
       return !brokenOff.isEmpty() || !notCalled.isEmpty();
@@ -48,6 +54,9 @@ class FleetTest {
   /** The time for the calls that the last event has met. */
   private static final Duration LAST_CALLS = Duration.ofSeconds(35);
 
+  /** The first minute of a member, 10 s in which others return, and the time for a join. */
+  private static final Duration LISTS = Duration.ofSeconds(60 + 10 + 15);
+
   static LongStream seeds() {
     long first = Long.getLong("fleets.first", 1);
     return LongStream.range(first, first + Long.getLong("fleets.count", 8));
@@ -56,9 +65,9 @@ class FleetTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("seeds")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
-  void aRandomFleetKeepsThePromisesAboutCalls(long seed, Lab lab) {
+  void aRandomFleetKeepsThePromises(long seed, Lab lab) {
     FleetPlan plan = FleetPlan.draw(seed);
-    Outcome outcome = play(plan, new Fleet(lab, "host", plan.instances() + 1), List.of());
+    Outcome outcome = play(plan, fleet(lab, "host", plan, plan.setup()), List.of());
     Outcome anyway = outcome.needsControl() ? playPlain(plan, lab) : outcome;
 
     List<String> broken = new ArrayList<>();
@@ -74,15 +83,18 @@ class FleetTest {
         "not called",
         without(
             outcome.notCalled, anyway.notCalled, life -> life.host.charAt(life.host.length() - 1)));
+    note(broken, "refused while draining", outcome.promises.refusedWhileDraining());
+    note(broken, "at the wrong service", outcome.promises.atWrongService());
+    note(broken, "wrong lists", outcome.wrongLists);
     System.out.println("Fleet " + seed + (broken.isEmpty() ? " passed" : " FAILED: " + broken));
     assertThat(broken).as("%s", plan).isEmpty();
   }
 
   /** Plays the same fleet with plain Spring Cloud, where other calls meet the same events. */
   private static Outcome playPlain(FleetPlan plan, Lab lab) {
-    Fleet plain = new Fleet(lab, "plain", plan.instances() + 1);
+    Fleet plain = fleet(lab, "plain", plan, plan.setup().withoutAnswering());
     List<String> arguments = new ArrayList<>(List.of("--gossip.enabled=false"));
-    for (int i = 0; i < plan.instances(); i++) {
+    for (int i = 0; i < plain.hosts.size() - 1; i++) {
       arguments.add(
           "--spring.cloud.discovery.client.simple.instances.stock[%d].uri=http://%s:8080"
               .formatted(i, plain.hosts.get(i + 1).address()));
@@ -90,29 +102,52 @@ class FleetTest {
     return play(plan, plain, arguments);
   }
 
+  private static Fleet fleet(Lab lab, String name, FleetPlan plan, FleetSetup setup) {
+    return new Fleet(lab, name, setup, plan.instances() + 1, plan.spareHosts());
+  }
+
   private static Outcome play(FleetPlan plan, Fleet fleet, List<String> arguments) {
     try (fleet) {
       FleetPromises promises = new FleetPromises(fleet.ledger);
       start(plan, fleet, arguments);
-      assertThat(after(HEALING, () -> promises.notCalledSince(0))).as("never called").isEmpty();
+      assertThat(after(HEALING, () -> promises.notCalledSince(0)))
+          .as("never called in %s", plan)
+          .isEmpty();
       fleet.lab.pass(WARM_UP);
       long calmSince = causeEvents(plan, fleet);
+      List<String> wrongLists = after(LISTS, () -> wrongLists(fleet));
       after(LAST_CALLS, () -> promises.underWaySince(calmSince));
       List<Life> notCalled =
           new ArrayList<>(after(HEALING, () -> promises.notCalledSince(calmSince)));
       notCalled.addAll(promises.newButNotCalled());
       fleet.ledger.close();
-      return new Outcome(promises, promises.brokenOff(plan.readTimeout()), notCalled);
+      return new Outcome(promises, promises.brokenOff(plan.readTimeout()), notCalled, wrongLists);
     }
   }
 
   private static void start(FleetPlan plan, Fleet fleet, List<String> arguments) {
-    fleet.start("shop", plus(FleetPrograms.caller(plan), arguments));
-    for (int i = 0; i < plan.instances(); i++) {
-      fleet.start(Fleet.STOCK, plus(FleetPrograms.stock(), arguments));
+    Runnable startAll =
+        () -> {
+          fleet.start(Fleet.CALLER, plus(FleetPrograms.caller(plan), arguments));
+          for (int i = 1; i <= plan.instances(); i++) {
+            fleet.start(Fleet.STOCK, plus(FleetPrograms.stock(fleet.setup, i), arguments));
+          }
+          fleet.members.forEach(FleetMember::awaitReady);
+        };
+    if (fleet.setup.seeding() == Seeding.STALLED_TABLE) {
+      fleet.database().stall();
+      startAll.run();
+      fleet.ledger.during(Kind.STALL, "database", fleet.database()::failOver);
+    } else {
+      startAll.run();
     }
-    fleet.members.forEach(FleetMember::awaitReady);
-    fleet.members.get(0).pressEnter();
+    beginCalls(plan, fleet);
+  }
+
+  private static void beginCalls(FleetPlan plan, Fleet fleet) {
+    if (plan.instances() > 0) {
+      fleet.members.get(0).pressEnter();
+    }
   }
 
   /** Returns the moment at which the last one was over. */
@@ -120,12 +155,25 @@ class FleetTest {
     FleetFaults faults = new FleetFaults(fleet);
     long calmSince = 0;
     for (FleetPlan.Step step : plan.steps()) {
+      Life caller = fleet.members.get(0).life();
       faults.cause(step.event());
       calmSince = System.currentTimeMillis();
-      fleet.members.forEach(FleetMember::awaitReady);
+      fleet.running().forEach(FleetMember::awaitReady);
+      if (!fleet.members.get(0).life().equals(caller)) {
+        beginCalls(plan, fleet);
+      }
       fleet.lab.pass(Duration.ofSeconds(step.calmSeconds()));
     }
     return calmSince;
+  }
+
+  /** Every port answers. */
+  private static List<String> wrongLists(Fleet fleet) {
+    List<Life> running = fleet.running().stream().map(FleetMember::life).toList();
+    return fleet.running().stream()
+        .filter(FleetMember::answersOutsiders)
+        .flatMap(member -> fleet.outsider.wrongLists(member.host, running).stream())
+        .toList();
   }
 
   /** Returns the cases of which the control has none of the same kind. */
@@ -139,7 +187,9 @@ class FleetTest {
   private static <T> List<T> after(Duration most, Supplier<List<T>> list) {
     try {
       return await()
-          .pollInterval(Duration.ofMillis(500))
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofSeconds(2))
+          .pollInSameThread()
           .atMost(most)
           .until(list::get, List::isEmpty);
     } catch (ConditionTimeoutException e) {

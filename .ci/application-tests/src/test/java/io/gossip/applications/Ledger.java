@@ -1,5 +1,6 @@
 package io.gossip.applications;
 
+import io.gossip.lab.Host;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +20,7 @@ final class Ledger {
   /** One process, from its start to its end. */
   static final class Life {
     final String host;
+    final String address;
     final String service;
 
     /** When it has received requests. */
@@ -28,8 +30,15 @@ final class Ledger {
     long stoppedAt = NEVER;
     FleetFaults.@Nullable Kind stoppedBy;
 
-    private Life(String host, String service) {
-      this.host = host;
+    /** When a process with the same node id has started beside it. */
+    long replacedAt = NEVER;
+
+    /** When another member has first said that it has gone. */
+    long missedAt = NEVER;
+
+    private Life(Host host, String service) {
+      this.host = host.name();
+      this.address = host.address();
       this.service = service;
     }
 
@@ -91,6 +100,9 @@ final class Ledger {
   /** What the applications have found broken of their own things. */
   final List<String> damages = new ArrayList<>();
 
+  /** The wrong answers that a caller which is no member has got during a drain delay. */
+  final List<String> refusals = new ArrayList<>();
+
   /** Whether a caller has logged that it damps an instance. */
   boolean hasDamping;
 
@@ -101,7 +113,7 @@ final class Ledger {
     return requests.values();
   }
 
-  synchronized Life started(String host, String service) {
+  synchronized Life started(Host host, String service) {
     lives.add(new Life(host, service));
     return lives.get(lives.size() - 1);
   }
@@ -113,6 +125,14 @@ final class Ledger {
   synchronized void stopped(Life life, FleetFaults.Kind by) {
     life.stoppedAt = System.currentTimeMillis();
     life.stoppedBy = by;
+  }
+
+  synchronized void replaced(Life life) {
+    life.replacedAt = System.currentTimeMillis();
+  }
+
+  synchronized void refusedOutsider(List<String> answers) {
+    refusals.addAll(answers);
   }
 
   synchronized double shareOfFailedCalls(String callersHost) {
@@ -151,9 +171,16 @@ final class Ledger {
     switch (words[2]) {
       case "READY" -> from.readyAt = at;
       case "DAMAGED" -> damages.add(from + ": " + words[4]);
+      case "GONE" -> gone(at, words[4]);
       default ->
           read(from, at, words[2], requests.computeIfAbsent(words[3], Request::new), words[4]);
     }
+  }
+
+  private void gone(long at, String address) {
+    lives.stream()
+        .filter(life -> life.stoppedAt <= at && address.contains("/" + life.address + ":"))
+        .forEach(life -> life.missedAt = Math.min(life.missedAt, at));
   }
 
   private static void read(Life from, long at, String event, Request request, String detail) {

@@ -57,7 +57,7 @@ class Soak {
   @Timeout(value = 7, unit = TimeUnit.DAYS)
   void applicationsAgreeAndHaveNotGrownAfterManyFaults(Lab lab) {
     System.out.println("The faults follow from -Dsoak.seed=" + seed);
-    Fleet fleet = new Fleet(lab, "host", INSTANCES);
+    Fleet fleet = new Fleet(lab, "host", FleetSetup.TWO_SEEDS, INSTANCES, 0);
     for (int i = 0; i < INSTANCES; i++) {
       List<String> command = FleetPrograms.soaked();
       command.addAll(
