@@ -31,7 +31,7 @@ record FleetOutsider(Host host) {
   private static final Pattern TARGET = Pattern.compile("\\{[^{}]*\\{[^{}]*}[^{}]*}");
   private static final Pattern TARGET_HOST = Pattern.compile("\\[\"([0-9.]+):8080\"");
   private static final Pattern TARGET_SERVICE = Pattern.compile("gossip_service\":\"(\\w+)");
-  private static final Pattern DNS_ADDRESS = Pattern.compile("\\sIN\\s+A\\s+(\\S+)");
+  private static final Pattern DNS_ADDRESS = Pattern.compile("\\sIN\\s+A\\s+([0-9.]+)");
   private static final Pattern DNS_STATUS = Pattern.compile("status: (\\w+)");
 
   /**
