@@ -51,6 +51,7 @@ final class SimWorld {
   private int fullWatchShare = 1;
   private boolean keepsEvents = true;
   private int started;
+  private long lookUps;
 
   SimWorld(long seed) {
     root = new SplittableRandom(seed);
@@ -100,7 +101,12 @@ final class SimWorld {
     return new SimNode(this, started++, spec, wallMillis() + spec.clockOffset().toMillis());
   }
 
+  long lookUps() {
+    return lookUps;
+  }
+
   void resolve(SimNode node, Seed wanted) {
+    lookUps++;
     List<InetSocketAddress> found = lookUp(wanted);
     queue.after(LOOK_UP_NANOS, () -> node.sockets().offer(new Input.Resolved(wanted, found)));
   }

@@ -335,6 +335,11 @@ public final class Simulation {
     world.dns().set(name, addresses);
   }
 
+  /** Returns how often all nodes together have looked a seed up. */
+  public long lookUps() {
+    return world.lookUps();
+  }
+
   // Time
 
   /** Returns the time since the start of the world. */

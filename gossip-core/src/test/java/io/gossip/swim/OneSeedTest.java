@@ -121,6 +121,19 @@ class OneSeedTest {
     assertThat(attempts(sim.running()) - before).as("three members, each 30 s").isBetween(20L, 45L);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5, 10})
+  void eachSearchingMemberAsksTheNameServerAboutEveryThreeSeconds(int members) {
+    Simulation sim = new Simulation(1).seed(NAME);
+    sim.dns(NAME.host(), List.of(Simulation.address(0).getAddress()));
+    leave(sim, joined(sim, members).node(0));
+    long before = sim.lookUps();
+
+    sim.run(Duration.ofMinutes(5));
+
+    assertThat((sim.lookUps() - before) / (members - 1)).isBetween(90L, 120L);
+  }
+
   @Test
   void aProcessThatDoesNotAcceptTheNodeIsAskedSeldom() {
     Simulation sim = new Simulation(1).seeds(1);
