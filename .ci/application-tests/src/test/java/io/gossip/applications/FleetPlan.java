@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -129,7 +130,9 @@ record FleetPlan(
       case GATEWAY -> settings.addAll(route("webflux"));
       case MVC_GATEWAY -> {
         settings.addAll(route("webmvc"));
-        settings.add("spring.http.clients.imperative.factory=" + library);
+        // At a refresh, this gateway reads the property without Spring Boot's conversions.
+        String constant = library.toUpperCase(Locale.ROOT).replace('-', '_');
+        settings.add("spring.http.clients.imperative.factory=" + constant);
       }
       case WEB_CLIENT -> settings.add("spring.http.clients.reactive.connector=" + library);
       case FEIGN -> {
