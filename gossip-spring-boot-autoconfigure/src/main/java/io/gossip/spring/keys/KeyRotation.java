@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * is added at once, becomes the primary key when all members hold it, and an old key is removed
  * when no member has encrypted with it for a while. Each member does this on its own, based on the
  * keys that the others announce. If a process that lacks the new key returns while the old one is
- * kept, the old one becomes the primary key again. Not thread-safe.
+ * kept, the old one becomes the primary key again, until a process comes that has only the new one.
+ * Not thread-safe.
  */
 final class KeyRotation {
 
@@ -36,6 +37,9 @@ final class KeyRotation {
   private final Stragglers stragglers;
   private List<Key> wanted;
 
+  /** Whether the first of the wanted keys has been the primary key since it is wanted. */
+  private boolean wasSwitched = true;
+
   /**
    * Creates the rotation. The keys of this ring are the wanted ones.
    *
@@ -55,6 +59,7 @@ final class KeyRotation {
 
   /** Sets the keys that the ring should hold, the primary key first. */
   void setWantedKeys(Keyring ring) {
+    wasSwitched &= ring.primary().equals(wanted.get(0));
     wanted = ring.keys();
   }
 
@@ -71,13 +76,14 @@ final class KeyRotation {
       return waiting(
           held, List.of(), "the key ring is full, so " + primary + " cannot be added yet");
     }
+    boolean isNeeded = wasSwitched && stragglers.need(primary, now);
     List<Member> behind = others.stream().filter(m -> !holds(m, primary)).toList();
-    if (!behind.isEmpty()) {
+    if (!behind.isEmpty() && !isNeeded) {
       stragglers.haveJoined();
       Key common = heldByAll(held.keys(), others);
-      Keyring readable = common == null ? held : held.promote(common.id());
-      if (!readable.primary().equals(primary)) {
-        return waiting(readable, behind, "not all members hold " + primary + " yet");
+      Key best = common != null ? common : wasSwitched ? primary : held.primary();
+      if (!best.equals(primary)) {
+        return waiting(held.promote(best.id()), behind, "not all members hold " + primary + " yet");
       }
     }
     Key missed =
@@ -86,11 +92,12 @@ final class KeyRotation {
                 .filter(key -> !key.equals(primary) && stragglers.need(key, now))
                 .toList(),
             others);
-    if (missed != null) {
+    if (missed != null && !isNeeded) {
       return waiting(
           held.promote(missed.id()), List.of(), "a process that is no member still uses " + missed);
     }
     held = held.promote(primary.id());
+    wasSwitched = true;
     if (held.keys().size() > wanted.size()) {
       return waiting(
           held,

@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 /**
  * Notices processes that have missed a change of keys, because they were paused, cut off or still
  * starting. They are no members, so they show only as traffic with a former primary key that no
- * member uses any more. Not thread-safe.
+ * member uses any more. While the members have gone back to the old key, a process with only the
+ * new one shows in the same way. Not thread-safe.
  */
 final class Stragglers {
 

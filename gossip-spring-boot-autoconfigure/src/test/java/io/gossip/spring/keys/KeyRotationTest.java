@@ -22,7 +22,9 @@ class KeyRotationTest {
   private static final Keyring CHANGED = Keyring.of(NEW);
 
   private long usesOfOldKey;
-  private final Stragglers stragglers = new Stragglers(id -> id == OLD.id() ? usesOfOldKey : 0);
+  private long usesOfNewKey;
+  private final Stragglers stragglers =
+      new Stragglers(id -> id == OLD.id() ? usesOfOldKey : usesOfNewKey);
   private final KeyRotation rotation = new KeyRotation(RING, RETIRE_AFTER, stragglers);
   private long now = Long.MAX_VALUE - 1_000; // the time may overflow
 
@@ -61,6 +63,46 @@ class KeyRotationTest {
     usesOfOldKey++;
 
     assertThat(rotation.advance(ring, List.of(holding("b", NEW)), now).ring()).isEqualTo(ring);
+  }
+
+  @Test
+  void norAtTheCostOfAProcessThatStartsWithTheNewKey() {
+    rotation.setWantedKeys(CHANGED);
+    Keyring ring = rotation.advance(RING, List.of(), now).ring();
+    List<Member> straggler = List.of(holding("b", OLD));
+    ring = rotation.advance(ring, straggler, now).ring();
+    now += Duration.ofMinutes(1).toNanos();
+    ring = rotation.advance(ring, straggler, now).ring();
+    assertThat(ring.primary()).isEqualTo(OLD);
+
+    usesOfNewKey++;
+
+    ring = rotation.advance(ring, straggler, now).ring();
+    assertThat(ring.primary()).isEqualTo(NEW);
+    now += Duration.ofSeconds(30).toNanos();
+    assertThat(rotation.advance(ring, straggler, now).ring().primary()).isEqualTo(NEW);
+  }
+
+  @Test
+  void theOtherMembersFollowWhenThatProcessHasJoined() {
+    rotation.setWantedKeys(CHANGED);
+    Keyring ring = rotation.advance(RING, List.of(), now).ring();
+    ring = rotation.advance(ring, List.of(holding("b", OLD)), now).ring();
+
+    List<Member> both = List.of(holding("b", OLD), holding("c", NEW));
+
+    assertThat(rotation.advance(ring, both, now).ring().primary()).isEqualTo(NEW);
+  }
+
+  @Test
+  void aChangeThatHasNotReachedAllMembersWaitsInSpiteOfSuchAProcess() {
+    rotation.setWantedKeys(CHANGED);
+    List<Member> behind = List.of(holding("b", OLD));
+    Keyring ring = rotation.advance(RING, behind, now).ring();
+    now += Duration.ofMinutes(1).toNanos();
+    usesOfNewKey++;
+
+    assertThat(rotation.advance(ring, behind, now).ring().primary()).isEqualTo(OLD);
   }
 
   @Test
