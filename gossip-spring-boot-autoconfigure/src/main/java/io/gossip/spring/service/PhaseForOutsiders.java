@@ -36,7 +36,10 @@ public final class PhaseForOutsiders implements Supplier<Phase>, MembershipListe
 
   private @Nullable Instant linkLostAt;
 
-  /** Whether the last other member has left or crashed. Otherwise it has fallen silent. */
+  /**
+   * Whether the last other member has left or crashed, and has not fallen silent. It lasts until
+   * the node is connected again, which is a moment after a new member has appeared.
+   */
   private boolean hasLastMemberEnded;
 
   /**
@@ -64,7 +67,8 @@ public final class PhaseForOutsiders implements Supplier<Phase>, MembershipListe
     boolean isAlone = after.members().size() == 1;
     if (event instanceof MembershipEvent.Failed failed) {
       hasLastMemberEnded = hasCrashed(failed) && isAlone;
-    } else if (event instanceof MembershipEvent.Left || !isAlone) {
+    } else if (event instanceof MembershipEvent.Left
+        || (event instanceof MembershipEvent.Connected && !isAlone)) {
       hasLastMemberEnded = isAlone;
     }
   }
@@ -82,9 +86,13 @@ public final class PhaseForOutsiders implements Supplier<Phase>, MembershipListe
       case ALONE -> asksRegistry ? Phase.JOINING : own;
       case JOINING ->
           !asksRegistry && isSeedAlone.getAsBoolean() && hasAsked(now) ? Phase.ALONE : own;
-      case ISOLATED -> now.members().size() == 1 && hasLastMemberEnded ? Phase.ALONE : own;
+      case ISOLATED -> hasLastMemberEnded ? withoutCut(now) : own;
       default -> own;
     };
+  }
+
+  private static Phase withoutCut(Membership now) {
+    return now.members().size() == 1 ? Phase.ALONE : Phase.JOINED;
   }
 
   private boolean hasAsked(Membership now) {

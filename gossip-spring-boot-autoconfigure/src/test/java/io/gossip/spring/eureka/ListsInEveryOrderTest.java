@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.GossipNode;
 import io.gossip.Leases;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.sim.NodeSpec;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.spring.service.FirstWait;
@@ -36,6 +37,12 @@ class ListsInEveryOrderTest {
   void aMemberWhosePeersWereKilledGoesOnAnswering() {
     assertThat(new World(1, "010", 70).play().answering()).containsExactly(1);
     assertThat(new World(2, "01201", 70).play().answering()).containsExactly(2);
+  }
+
+  @Test
+  void alsoWhenOneOfThemReturns() {
+    assertThat(new World(2, "0100", 70).play().answering()).containsExactlyInAnyOrder(0, 1);
+    assertThat(new World(2, "0111", 70).play().answering()).containsExactlyInAnyOrder(0, 1);
   }
 
   @Test
@@ -125,9 +132,9 @@ class ListsInEveryOrderTest {
     private final Simulation sim;
     private final Map<Integer, Answering> running = new LinkedHashMap<>();
     private final Map<Integer, SimNode> last = new HashMap<>();
-    private final List<Runnable> events = new ArrayList<>();
     private @Nullable Integer cut;
     private boolean hasBeenCut;
+    private int starts;
 
     World(int seeds, String history, int seconds) {
       this.seeds = seeds;
@@ -138,7 +145,8 @@ class ListsInEveryOrderTest {
 
     private void queue(SimNode observer, MembershipEvent event) {
       var after = observer.view();
-      events.add(
+      sim.after(
+          Duration.ofNanos(1),
           () ->
               running.values().stream()
                   .filter(each -> each.node == observer)
@@ -161,12 +169,6 @@ class ListsInEveryOrderTest {
           startOrKill(step - '0');
         }
         pass(seconds);
-        for (Answering each : running.values()) {
-          assertThat(each.answers() || !each.hasAnswered || hasBeenCut)
-              .as("%s: %s has taken its list back without a cut", history, each.node)
-              .isTrue();
-          each.hasAnswered |= each.answers();
-        }
       }
       return this;
     }
@@ -201,8 +203,10 @@ class ListsInEveryOrderTest {
         return;
       }
       SimNode before = last.get(index);
-      SimNode node = before == null ? sim.start(sim.spec(index)) : sim.restart(before);
-      node.update(new HashMap<>(Members.up("service-" + index, 80)));
+      NodeSpec spec = sim.spec(index).withId("member-" + starts++);
+      SimNode node = before == null ? sim.start(spec) : sim.replace(before, spec);
+      Map<String, @Nullable String> service = new HashMap<>(Members.up("service-" + index, 80));
+      sim.after(Duration.ofSeconds(1), () -> node.update(service));
       last.put(index, node);
       running.put(index, new Answering(sim, node));
       partition();
@@ -230,9 +234,11 @@ class ListsInEveryOrderTest {
     private void pass(int time) {
       for (int second = 0; second < time; second++) {
         sim.run(Duration.ofSeconds(1));
-        List.copyOf(events).forEach(Runnable::run);
-        events.clear();
         for (Answering each : running.values()) {
+          assertThat(each.answers() || !each.hasAnswered || hasBeenCut)
+              .as("%s: %s has taken its list back without a cut", history, each.node)
+              .isTrue();
+          each.hasAnswered |= each.answers();
           if (each.answers() && each.node.view().members().size() == 1) {
             assertThat(each.beyondCut).as("%s: missing at %s", history, each.node).isEmpty();
           } else if (each.answers() && each.beyondCut.stream().noneMatch(each.node::sees)) {
