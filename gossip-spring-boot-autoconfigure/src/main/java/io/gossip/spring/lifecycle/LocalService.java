@@ -68,6 +68,7 @@ public final class LocalService {
   private String overrideCause = "";
   private String overriddenThrough = "";
   private boolean isLate;
+  private boolean wasCallable;
   private InheritedValues inherited = InheritedValues.NONE;
   private ServiceStatus elsewhere = ServiceStatus.UP;
   private String elsewhereCause = "";
@@ -244,7 +245,16 @@ public final class LocalService {
 
   /** Sets whether the application accepts calls. */
   void readiness(boolean accepts) {
-    change(() -> accepting = accepts);
+    change(
+        () -> {
+          accepting = accepts;
+          wasCallable |= accepts;
+        });
+  }
+
+  /** Returns whether the application has ever been ready, or the service {@code UP}. */
+  synchronized boolean wasCallable() {
+    return wasCallable;
   }
 
   /** Returns whether an offered service has yet to hear that the application is ready. */
@@ -499,6 +509,7 @@ public final class LocalService {
       return;
     }
     ServiceRecord wanted = announced ? record() : null;
+    wasCallable |= wanted != null && wanted.status() == ServiceStatus.UP;
     Map<String, @Nullable String> changes =
         ServiceRecord.changes(node.state(), wanted, memberHost());
     String cause = wanted == null ? null : statusCause();

@@ -96,7 +96,10 @@ public final class ServiceAnnouncement {
    * container has stopped answering by then.
    */
   boolean isCalled() {
-    return service.isAnnounced() && service.record().hasPort() && !service.isInContainer();
+    return service.isAnnounced()
+        && service.wasCallable()
+        && service.record().hasPort()
+        && !service.isInContainer();
   }
 
   /** Returns whether the service is called at the web server of this context. */

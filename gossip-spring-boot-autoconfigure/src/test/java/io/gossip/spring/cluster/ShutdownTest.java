@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -78,6 +80,18 @@ class ShutdownTest {
       closing.interrupt();
     }
     await().atMost(Cluster.PATIENCE).until(() -> !closing.isAlive());
+  }
+
+  @Test
+  void aStartThatFailsDoesNotWaitForCallersThatItNeverHad() {
+    Future<?> start =
+        CompletableFuture.runAsync(
+            () -> cluster.web(FailingRunner.class, "stock", "gossip.shutdown.drain-delay=2m"));
+
+    assertThat(start)
+        .failsWithin(Cluster.PATIENCE)
+        .withThrowableOfType(ExecutionException.class)
+        .withMessageContaining("no stock");
   }
 
   @Test
@@ -156,6 +170,14 @@ class ShutdownTest {
 
   private static String who(RestClient client) {
     return String.valueOf(client.get().uri("http://books/who").retrieve().body(String.class));
+  }
+
+  static class FailingRunner implements CommandLineRunner {
+
+    @Override
+    public void run(String... args) {
+      throw new IllegalStateException("no stock");
+    }
   }
 
   /** Stops in the first phase, like a container of message listeners. */
