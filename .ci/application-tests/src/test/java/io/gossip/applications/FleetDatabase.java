@@ -47,11 +47,14 @@ final class FleetDatabase implements AutoCloseable {
     process = start();
   }
 
+  /** With TLS, the driver itself would end the wait for a server that is silent from the start. */
   List<String> arguments() {
     return List.of(
         "--gossip.seed-table.enabled=true",
         "--gossip.seed-table.username=test",
-        "--gossip.seed-table.url=jdbc:postgresql://" + host.address() + "/postgres");
+        "--gossip.seed-table.url=jdbc:postgresql://"
+            + host.address()
+            + "/postgres?sslmode=disable");
   }
 
   /** Accepts connections from now on, and answers no login. */

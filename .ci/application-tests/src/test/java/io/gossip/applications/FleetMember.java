@@ -102,6 +102,7 @@ final class FleetMember {
 
   void awaitEnd() {
     await(host + " ends").atMost(PATIENCE).until(() -> !process.isAlive());
+    ledger.ended(life);
   }
 
   /** Starts another process, and does not wait for it. */

@@ -106,18 +106,7 @@ record FleetPromises(Ledger ledger) {
 
   /** It heals: returns the new processes that got no calls in their first 15 s without a fault. */
   List<Life> newButNotCalled() {
-    long now = System.currentTimeMillis();
-    return read(
-        () ->
-            instances()
-                .filter(life -> !ledger.hasDamping && life.readyAt < now - HEALING_MILLIS)
-                .filter(life -> hadCaller(life.readyAt, life.readyAt + HEALING_MILLIS))
-                .filter(life -> ledger.faults.stream().anyMatch(fault -> fault.to < life.readyAt))
-                .filter(life -> isCalm(life.readyAt, life.readyAt + HEALING_MILLIS))
-                .filter(
-                    life ->
-                        life.receivedBetween(life.readyAt, life.readyAt + HEALING_MILLIS)
-                            < SOME_CALLS));
+    return read(() -> instances().filter(life -> !ledger.hasDamping && hasWaitedInVain(life)));
   }
 
   /** It heals: returns the running instances that have got no calls since this moment. */
@@ -162,6 +151,24 @@ record FleetPromises(Ledger ledger) {
     return instances()
         .filter(life -> life.host.equals(host) && life.missedAt < request.beganAt - NEWS_MILLIS)
         .anyMatch(life -> !wasCut(life.stoppedAt - REUNION_MILLIS, request.beganAt));
+  }
+
+  /** The time of a process that has started beside the old one begins when that has ended. */
+  private boolean hasWaitedInVain(Life life) {
+    long from =
+        ledger.faults.stream()
+            .filter(fault -> fault.kind == Kind.OVERLAP && fault.from < life.readyAt)
+            .mapToLong(fault -> fault.to)
+            .reduce(life.readyAt, Math::max);
+    if (from > System.currentTimeMillis() - HEALING_MILLIS) {
+      return false;
+    }
+    long to = from + HEALING_MILLIS;
+    return ledger.faults.stream().anyMatch(fault -> fault.from < life.readyAt)
+        && life.stoppedAt > to
+        && hadCaller(from, to)
+        && isCalm(from, to)
+        && life.receivedBetween(from, to) < SOME_CALLS;
   }
 
   private boolean hadCaller(long from, long to) {

@@ -33,7 +33,7 @@ final class Ledger {
     /** When a process with the same node id has started beside it. */
     long replacedAt = NEVER;
 
-    /** When another member has first said that it has gone. */
+    /** When other members have first known that it has gone. */
     long missedAt = NEVER;
 
     private Life(Host host, String service) {
@@ -125,6 +125,13 @@ final class Ledger {
   synchronized void stopped(Life life, FleetFaults.Kind by) {
     life.stoppedAt = System.currentTimeMillis();
     life.stoppedBy = by;
+  }
+
+  /** A process that stops in good order has told the members before it ends. */
+  synchronized void ended(Life life) {
+    if (life.stoppedBy == FleetFaults.Kind.DEPLOYMENT) {
+      life.missedAt = Math.min(life.missedAt, System.currentTimeMillis());
+    }
   }
 
   synchronized void replaced(Life life) {
