@@ -153,7 +153,7 @@ class EurekaTest {
   }
 
   @Test
-  void aGatewayThatReadsItsRoutesInABeanCreatesNoBeanInAnotherThread() {
+  void aGatewayThatReadsItsRoutesInABeanCreatesNoBeanInAThreadOfTheStarter() {
     Pom pom = Pom.of(Pom.STARTER, CLIENT, Pom.cloud("gateway-server-webflux"));
     try (ApplicationProcess gateway =
         movers.start(
@@ -161,7 +161,7 @@ class EurekaTest {
             "docs",
             "--spring.cloud.gateway.server.webflux.discovery.locator.enabled=true")) {
       assertThat(gateway.awaitLine("Documented: ")).containsIgnoringCase("_desk");
-      assertThat(gateway.awaitStarted().output()).doesNotContain("singleton lock");
+      assertThat(gateway.awaitStarted().output()).doesNotContain("in thread \"gossip-");
     }
   }
 
