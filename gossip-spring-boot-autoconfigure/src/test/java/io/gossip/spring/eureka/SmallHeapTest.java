@@ -82,6 +82,14 @@ class SmallHeapTest {
   void bothAnswerAgainAfterTheHeapWasFull() throws IOException {
     awaitAnswers();
 
+    // Chance decides which thread meets the full heap, and where.
+    for (int round = 1; round <= 4; round++) {
+      fillHeapWhileAsking(round);
+      awaitAnswers();
+    }
+  }
+
+  private void fillHeapWhileAsking(int round) throws IOException {
     process.getOutputStream().write('\n');
     process.getOutputStream().flush();
     await()
@@ -97,10 +105,8 @@ class SmallHeapTest {
               } catch (IOException e) {
                 assertThat(process.isAlive()).isTrue(); // a port may be closed meanwhile
               }
-              return log().contains("The heap is free again");
+              return log().lines().filter(line -> line.endsWith("is free again")).count() >= round;
             });
-
-    awaitAnswers();
   }
 
   @Test
