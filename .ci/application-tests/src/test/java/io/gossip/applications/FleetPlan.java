@@ -41,11 +41,7 @@ record FleetPlan(
     HTTP_INTERFACE,
     FEIGN,
     GATEWAY,
-    MVC_GATEWAY;
-
-    boolean isBlocking() {
-      return this != WEB_CLIENT && this != GATEWAY && this != MVC_GATEWAY;
-    }
+    MVC_GATEWAY
   }
 
   /** The calls of the applications' class Load. */
@@ -95,8 +91,7 @@ record FleetPlan(
     EnumSet.complementOf(EnumSet.of(Work.QUICK, Work.JOB)).stream()
         .filter(work -> random.nextInt(6) < (work == Work.BURST ? 3 : 4))
         .forEach(works::add);
-    // Spring stops a gateway's server and Reactor's client before it waits for jobs.
-    boolean mayHaveJob = client.isBlocking() && !library.equals("reactor") && instances > 0;
+    boolean mayHaveJob = instances > 0 && outlastsTheStop(client, library);
     JobPlace job = mayHaveJob ? anyOf(random, List.of(JobPlace.values())) : null;
     FleetSetup setup = FleetSetup.draw(random, instances + 1);
     return new FleetPlan(
@@ -166,6 +161,15 @@ record FleetPlan(
   private static List<String> route(String gateway) {
     String route = "spring.cloud.gateway.server." + gateway + ".routes[0].";
     return List.of(route + "id=stock", route + "uri=lb://stock", route + "predicates[0]=Path=/**");
+  }
+
+  /** Spring ends a gateway's server, Reactor's client and Feign's pool before it waits for jobs. */
+  private static boolean outlastsTheStop(Client client, String library) {
+    return switch (client) {
+      case WEB_CLIENT, GATEWAY, MVC_GATEWAY -> false;
+      case FEIGN -> !library.equals("http-components");
+      default -> !library.equals("reactor");
+    };
   }
 
   private static List<String> libraries(Client client) {
