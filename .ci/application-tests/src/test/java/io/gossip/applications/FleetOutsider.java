@@ -25,11 +25,12 @@ record FleetOutsider(Host host) {
           "--gossip.eureka.password=secret",
           "--gossip.dns.port=8600",
           "--gossip.dns.host=0.0.0.0",
+          "--management.server.port=8081", // the load may take all threads of a gateway
           "--management.endpoints.web.exposure.include=gossiptargets");
 
   private static final Pattern EUREKA_INSTANCE = Pattern.compile("<instanceId>(.*?):8080<");
   private static final Pattern TARGET = Pattern.compile("\\{[^{}]*\\{[^{}]*}[^{}]*}");
-  private static final Pattern TARGET_HOST = Pattern.compile("\\[\"([0-9.]+):8080\"");
+  private static final Pattern TARGET_HOST = Pattern.compile("\\[\"([0-9.]+):808[01]\"");
   private static final Pattern TARGET_SERVICE = Pattern.compile("gossip_service\":\"(\\w+)");
   private static final Pattern DNS_ADDRESS = Pattern.compile("\\sIN\\s+A\\s+([0-9.]+)");
   private static final Pattern DNS_STATUS = Pattern.compile("status: (\\w+)");
@@ -64,7 +65,7 @@ record FleetOutsider(Host host) {
     if (!set(find(EUREKA_INSTANCE, apps), id -> id).equals(all)) {
       wrong.add(member + " gives Eureka's clients " + apps);
     }
-    String targets = curl("http://" + member.address() + ":8080/actuator/gossiptargets");
+    String targets = curl("http://" + member.address() + ":8081/actuator/gossiptargets");
     if (!runningTargets(targets).equals(all)) {
       wrong.add(member + " gives Prometheus " + targets);
     }
