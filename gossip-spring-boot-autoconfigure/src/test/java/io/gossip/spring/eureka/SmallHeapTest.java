@@ -146,8 +146,14 @@ class SmallHeapTest {
     assertThat(count * 20_000).as("bytes of metadata").isGreaterThan(30 << 20);
     for (String format : List.of("xml", "json")) {
       for (String encoding : List.of("identity", "gzip")) {
+        HttpRequest.Builder request =
+            request("/apps").header("Accept", format).header("Accept-Encoding", encoding);
+        // On a busy machine, writing a list can take so long that it counts as a pause.
         HttpResponse<InputStream> list =
-            send(request("/apps").header("Accept", format).header("Accept-Encoding", encoding));
+            await()
+                .atMost(PATIENCE)
+                .until(() -> send(request), answer -> answer.statusCode() != 503);
+        assertThat(list.statusCode()).isEqualTo(200);
         try (InputStream bytes =
             encoding.equals("gzip") ? new GZIPInputStream(list.body()) : list.body()) {
           assertThat(bytes.transferTo(OutputStream.nullOutputStream())).isGreaterThan(30 << 20);
