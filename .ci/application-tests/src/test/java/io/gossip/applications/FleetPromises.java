@@ -81,6 +81,15 @@ record FleetPromises(Ledger ledger) {
                 .filter(each -> silence(each).compareTo(LONGEST_SILENCE) <= 0));
   }
 
+  /** Returns the calls that an instance has received, and that failed without meeting any fault. */
+  List<Request> failedByThemselves() {
+    return read(
+        () ->
+            failed()
+                .filter(each -> each.receivers.size() == 1)
+                .filter(each -> faultsMetBy(each).findAny().isEmpty()));
+  }
+
   /** The application's own things stay whole. */
   List<String> damages() {
     return read(() -> ledger.damages.stream().distinct());

@@ -73,10 +73,11 @@ class FleetTest {
     List<String> broken = new ArrayList<>();
     note(broken, "booked twice", outcome.promises.bookedTwice());
     note(broken, "failed in good order", outcome.promises.failedInGoodOrder());
+    List<Request> brokenOff = without(outcome.brokenOff, anyway.brokenOff, call -> call.work);
     note(
         broken,
         "broken off in vain",
-        without(outcome.brokenOff, anyway.brokenOff, call -> call.work));
+        without(brokenOff, anyway.promises.failedByThemselves(), FleetTest::kindOfFailure));
     note(broken, "damaged", outcome.promises.damages());
     note(
         broken,
@@ -174,6 +175,11 @@ class FleetTest {
         .filter(FleetMember::answersOutsiders)
         .flatMap(member -> fleet.outsider.wrongLists(member.host, running).stream())
         .toList();
+  }
+
+  /** Some clients break their own calls at any time, and so by chance also during a fault. */
+  private static String kindOfFailure(Request call) {
+    return String.valueOf(call.failure).replaceAll("[0-9]+", "");
   }
 
   /** Returns the cases of which the control has none of the same kind. */
