@@ -280,11 +280,14 @@ class LocalServiceTest {
   void anApplicationWithAnyPortWaitsForItsCallersWhenItStops() {
     LocalService jobs = service();
     jobs.announce();
+    jobs.readiness(true);
     assertThat(isCalled(jobs)).isFalse();
     environment.setProperty("spring.grpc.server.port", "9090");
     LocalService grpc = service();
     assertThat(isCalled(grpc)).as("not announced yet").isFalse();
     grpc.announce();
+    assertThat(isCalled(grpc)).as("never ready").isFalse();
+    grpc.readiness(true);
     assertThat(isCalled(grpc)).isTrue();
   }
 
