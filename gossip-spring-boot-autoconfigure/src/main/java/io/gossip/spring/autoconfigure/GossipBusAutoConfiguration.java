@@ -103,7 +103,7 @@ public final class GossipBusAutoConfiguration {
             Binder.get(context.getEnvironment())
                 .bind("gossip.settings.keys", Bindable.listOf(String.class))
                 .orElseGet(List::of)),
-        new TrialBinding(context),
+        new TrialBinding(context, SettingsInspection.of(context)),
         properties.allowShutdown());
   }
 

@@ -2,7 +2,7 @@ package io.gossip.spring.autoconfigure;
 
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.OpenFeatureAPI;
-import io.gossip.spring.binding.reads.KeyReads;
+import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.flag.GossipFlagProvider;
 import io.gossip.spring.settings.SettingsChangedEvent;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -5,6 +5,8 @@ import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.binding.ConfiguredTypes;
 import io.gossip.spring.binding.EntriesFromCode;
+import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.DefinitionPlaceholders;
@@ -12,12 +14,12 @@ import io.gossip.spring.settings.GossipSettingsEndpoint;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import io.gossip.spring.settings.MapOrder;
 import io.gossip.spring.settings.SettingsMeters;
+import io.gossip.spring.settings.SettingsPostProcessor;
 import io.gossip.spring.settings.SettingsService;
 import io.gossip.spring.settings.SettingsStart;
 import io.gossip.spring.settings.SettingsWebExtension;
 import io.gossip.spring.settings.store.SettingsFile;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -34,7 +36,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
@@ -64,10 +65,12 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 public final class GossipSettingsAutoConfiguration {
 
   @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static SettingsStart gossipSettingsStart(ConfigurableApplicationContext context) {
+    Inspection inspection = SettingsInspection.of(context);
     ApplicationContext parent = context.getParent();
     if (parent != null && !context.containsLocalBean("gossipSettingsService")) {
-      return new SettingsStart(context, parent.getBean(SettingsStart.class));
+      return new SettingsStart(context, parent.getBean(SettingsStart.class), inspection);
     }
     Binder binder = Binder.get(context.getEnvironment());
     GossipSettingsProperties properties =
@@ -78,13 +81,20 @@ public final class GossipSettingsAutoConfiguration {
     if (path == null
         || path.isBlank()
         || context.getBeanNamesForType(GossipNode.class, false, false).length == 0) {
-      return new SettingsStart(context, properties, null);
+      return new SettingsStart(context, properties, null, inspection);
     }
     String cluster = binder.bindOrCreate("gossip", GossipProperties.class).clusterName();
     SettingsFile file = new SettingsFile(path, cluster);
-    SettingsStart start = new SettingsStart(context, properties, file);
+    SettingsStart start = new SettingsStart(context, properties, file, inspection);
     start.onFailureWithStoredValues(new SettingsAfterFailedStart(context, properties, file));
     return start;
+  }
+
+  @Bean
+  @Conditional(OnKeys.class)
+  static SettingsPostProcessor gossipSettingsPostProcessor(ConfigurableApplicationContext context) {
+    // By name, because a search by type would make Spring ask the factory beans too early.
+    return new SettingsPostProcessor(context.getBean("gossipSettingsStart", SettingsStart.class));
   }
 
   @Bean
@@ -98,7 +108,7 @@ public final class GossipSettingsAutoConfiguration {
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsBindHandlers(
       Environment environment) {
-    return OnKeys.areIn(environment)
+    return SettingKeys.areIn(environment)
         ? handler -> new EntriesFromCode(new ConfiguredTypes(new MapOrder(handler)))
         : handler -> handler;
   }
@@ -207,14 +217,7 @@ public final class GossipSettingsAutoConfiguration {
 
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return AheadOfTime.isBuilding() || areIn(context.getEnvironment());
-    }
-
-    static boolean areIn(Environment environment) {
-      return !Binder.get(environment)
-          .bind("gossip.settings.keys", Bindable.listOf(String.class))
-          .orElseGet(List::of)
-          .isEmpty();
+      return AheadOfTime.isBuilding() || SettingKeys.areIn(context.getEnvironment());
     }
   }
 }

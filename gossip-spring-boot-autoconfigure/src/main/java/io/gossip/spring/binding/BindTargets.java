@@ -1,7 +1,5 @@
 package io.gossip.spring.binding;
 
-import io.gossip.spring.binding.reads.CreationCalls;
-import io.gossip.spring.binding.reads.TypedLookUp;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -61,7 +59,7 @@ public final class BindTargets {
                 .filter(
                     each ->
                         each.getParameterCount() == 0
-                            && CreationCalls.propertyOf(each.getName()).equals(element))
+                            && Getters.propertyOf(each.getName()).equals(element))
                 .findFirst()
                 .orElse(null);
         if (next == null) {
@@ -117,6 +115,7 @@ public final class BindTargets {
   private final List<Injection> inRequests = new ArrayList<>();
   private final List<Injection> inCode = new ArrayList<>();
   private final UndefinedBeans undefined;
+  private final Inspection inspection;
 
   private final ConfigurablePropertyResolver environment;
 
@@ -125,7 +124,9 @@ public final class BindTargets {
   BindTargets(
       ConfigurableListableBeanFactory factory,
       ConfigurablePropertyResolver environment,
-      UndefinedBeans undefined) {
+      UndefinedBeans undefined,
+      Inspection inspection) {
+    this.inspection = inspection;
     this.undefined = undefined;
     this.environment = environment;
     this.factory = factory;
@@ -249,7 +250,8 @@ public final class BindTargets {
       injections.inspect(root.getResolvedFactoryMethod());
     }
     injections.inspectClass(type);
-    TypedLookUp.in(type)
+    inspection
+        .lookUpsIn(type)
         .forEach(each -> inCode.add(Injection.of(each, environment.getConversionService())));
   }
 }

@@ -1,6 +1,5 @@
 package io.gossip.spring.binding;
 
-import io.gossip.spring.binding.reads.TypedLookUp;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Parameter;
 import java.util.List;
@@ -88,7 +87,7 @@ public record Injection(String text, String need, Consumer<String> reader) {
   }
 
   /** Returns the placeholder that would read the same as this code. */
-  static Injection of(TypedLookUp lookUp, ConversionService conversion) {
+  static Injection of(Inspection.LookUp lookUp, ConversionService conversion) {
     return new Injection(
         "${" + lookUp.key() + (lookUp.isRequired() ? "}" : ":#{null}}"),
         "a value of type " + lookUp.type().getSimpleName(),

@@ -1,6 +1,5 @@
 package io.gossip.spring.binding;
 
-import io.gossip.spring.binding.reads.KeyReads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

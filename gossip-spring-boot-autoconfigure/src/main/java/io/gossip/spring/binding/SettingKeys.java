@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.Environment;
 
 /**
  * The properties that may be set from outside. Names are compared as Spring Boot binds them, so
@@ -92,6 +95,14 @@ public final class SettingKeys {
       }
     }
     return null;
+  }
+
+  /** Returns whether an application allows any key. */
+  public static boolean areIn(Environment environment) {
+    return !Binder.get(environment)
+        .bind(PROPERTY, Bindable.listOf(String.class))
+        .orElseGet(List::of)
+        .isEmpty();
   }
 
   public boolean isAllowed(String key) {

@@ -1,6 +1,5 @@
 package io.gossip.spring.binding;
 
-import io.gossip.spring.binding.reads.Origins;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

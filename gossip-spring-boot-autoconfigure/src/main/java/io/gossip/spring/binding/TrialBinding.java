@@ -41,6 +41,7 @@ public final class TrialBinding {
   final ConfigurableApplicationContext context;
   private final SingletonSupplier<BindTargets> targets;
   private final UndefinedBeans undefined;
+  private final Inspection inspection;
   private final Map<String, TrialCopies> copiesByBean = new ConcurrentHashMap<>();
   private final SingletonSupplier<ApplicationConversionService> conversion =
       SingletonSupplier.of(this::createConversion);
@@ -48,12 +49,15 @@ public final class TrialBinding {
       SingletonSupplier.of(this::createBeanValidation);
 
   /** Creates a trial for the beans of this context. */
-  public TrialBinding(ConfigurableApplicationContext context) {
+  public TrialBinding(ConfigurableApplicationContext context, Inspection inspection) {
+    this.inspection = inspection;
     this.context = context;
     this.undefined = new UndefinedBeans(context.getBeanFactory());
     this.targets =
         SingletonSupplier.of(
-            () -> new BindTargets(context.getBeanFactory(), context.getEnvironment(), undefined));
+            () ->
+                new BindTargets(
+                    context.getBeanFactory(), context.getEnvironment(), undefined, inspection));
   }
 
   /**
@@ -120,6 +124,10 @@ public final class TrialBinding {
 
   public BindTargets targets() {
     return targets.obtain();
+  }
+
+  public Inspection inspection() {
+    return inspection;
   }
 
   public UndefinedBeans undefined() {
@@ -274,7 +282,7 @@ public final class TrialBinding {
 
   TrialCopies copiesOf(PropertiesBean bean) {
     return copiesByBean.computeIfAbsent(
-        bean.name(), any -> new TrialCopies(bean, context.getBeanFactory()));
+        bean.name(), any -> new TrialCopies(bean, context.getBeanFactory(), inspection));
   }
 
   List<Validator> beanValidation() {

@@ -1,10 +1,10 @@
 package io.gossip.spring.binding;
 
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.binding.reads.SideEffects;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
@@ -16,7 +16,9 @@ import org.springframework.core.env.PropertyResolver;
 import org.springframework.core.env.PropertySources;
 import org.springframework.core.env.PropertySourcesPropertyResolver;
 import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Makes the copies of one properties bean on which values are tried. */
@@ -31,15 +33,17 @@ final class TrialCopies {
   private final PropertiesBean bean;
   private final ConfigurableListableBeanFactory factory;
 
-  TrialCopies(PropertiesBean bean, ConfigurableListableBeanFactory factory) {
+  TrialCopies(PropertiesBean bean, ConfigurableListableBeanFactory factory, Inspection inspection) {
     this.bean = bean;
     this.factory = factory;
-    haveSafeSetters = !SideEffects.inSetters(bean.type());
+    haveSafeSetters =
+        !setsStaticField(bean.type())
+            && !inspection.hasLastingEffect(bean.type(), Inspection.Code.SETTERS);
     areComplete =
         haveSafeSetters
             && !bean.needsArguments()
             && (bean.isImmutable()
-                || (!SideEffects.inConstructor(bean.type())
+                || (!inspection.hasLastingEffect(bean.type(), Inspection.Code.CONSTRUCTORS)
                     && !SharedDefaults.existIn(bean.type())));
   }
 
@@ -85,5 +89,15 @@ final class TrialCopies {
     } catch (RuntimeException e) {
       log.debug("A copy of bean {} lacks {}", bean.name(), field.getName(), e);
     }
+  }
+
+  /** Such a setter would change the real bean, also if it only fills a static collection. */
+  private static boolean setsStaticField(Class<?> type) {
+    return Stream.of(type.getDeclaredFields())
+        .anyMatch(
+            field ->
+                Modifier.isStatic(field.getModifiers())
+                    && ClassUtils.hasAtLeastOneMethodWithName(
+                        type, "set" + StringUtils.capitalize(field.getName())));
   }
 }

@@ -1,9 +1,9 @@
 package io.gossip.spring.settings;
 
 import io.gossip.setting.Setting;
+import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
-import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.flag.FlagKind;
 import java.util.Collection;
 import java.util.Comparator;

@@ -4,12 +4,11 @@ import io.gossip.membership.OneLine;
 import io.gossip.spring.binding.BindTargets;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.FeignPlaceholders;
+import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.Placeholders;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.TrialBinding;
-import io.gossip.spring.binding.reads.CreationCalls;
-import io.gossip.spring.binding.reads.StartPhase;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Collections;
 import java.util.List;
@@ -58,8 +57,7 @@ final class BoundContext {
   final ConfigurableApplicationContext context;
   final TrialBinding trial;
   final PropertiesBeans beans;
-  final CreationCalls creationCalls;
-  final CreationCalls launchCalls;
+  final Inspection inspection;
   final ChildrenWithoutSettings children = new ChildrenWithoutSettings(this);
   private final SingletonSupplier<ParentsWithoutSettings> parents;
   volatile @Nullable RefreshedBeans refreshed;
@@ -81,11 +79,11 @@ final class BoundContext {
   private volatile boolean isStarted;
   private volatile boolean hasToldStored;
 
-  BoundContext(ConfigurableApplicationContext context, SettingsBinding binding) {
+  BoundContext(
+      ConfigurableApplicationContext context, SettingsBinding binding, Inspection inspection) {
     this.context = context;
-    this.trial = new TrialBinding(context);
-    this.creationCalls = new CreationCalls(context.getBeanFactory(), StartPhase.CREATION);
-    this.launchCalls = new CreationCalls(context.getBeanFactory(), StartPhase.LAUNCH);
+    this.inspection = inspection;
+    this.trial = new TrialBinding(context, inspection);
     this.beans = new PropertiesBeans(context, trial);
     this.binding = binding;
     this.parents = SingletonSupplier.of(() -> new ParentsWithoutSettings(context));
@@ -320,7 +318,7 @@ final class BoundContext {
 
   /** Returns whether Spring reads a property before even the settings of the file are there. */
   boolean isReadBeforeSettings(ConfigurationPropertyName property) {
-    return ConditionReads.include(context, property)
+    return inspection.isReadByCondition(property)
         || READ_FIRST.matcher(property.toString()).lookingAt()
         || inDefinitions.contains(property)
         || targets().isFixed(property)

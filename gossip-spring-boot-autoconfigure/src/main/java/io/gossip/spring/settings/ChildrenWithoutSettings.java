@@ -2,8 +2,6 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.TrialBinding;
-import io.gossip.spring.binding.reads.CreationCalls;
-import io.gossip.spring.binding.reads.StartPhase;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,8 +22,7 @@ final class ChildrenWithoutSettings implements ApplicationListener<ApplicationCo
   private record Child(
       ConfigurableApplicationContext context,
       Map<String, String> createdWith,
-      TrialBinding binding,
-      CreationCalls calls) {}
+      TrialBinding binding) {}
 
   private final Map<ConfigurableApplicationContext, Child> children = new ConcurrentHashMap<>();
   private final BoundContext parent;
@@ -45,11 +42,7 @@ final class ChildrenWithoutSettings implements ApplicationListener<ApplicationCo
         && child.getBeanNamesForType(SettingsStart.class, false, false).length == 0) {
       children.put(
           child,
-          new Child(
-              child,
-              parent.values(),
-              new TrialBinding(child),
-              new CreationCalls(child.getBeanFactory(), StartPhase.CREATION)));
+          new Child(child, parent.values(), new TrialBinding(child, parent.inspection.of(child))));
     }
   }
 
@@ -70,10 +63,22 @@ final class ChildrenWithoutSettings implements ApplicationListener<ApplicationCo
                 .filter(bean -> bean.declares(property))
                 .map(PropertiesBean::name),
             parent.targets().injectedBeans(property).stream()
-                .flatMap(bean -> child.calls.readersOfScoped(bean).stream()),
+                .flatMap(
+                    bean ->
+                        child
+                            .binding
+                            .inspection()
+                            .copiers(bean, null, /* atLaunch= */ false)
+                            .stream()),
             parent.targets().beans.stream()
                 .filter(bean -> parent.beans.has(bean, property))
-                .flatMap(bean -> parent.beans.copiers(bean, property, child.calls).stream()))
+                .flatMap(
+                    bean ->
+                        parent
+                            .beans
+                            .copiers(
+                                bean, property, child.binding.inspection(), /* atLaunch= */ false)
+                            .stream()))
         .flatMap(readers -> readers);
   }
 }

@@ -18,6 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param refreshScope Whether beans in the refresh scope are built again after a change.
  * @param waveInterval Time between two waves in which the refresh scope follows a change. Each wave
  *     has a tenth of the instances of a service.
+ * @param inspectCode Whether the member reads byte code and stacks, to find beans that keep an old
+ *     value or must not be touched.
  */
 @ConfigurationProperties("gossip.settings")
 public record GossipSettingsProperties(
@@ -26,4 +28,5 @@ public record GossipSettingsProperties(
     @Nullable String authority,
     @DefaultValue("2s") Duration startupTimeout,
     @DefaultValue("true") boolean refreshScope,
-    @DefaultValue("2s") Duration waveInterval) {}
+    @DefaultValue("2s") Duration waveInterval,
+    @DefaultValue("true") boolean inspectCode) {}

@@ -4,10 +4,10 @@ import io.gossip.setting.Setting;
 import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingUse.State;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
-import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.flag.FlagKind;
 import io.gossip.spring.flag.FlagReads;
 import java.util.Comparator;
@@ -228,7 +228,7 @@ final class LocalUse {
     }
     if (scope.hasRead(bean, key)
         && context.targets().beans.stream().noneMatch(each -> each.name().equals(bean))) {
-      addCopiers(context, key, context.creationCalls.readersOfScoped(bean));
+      addCopiers(context, key, context.inspection.copiers(bean, null, /* atLaunch= */ false));
     }
   }
 
@@ -257,11 +257,14 @@ final class LocalUse {
                       + bean.name()
                       + " has no getter for its default: set a value, or restart"));
         }
-        addCopiers(context, key, context.beans.copiers(bean, property, context.creationCalls));
+        addCopiers(
+            context,
+            key,
+            context.beans.copiers(bean, property, context.inspection, /* atLaunch= */ false));
         if (context.hasChangedSinceLaunch(key)) {
           context
               .beans
-              .copiers(bean, property, context.launchCalls)
+              .copiers(bean, property, context.inspection, /* atLaunch= */ true)
               .forEach(
                   copier ->
                       add(
@@ -281,7 +284,7 @@ final class LocalUse {
               ? restart("bean " + bean + " reads it only at the start")
               : APPLIED);
 
-      addCopiers(context, key, context.creationCalls.readersOfScoped(bean));
+      addCopiers(context, key, context.inspection.copiers(bean, null, /* atLaunch= */ false));
     }
     context.children.olderReaders(key, property).forEach(bean -> addCopier(key, bean));
   }

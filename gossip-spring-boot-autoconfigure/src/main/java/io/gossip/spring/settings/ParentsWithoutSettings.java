@@ -2,6 +2,7 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.binding.BindTargets;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.binding.TrialBinding;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,9 @@ final class ParentsWithoutSettings {
       if (each instanceof ConfigurableApplicationContext parent
           && parent.isActive()
           && parent.getBeanNamesForType(SettingsStart.class, false, false).length == 0) {
-        parents.add(new Parent(parent.getBeanFactory(), new TrialBinding(parent).targets()));
+        parents.add(
+            new Parent(
+                parent.getBeanFactory(), new TrialBinding(parent, Inspection.NONE).targets()));
       }
     }
   }

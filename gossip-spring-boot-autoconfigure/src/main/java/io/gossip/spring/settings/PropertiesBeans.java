@@ -2,10 +2,10 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.binding.BindTargets;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.TrialBinding;
-import io.gossip.spring.binding.reads.CreationCalls;
-import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.settings.live.LiveBean;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -73,6 +73,7 @@ final class PropertiesBeans {
               ConfigurationPropertyName.of(annotation.prefix()),
               definition,
               trial::conversion,
+              trial.inspection(),
               point -> factory.resolveDependency(point, name));
       beans.put(name, live);
       for (String key : keys) {
@@ -178,7 +179,10 @@ final class PropertiesBeans {
 
   /** Returns the beans that have called the getter of a property during the start. */
   List<String> copiers(
-      PropertiesBean bean, ConfigurationPropertyName property, CreationCalls calls) {
+      PropertiesBean bean,
+      ConfigurationPropertyName property,
+      Inspection inspection,
+      boolean atLaunch) {
     LiveBean live = beans.get(bean.name());
     String injected =
         ScopedProxyUtils.isScopedTarget(bean.name())
@@ -189,7 +193,7 @@ final class PropertiesBeans {
     }
     try {
       Method getter = live == null ? bean.getterOf(property) : live.getterOf(property);
-      return getter == null ? List.of() : calls.callers(injected, getter);
+      return getter == null ? List.of() : inspection.copiers(injected, getter, atLaunch);
     } catch (RuntimeException e) {
       log.debug("The readers of {} are not known", property, e);
       return List.of();

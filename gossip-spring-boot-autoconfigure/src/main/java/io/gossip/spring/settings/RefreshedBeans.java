@@ -2,8 +2,8 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.binding.SettingKeys;
-import io.gossip.spring.binding.reads.KeyReads;
 import io.gossip.spring.settings.scope.BeanDependencies;
 import io.gossip.spring.settings.scope.KeptBeans;
 import io.gossip.spring.settings.scope.OldInstanceHolders;
@@ -65,10 +65,12 @@ final class RefreshedBeans {
     this.bound = bound;
     this.factory = bound.context.getBeanFactory();
     this.instances = new ScopedInstances(scope, factory, this::hasUntriedValue);
-    this.kept = new KeptBeans(factory, instances, bound.creationCalls, bound.launchCalls);
+    this.kept = new KeptBeans(factory, instances, bound.inspection);
     this.holders = new OldInstanceHolders(factory, instances);
     this.binding = binding;
-    this.watched = new WatchedScope(scope, factory, instances, this::recover, this::isOutdated);
+    this.watched =
+        new WatchedScope(
+            scope, factory, instances, bound.inspection, this::recover, this::isOutdated);
     factory.registerScope(SCOPE, watched);
   }
 

@@ -2,11 +2,11 @@ package io.gossip.spring.settings;
 
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
+import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
-import io.gossip.spring.binding.reads.KeyReads;
-import io.gossip.spring.binding.reads.ReadSite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +49,15 @@ final class SettingsBinding {
   private final KeyReads readByCodeAtStart = new KeyReads();
   private final KeyReads readOnceAtStart = new KeyReads();
   private final KeyReads readByListeners = new KeyReads();
+  private final Inspection inspection;
   private final ReentrantLock telling = new ReentrantLock();
   final LogLevels logLevels = new LogLevels();
   private volatile Map<String, Long> boundStamps = Map.of();
   private volatile Map<String, Long> toldStamps = Map.of();
   private volatile boolean hasBeans;
 
-  SettingsBinding(SettingKeys keys) {
+  SettingsBinding(SettingKeys keys, Inspection inspection) {
+    this.inspection = inspection;
     this.keys = keys;
     this.accepted = new AcceptedValues(keys, source, contexts);
   }
@@ -166,9 +168,9 @@ final class SettingsBinding {
           || Thread.currentThread().getName().startsWith(FLAG_HANDLERS)) {
         KeyReads.note(name, readByListeners);
       } else if (!hasBeans && !KeyReads.hasReader()) {
-        ReadSite site = ReadSite.current();
-        if (site != ReadSite.BINDING) {
-          KeyReads.note(name, site == ReadSite.RUNS_ONCE ? readOnceAtStart : readByCodeAtStart);
+        Inspection.Copy copy = inspection.presentLookUp();
+        if (copy != Inspection.Copy.NOT_FOUND) {
+          KeyReads.note(name, copy == Inspection.Copy.LIKELY ? readOnceAtStart : readByCodeAtStart);
         }
       }
     }
@@ -187,7 +189,7 @@ final class SettingsBinding {
 
   /** Looks at the stack only until a name has really been read. */
   private boolean isOnlyListed(ConfigurationPropertyName name) {
-    return hasBeans && !KeyReads.hasReader() && readLater.lack(name) && ReadSite.isListing();
+    return hasBeans && !KeyReads.hasReader() && readLater.lack(name) && inspection.isListing();
   }
 
   private boolean addLateRefusals(List<LateRefusal> late) {

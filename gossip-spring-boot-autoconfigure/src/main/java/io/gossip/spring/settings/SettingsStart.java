@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.settings.store.SettingsFile;
 import java.util.LinkedHashMap;
@@ -10,29 +11,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.support.AbstractApplicationContext;
-import org.springframework.core.Ordered;
 import org.springframework.util.StringUtils;
 
 /**
  * Puts the settings into the environment of a context before its beans are created: those of the
  * file, or those of the parent context.
  */
-public final class SettingsStart
-    implements InstantiationAwareBeanPostProcessor,
-        Ordered,
-        SmartInitializingSingleton,
-        DisposableBean {
+public final class SettingsStart implements SmartInitializingSingleton, DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(SettingsStart.class);
 
   final GossipSettingsProperties properties;
   final SettingsBinding binding;
   final @Nullable SettingsFile file;
-  private final BoundContext context;
+  final BoundContext context;
   private volatile boolean isDue;
   private volatile boolean hasBeans;
   private volatile Runnable onFailure = () -> {};
@@ -45,68 +38,33 @@ public final class SettingsStart
   public SettingsStart(
       ConfigurableApplicationContext context,
       GossipSettingsProperties properties,
-      @Nullable SettingsFile file) {
-    this(context, properties, new SettingsBinding(new SettingKeys(properties.keys())), file);
+      @Nullable SettingsFile file,
+      Inspection inspection) {
+    this(
+        context,
+        properties,
+        new SettingsBinding(new SettingKeys(properties.keys()), inspection),
+        file,
+        inspection);
   }
 
   /** Takes the settings of a parent context. */
-  public SettingsStart(ConfigurableApplicationContext context, SettingsStart parent) {
-    this(context, parent.properties, parent.binding, null);
+  public SettingsStart(
+      ConfigurableApplicationContext context, SettingsStart parent, Inspection inspection) {
+    this(context, parent.properties, parent.binding, null, inspection);
   }
 
   private SettingsStart(
       ConfigurableApplicationContext context,
       GossipSettingsProperties properties,
       SettingsBinding binding,
-      @Nullable SettingsFile file) {
+      @Nullable SettingsFile file,
+      Inspection inspection) {
     this.properties = properties;
     this.binding = binding;
     this.file = file;
-    this.context = new BoundContext(context, binding);
+    this.context = new BoundContext(context, binding, inspection);
     this.isDue = hasKeys();
-  }
-
-  /**
-   * Waits until all post-processors exist or a bean is bound, because the check of the values
-   * creates converter beans.
-   */
-  @Override
-  public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
-    if (isDue
-        && (type.isAnnotationPresent(ConfigurationProperties.class)
-            || context
-                .context
-                .getBeanFactory()
-                .containsSingleton(AbstractApplicationContext.MESSAGE_SOURCE_BEAN_NAME))) {
-      addSettings();
-    }
-    return null;
-  }
-
-  @Override
-  public boolean postProcessAfterInstantiation(Object bean, String name) {
-    if (hasKeys()) {
-      context.beans.created(name, bean, binding.source.values().keySet());
-      context.trial.undefined().note(name, bean); // one that is only autowired ends here
-    }
-    return true;
-  }
-
-  @Override
-  public Object postProcessBeforeInitialization(Object bean, String name) {
-    if (hasKeys()) {
-      context.beforeInit(name, bean);
-    }
-    return bean;
-  }
-
-  @Override
-  public Object postProcessAfterInitialization(Object bean, String name) {
-    if (hasKeys()) {
-      context.beans.afterInit(name);
-      context.trial.undefined().note(name, bean);
-    }
-    return bean;
   }
 
   /** Sets what runs last if the beans cannot be created, and there is a file for their values. */
@@ -148,16 +106,15 @@ public final class SettingsStart
     }
   }
 
-  @Override
-  public int getOrder() {
-    return HIGHEST_PRECEDENCE;
-  }
-
   boolean hasKeys() {
     return !properties.keys().isEmpty();
   }
 
-  private void addSettings() {
+  boolean isDue() {
+    return isDue;
+  }
+
+  void addSettings() {
     if (isDue) {
       isDue = false;
       binding.add(context, this::storedValues);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.GossipNode;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.settings.inspection.CodeInspection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +38,7 @@ class BusRulesTest {
                   new BusRules(
                       GossipNode.builder().build(),
                       new SettingKeys(List.of("shop.*")),
-                      new TrialBinding(context),
+                      new TrialBinding(context, CodeInspection.create(context)),
                       false);
               rules.recordSet(Set.of("shop.max-items"));
               assertThat(whyRefused(rules, "shop.max-items")).isNull();

@@ -3,6 +3,7 @@ package io.gossip.spring.settings;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipFlagsAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipSettingsAutoConfiguration;
+import io.gossip.spring.settings.inspection.ConditionReads;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.reads.FieldAccess;
+import io.gossip.spring.binding.Inspection;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -28,11 +28,13 @@ record BeanProperty(
     Object owner,
     @Nullable Method getter,
     @Nullable Method setter,
-    @Nullable Field field)
+    @Nullable Field field,
+    Inspection inspection)
     implements Place {
 
   /** Returns the property for the last element of the name; {@code null} if there is none. */
-  static @Nullable BeanProperty find(Object owner, ConfigurationPropertyName name) {
+  static @Nullable BeanProperty find(
+      Object owner, ConfigurationPropertyName name, Inspection inspection) {
     String element = uniform(name.getLastElement(ConfigurationPropertyName.Form.UNIFORM));
     Field field =
         Stream.concat(Fields.of(owner.getClass()).stream(), Fields.staticOf(owner.getClass()))
@@ -54,7 +56,7 @@ record BeanProperty(
             .orElse(null);
     return getter == null && setter == null
         ? null
-        : new BeanProperty(name, owner, getter, setter, field);
+        : new BeanProperty(name, owner, getter, setter, field, inspection);
   }
 
   @Override
@@ -90,7 +92,7 @@ record BeanProperty(
 
   @Override
   public void set(@Nullable Object value) {
-    if (setter != null && FieldAccess.accumulates(setter)) {
+    if (setter != null && inspection.isUnsafeToRepeat(owner.getClass(), setter)) {
       throw new UnsupportedOperationException(
           "the setter of " + name + " would keep the old value too");
     }
@@ -125,7 +127,7 @@ record BeanProperty(
   }
 
   private @Nullable Field onlyField() {
-    Field only = setter == null ? null : FieldAccess.onlyWrittenBy(setter);
+    Field only = setter == null ? null : inspection.onlyWrittenBy(setter);
     return only != null && only.trySetAccessible() ? only : null;
   }
 

@@ -1,7 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.reads.FieldAccess;
-import io.gossip.spring.binding.reads.SideEffects;
+import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.settings.live.BeanState.Slot;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -62,7 +61,8 @@ final class InitMethods {
   private BeanState after;
 
   /** Notes the state of a bean whose init methods are about to run. */
-  InitMethods(Object bean, BeanDefinition definition, List<Object> otherBeans) {
+  InitMethods(
+      Object bean, BeanDefinition definition, List<Object> otherBeans, Inspection inspection) {
     this.parts = new Parts(bean.getClass(), otherBeans);
     this.bean = bean;
     methods.addAll(annotated("PostConstruct"));
@@ -80,7 +80,7 @@ final class InitMethods {
                 || Stream.of(String.valueOf(destroy), "close", "shutdown")
                     .anyMatch(name -> ReflectionUtils.findMethod(bean.getClass(), name) != null));
     startsSomething =
-        methods.stream().anyMatch(method -> SideEffects.inInitMethod(bean.getClass(), method));
+        methods.stream().anyMatch(method -> inspection.isUnsafeToRepeat(bean.getClass(), method));
     after = new BeanState(bean, parts);
     before = canBeRepeated() ? BeanState.of(bean, parts) : after;
   }
@@ -112,11 +112,16 @@ final class InitMethods {
             .noneMatch(field -> isResource(ReflectionUtils.getField(field, bean)));
   }
 
-  /** Returns whether they read a property of the bean itself. */
-  boolean read(BeanProperty property) {
+  /** Returns whether a new value for a property of the bean itself would need them. */
+  boolean areNeededFor(BeanProperty property) {
     Field field = property.field();
     return field != null
-        && methods.stream().anyMatch(method -> FieldAccess.reads(bean.getClass(), method, field));
+        && methods.stream()
+            .anyMatch(
+                method ->
+                    property
+                        .inspection()
+                        .needsInit(bean.getClass(), method, field, property.setter()));
   }
 
   /**

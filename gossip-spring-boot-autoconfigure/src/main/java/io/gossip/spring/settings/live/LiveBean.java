@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.reads.FieldAccess;
+import io.gossip.spring.binding.Inspection;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
@@ -50,6 +50,7 @@ public final class LiveBean {
 
   private final ConfigurationPropertyName prefix;
   private final BeanDefinition definition;
+  private final Inspection inspection;
   private final Supplier<ConversionService> conversion;
   private final Function<DependencyDescriptor, @Nullable Object> injection;
 
@@ -69,11 +70,13 @@ public final class LiveBean {
       ConfigurationPropertyName prefix,
       BeanDefinition definition,
       Supplier<ConversionService> conversion,
+      Inspection inspection,
       Function<DependencyDescriptor, @Nullable Object> injection) {
     this.bean = bean;
     this.prefix = prefix;
     this.definition = definition;
     this.conversion = conversion;
+    this.inspection = inspection;
     this.injection = injection;
   }
 
@@ -109,7 +112,7 @@ public final class LiveBean {
   public void beforeInit(Object instance, List<Object> injected, boolean usesOtherBeans) {
     bean = instance;
     hasCollaborators = usesOtherBeans;
-    init = new InitMethods(instance, definition, injected);
+    init = new InitMethods(instance, definition, injected, inspection);
   }
 
   /**
@@ -241,8 +244,7 @@ public final class LiveBean {
         && !isKnownPool()
         && !ConnectionTrial.appliesTo(bean)
         && find(bean, property.chop(prefix.getNumberOfElements() + 1)) instanceof BeanProperty top
-        && methods.read(top)
-        && (top.setter() == null || FieldAccess.onlyStores(top.setter()));
+        && methods.areNeededFor(top);
   }
 
   /** Returns why a property may have no effect although it is set; {@code null} if it has one. */
@@ -316,7 +318,9 @@ public final class LiveBean {
           || (!(place instanceof Root) && isBuiltByConstructor(value.getClass()))) {
         return place;
       } else {
-        place = BeanProperty.find(value, property.chop(place.name().getNumberOfElements() + 1));
+        place =
+            BeanProperty.find(
+                value, property.chop(place.name().getNumberOfElements() + 1), inspection);
       }
     }
     return place;

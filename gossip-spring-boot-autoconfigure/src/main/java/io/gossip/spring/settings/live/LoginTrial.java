@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.live;
 
+import io.gossip.spring.binding.Inspection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -76,7 +77,7 @@ record LoginTrial(Object source, ConfigurationPropertyName prefix, Binder binder
   }
 
   private @Nullable String present(String part) {
-    BeanProperty property = BeanProperty.find(source, prefix.append(part));
+    BeanProperty property = BeanProperty.find(source, prefix.append(part), Inspection.NONE);
     try {
       return property != null && property.get() instanceof String text ? text : null;
     } catch (RuntimeException hidden) {

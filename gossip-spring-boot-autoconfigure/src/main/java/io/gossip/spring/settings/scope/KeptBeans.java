@@ -1,28 +1,15 @@
 package io.gossip.spring.settings.scope;
 
-import io.gossip.spring.binding.reads.CollectedJobs;
-import io.gossip.spring.binding.reads.CreationCalls;
-import io.gossip.spring.binding.reads.DestroyMethods;
-import io.gossip.spring.binding.reads.KeptParts;
-import io.gossip.spring.binding.reads.SetUpCalls;
-import io.gossip.spring.binding.reads.SideEffects;
-import io.gossip.spring.binding.reads.StartPhase;
+import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.binding.ServletBeans;
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Field;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aop.scope.ScopedProxyFactoryBean;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.Lifecycle;
-import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -40,19 +27,14 @@ public final class KeptBeans {
 
   private final ConfigurableListableBeanFactory factory;
   private final ScopedInstances instances;
-  private final KeptParts parts;
-  private final SetUpCalls setUp;
+  private final Inspection inspection;
 
   /** Looks at these instances. */
   public KeptBeans(
-      ConfigurableListableBeanFactory factory,
-      ScopedInstances instances,
-      CreationCalls atCreation,
-      CreationCalls atLaunch) {
-    this.setUp = new SetUpCalls(List.of(atCreation, atLaunch));
-    this.parts = new KeptParts(factory, atCreation);
+      ConfigurableListableBeanFactory factory, ScopedInstances instances, Inspection inspection) {
     this.factory = factory;
     this.instances = instances;
+    this.inspection = inspection;
   }
 
   /** Returns the harm of building a bean again; {@code null} if there is none. */
@@ -61,45 +43,10 @@ public final class KeptBeans {
     if (holder != null) {
       return holder + " would go on with the old instance";
     }
-    String filler =
-        ScopedProxyUtils.isScopedTarget(bean)
-            ? setUp.callerOf(ScopedProxyUtils.getOriginalBeanName(bean), typeOf(bean))
-            : null;
-    if (filler != null) {
-      return "a new instance would lack what bean " + filler + " has put into it at the start";
-    }
-    for (Field jobs : CollectedJobs.lostWith(typeOf(bean))) {
-      if (singletonsOf(bean).stream().noneMatch(jobs.getType()::isAssignableFrom)) {
-        return "no destroy method would finish the work in its field " + jobs.getName();
-      }
-    }
-    String shared = singletonClosedBy(bean);
-    return shared == null ? null : "the end of the old instance would close bean " + shared;
-  }
-
-  private @Nullable String singletonClosedBy(String bean) {
     Object instance = instances.history.newest(bean);
-    if (instance == null
-        || instances.isWithoutDestruction(bean)
-        || !factory.containsBeanDefinition(bean)) {
-      return null;
-    }
-    Set<Object> closed = Collections.newSetFromMap(new IdentityHashMap<>());
-    closed.addAll(
-        DestroyMethods.closedWith(
-            Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(instance), instance),
-            factory.getMergedBeanDefinition(bean).getDestroyMethodName()));
-    return Stream.of(factory.getSingletonNames())
-        .filter(factory::containsSingleton)
-        .filter(name -> closed.contains(exposed(name)))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /** To close the proxy of another scoped bean would close its newest instance. */
-  private @Nullable Object exposed(String singleton) {
-    Object bean = factory.getSingleton(singleton);
-    return bean instanceof ScopedProxyFactoryBean proxy ? proxy.getObject() : bean;
+    return instance == null
+        ? null
+        : inspection.whyKept(bean, instance, !instances.isWithoutDestruction(bean));
   }
 
   /** Returns what would go on using the first instance; {@code null} if nothing would. */
@@ -112,18 +59,10 @@ public final class KeptBeans {
         .anyMatch(each -> each.getSimpleName().equals(JOB_EXECUTOR))) {
       return "the threads of its library";
     }
-    if (instances.isWithoutDestruction(bean)
-        && !Lifecycle.class.isAssignableFrom(type)
-        && (SideEffects.schedulesWhenCreated(type)
-            || SideEffects.joinsStaticListWhenCreated(type)
-            || SideEffects.subscribesWhenCreated(type, singletonsOf(bean)))) {
-      return "its job or subscription, which no destroy method cancels,";
-    }
     if (ScopedProxyUtils.isScopedTarget(bean)) {
-      String keeper = parts.keeperOf(ScopedProxyUtils.getOriginalBeanName(bean), type);
-      return keeper == null ? null : "bean " + keeper + ", which keeps a part of it,";
+      return null;
     }
-    return StartPhase.isServletOrFilter(type)
+    return ServletBeans.isServletOrFilter(type)
         ? "the servlet container"
         : Stream.of(factory.getDependentBeans(bean))
             .filter(factory::containsSingleton)
@@ -134,17 +73,7 @@ public final class KeptBeans {
 
   /** Returns whether nothing would set up an instance that is built after the start. */
   public boolean isSetUpAtLaunch(String bean) {
-    return SideEffects.inLaunch(typeOf(bean));
-  }
-
-  /** Returns the classes of what a bean can use and that outlives it, the context included. */
-  private List<Class<?>> singletonsOf(String bean) {
-    return Stream.<Class<?>>concat(
-            Stream.of(GenericApplicationContext.class),
-            Stream.of(factory.getDependenciesForBean(bean))
-                .filter(factory::containsSingleton)
-                .flatMap(name -> Stream.ofNullable(factory.getType(name, false))))
-        .toList();
+    return inspection.hasLastingEffect(typeOf(bean), Inspection.Code.LAUNCH);
   }
 
   private Class<?> typeOf(String bean) {

@@ -1,7 +1,7 @@
 package io.gossip.spring.settings.scope;
 
-import io.gossip.spring.binding.reads.FieldAccess;
-import io.gossip.spring.binding.reads.Origins;
+import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.binding.Origins;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -26,8 +26,10 @@ final class LockingCalls implements MethodInterceptor {
   private final ReentrantReadWriteLock replacement = new ReentrantReadWriteLock();
   private final Map<String, Boolean> locking = new ConcurrentHashMap<>();
   private final BeanDefinition definition;
+  private final Inspection inspection;
 
-  LockingCalls(BeanDefinition definition) {
+  LockingCalls(BeanDefinition definition, Inspection inspection) {
+    this.inspection = inspection;
     this.definition = definition;
   }
 
@@ -71,6 +73,6 @@ final class LockingCalls implements MethodInterceptor {
             && root.getResolvedFactoryMethod() != null
             && !Origins.areOfOneProject(
                 type.getName(), root.getResolvedFactoryMethod().getDeclaringClass().getName());
-    return !isOfLibrary && FieldAccess.locks(type, method);
+    return !isOfLibrary && inspection.locks(type, method);
   }
 }

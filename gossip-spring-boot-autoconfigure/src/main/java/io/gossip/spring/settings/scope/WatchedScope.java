@@ -1,6 +1,7 @@
 package io.gossip.spring.settings.scope;
 
-import io.gossip.spring.binding.reads.KeyReads;
+import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.binding.KeyReads;
 import java.net.BindException;
 import java.nio.channels.OverlappingFileLockException;
 import java.util.Collections;
@@ -31,6 +32,7 @@ public final class WatchedScope implements Scope {
   private final Scope scope;
   private final ConfigurableListableBeanFactory beanFactory;
   private final ScopedInstances instances;
+  private final Inspection inspection;
   private final BiPredicate<String, RuntimeException> recovery;
   private final Predicate<String> isOutdated;
 
@@ -44,11 +46,13 @@ public final class WatchedScope implements Scope {
       Scope scope,
       ConfigurableListableBeanFactory beanFactory,
       ScopedInstances instances,
+      Inspection inspection,
       BiPredicate<String, RuntimeException> recovery,
       Predicate<String> isOutdated) {
     this.scope = scope;
     this.beanFactory = beanFactory;
     this.instances = instances;
+    this.inspection = inspection;
     this.recovery = recovery;
     this.isOutdated = isOutdated;
   }
@@ -80,7 +84,7 @@ public final class WatchedScope implements Scope {
                   KeyReads.leave(outer);
                 }
               });
-      LockingCalls calls = new LockingCalls(beanFactory.getMergedBeanDefinition(name));
+      LockingCalls calls = new LockingCalls(beanFactory.getMergedBeanDefinition(name), inspection);
       locking.put(name, calls);
       proxy.addAdvice(0, calls); // before a call counts as work of the old instance
     }

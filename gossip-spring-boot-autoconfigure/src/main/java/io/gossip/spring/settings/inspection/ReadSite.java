@@ -1,5 +1,6 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
+import io.gossip.spring.binding.Inspection.Copy;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.Set;
@@ -9,22 +10,8 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindin
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.AbstractEnvironment;
 
-/** The kind of code that looks up a property during the start. */
-public enum ReadSite {
-  /** Spring Boot binds a properties bean. */
-  BINDING,
-
-  /**
-   * A constructor, a method that creates a bean, or an annotation such as that of a queue's
-   * listener.
-   */
-  RUNS_ONCE,
-
-  /**
-   * Code that may read the property again, or {@code @Value}, which depends on the scope of its
-   * bean.
-   */
-  OTHER;
+/** Tells from the stack which kind of code looks up a property. */
+final class ReadSite {
 
   private static final Set<String> SOURCES =
       Set.of(
@@ -41,10 +28,12 @@ public enum ReadSite {
           "org\\.springframework\\..*\\.(ContextRefresher\\.extract|EnvironmentEndpoint\\..*)");
   private static final int MOST_FRAMES = 24;
 
+  private ReadSite() {}
+
   /**
    * Returns whether a refresh or the env endpoint goes through all keys, which is no use of them.
    */
-  public static boolean isListing() {
+  static boolean isListing() {
     return StackWalker.getInstance()
         .walk(
             frames ->
@@ -54,14 +43,17 @@ public enum ReadSite {
                     .anyMatch(LISTS_ALL.asMatchPredicate()));
   }
 
-  /** Returns the kind of the look-up that this thread is making. */
-  public static ReadSite current() {
+  /**
+   * Judges the look-up that this thread is making. A constructor, a method that creates a bean and
+   * the annotation of a listener run once. {@code @Value} depends on the scope of its bean.
+   */
+  static Copy current() {
     List<StackFrame> stack = StackWalker.getInstance().walk(Stream::toList);
     String binder = ConfigurationPropertiesBindingPostProcessor.class.getName();
     if (stack.stream().anyMatch(frame -> frame.getClassName().equals(binder))) {
-      return BINDING;
+      return Copy.NOT_FOUND;
     }
-    return isForAnnotation(stack) || isInCreation(stack) ? RUNS_ONCE : OTHER;
+    return isForAnnotation(stack) || isInCreation(stack) ? Copy.LIKELY : Copy.POSSIBLE;
   }
 
   private static boolean isForAnnotation(List<StackFrame> stack) {

@@ -1,6 +1,6 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.reads.MethodCalls.Call;
+import io.gossip.spring.settings.inspection.MethodCalls.Call;
 import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Tells from the byte code what the end of a bean would close. */
-public final class DestroyMethods {
+final class DestroyMethods {
 
   private static final Pattern CLOSES = Pattern.compile("close|destroy|dispose|stop|shutdown.*");
 
@@ -24,7 +24,7 @@ public final class DestroyMethods {
    *
    * @param declared the name of the destroy method in the definition of the bean
    */
-  public static List<Object> closedWith(Object bean, @Nullable String declared) {
+  static List<Object> closedWith(Object bean, @Nullable String declared) {
     Class<?> type = ClassUtils.getUserClass(bean);
     Set<Call> calls = MethodCalls.withInherited(type, MethodCalls.DESTRUCTION, "destroy");
     if (!"".equals(declared)) {

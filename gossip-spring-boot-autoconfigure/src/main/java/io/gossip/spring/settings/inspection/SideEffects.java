@@ -1,6 +1,7 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.reads.MethodCalls.Call;
+import io.gossip.spring.binding.Origins;
+import io.gossip.spring.settings.inspection.MethodCalls.Call;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -13,13 +14,12 @@ import org.springframework.context.Lifecycle;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.StringUtils;
 
 /**
  * Finds code of a bean whose effect lasts. It must not run on a copy, nor be left out for a new
  * instance.
  */
-public final class SideEffects {
+final class SideEffects {
 
   private static final Pattern STARTS =
       Pattern.compile("start.*|prestart.*|execute|submit|schedule.*|initialize");
@@ -46,7 +46,7 @@ public final class SideEffects {
   private SideEffects() {}
 
   /** Returns whether a constructor starts or opens something, or writes a static field. */
-  public static boolean inConstructor(Class<?> type) {
+  static boolean inConstructor(Class<?> type) {
     return isLasting(type, MethodCalls.withInherited(type, MethodCalls.CONSTRUCTOR));
   }
 
@@ -54,27 +54,26 @@ public final class SideEffects {
    * Returns the same for the setters. A pool is exempt: it starts with its first use, not with its
    * usual setters.
    */
-  public static boolean inSetters(Class<?> type) {
+  static boolean inSetters(Class<?> type) {
     String[] setters =
         Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
             .map(Method::getName)
             .filter(name -> name.startsWith("set"))
             .toArray(String[]::new);
-    return setsStaticField(type)
-        || (!AutoCloseable.class.isAssignableFrom(type)
-            && isLasting(type, MethodCalls.withInherited(type, setters)));
+    return !AutoCloseable.class.isAssignableFrom(type)
+        && isLasting(type, MethodCalls.withInherited(type, setters));
   }
 
   /**
    * Returns whether a method starts or opens something. It may publish what it derives in static
    * fields.
    */
-  public static boolean inInitMethod(Class<?> type, Method method) {
+  static boolean inInitMethod(Class<?> type, Method method) {
     return startsSomething(type, MethodCalls.withInherited(type, method.getName()));
   }
 
   /** Returns whether a bean fills or starts something as a runner, or at an event of the start. */
-  public static boolean inLaunch(Class<?> type) {
+  static boolean inLaunch(Class<?> type) {
     Set<String> methods = StartPhase.LAUNCH.methodsOf(type);
     if (Lifecycle.class.isAssignableFrom(type)) {
       methods.remove("start"); // a new instance is started
@@ -86,13 +85,13 @@ public final class SideEffects {
   }
 
   /** Returns whether each new instance starts one more job or thread. */
-  public static boolean schedulesWhenCreated(Class<?> type) {
+  static boolean schedulesWhenCreated(Class<?> type) {
     Set<Call> calls = MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet");
     return has(calls, SCHEDULES) && !has(calls, CANCELS);
   }
 
   /** Returns whether each new instance adds one more listener to one of these objects. */
-  public static boolean subscribesWhenCreated(Class<?> type, List<Class<?>> publishers) {
+  static boolean subscribesWhenCreated(Class<?> type, List<Class<?>> publishers) {
     ClassLoader loader = type.getClassLoader();
     return MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet").stream()
         .filter(call -> has(Set.of(call), SUBSCRIBES) && ClassUtils.isPresent(call.owner(), loader))
@@ -104,7 +103,7 @@ public final class SideEffects {
    * Returns whether each new instance hands itself to a static method of its project that adds to a
    * collection.
    */
-  public static boolean joinsStaticListWhenCreated(Class<?> type) {
+  static boolean joinsStaticListWhenCreated(Class<?> type) {
     ClassLoader loader = type.getClassLoader();
     return MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet").stream()
         .filter(call -> !call.isField() && FILLS.matcher(call.method()).matches())
@@ -132,16 +131,6 @@ public final class SideEffects {
         .anyMatch(
             call ->
                 !call.isField() && method.matcher(call.owner() + "." + call.method()).matches());
-  }
-
-  /** This also finds a static collection that is filled, and needs no byte code. */
-  private static boolean setsStaticField(Class<?> type) {
-    return Stream.of(type.getDeclaredFields())
-        .anyMatch(
-            field ->
-                Modifier.isStatic(field.getModifiers())
-                    && ClassUtils.hasAtLeastOneMethodWithName(
-                        type, "set" + StringUtils.capitalize(field.getName())));
   }
 
   private static boolean isLasting(Class<?> type, Set<Call> calls) {

@@ -1,16 +1,18 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.reads.MethodCalls.Call;
+import static io.gossip.spring.binding.Getters.propertyOf;
+
+import io.gossip.spring.binding.Getters;
+import io.gossip.spring.binding.Origins;
+import io.gossip.spring.settings.inspection.MethodCalls.Call;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,17 +28,16 @@ import org.springframework.util.ReflectionUtils;
  * reads the byte code of the methods that Spring calls then, and of what these call in their own
  * class and in the constructors and static methods of their project. Thread-safe.
  */
-public final class CreationCalls {
+final class CreationCalls {
 
   private static final Set<String> NO_READERS = Set.of(MethodCalls.CONSTRUCTOR, "toString");
-  private static final Pattern VERB = Pattern.compile("^(get|is)(?=\\p{Lu})");
 
   private final ConfigurableListableBeanFactory factory;
   private final StartPhase phase;
   private final Map<String, Set<Call>> byBean = new ConcurrentHashMap<>();
   private final Map<Call, Set<Call>> inProperties = new ConcurrentHashMap<>();
 
-  public CreationCalls(ConfigurableListableBeanFactory factory, StartPhase phase) {
+  CreationCalls(ConfigurableListableBeanFactory factory, StartPhase phase) {
     this.phase = phase;
     this.factory = factory;
   }
@@ -45,12 +46,12 @@ public final class CreationCalls {
    * Returns the callers among the singletons that depend on a bean, or whose configuration class
    * does.
    */
-  public List<String> callers(String bean, Method getter) {
+  List<String> callers(String bean, Method getter) {
     return callers(bean, call -> isOf(call, getter));
   }
 
   /** Returns those that read a field of a scoped bean, or call one of its getters. */
-  public List<String> readersOfScoped(String target) {
+  List<String> readersOfScoped(String target) {
     Class<?> type = factory.getType(target, false);
     if (type == null || !ScopedProxyUtils.isScopedTarget(target)) {
       return List.of();
@@ -67,7 +68,7 @@ public final class CreationCalls {
             call.owner().equals(owner)
                 && (call.isField()
                     || getters.contains(call.method())
-                    || VERB.matcher(call.method()).find());
+                    || Getters.VERB.matcher(call.method()).find());
     return Stream.of(target, ScopedProxyUtils.getOriginalBeanName(target))
         .flatMap(name -> callers(name, isRead).stream())
         .filter(name -> !name.equals(ScopedProxyUtils.getOriginalBeanName(target)))
@@ -81,11 +82,6 @@ public final class CreationCalls {
         .filter(each -> factory.containsSingleton(each) && factory.containsBeanDefinition(each))
         .filter(each -> byBean.computeIfAbsent(each, this::callsOf).stream().anyMatch(isRead))
         .toList();
-  }
-
-  /** Returns the name of the property of a getter or a field, in lower case. */
-  public static String propertyOf(String member) {
-    return VERB.matcher(member).replaceFirst("").toLowerCase(Locale.ROOT);
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -15,10 +15,10 @@ import org.springframework.util.ReflectionUtils;
  * collection of a database client. Such a singleton asks the bean for an interface while it is
  * created, and has a field for an interface of the same package.
  */
-public record KeptParts(ConfigurableListableBeanFactory factory, CreationCalls calls) {
+record KeptParts(ConfigurableListableBeanFactory factory, CreationCalls calls) {
 
   /** Returns the name of such a singleton; {@code null} if there is none. */
-  public @Nullable String keeperOf(String bean, Class<?> type) {
+  @Nullable String keeperOf(String bean, Class<?> type) {
     return Stream.concat(Stream.of(type), ClassUtils.getAllInterfacesForClassAsSet(type).stream())
         .flatMap(
             owner ->

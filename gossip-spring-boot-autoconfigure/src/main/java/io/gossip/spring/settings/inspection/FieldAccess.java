@@ -1,6 +1,7 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.reads.MethodCalls.Call;
+import io.gossip.spring.binding.Getters;
+import io.gossip.spring.settings.inspection.MethodCalls.Call;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collection;
@@ -12,7 +13,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Tells from the byte code what a method does with the fields of its bean. */
-public final class FieldAccess {
+final class FieldAccess {
 
   private static final Pattern ADDS =
       Pattern.compile("java\\.util\\..*(List|Set|Collections?)\\.add(All)?");
@@ -38,7 +39,7 @@ public final class FieldAccess {
   }
 
   /** Returns whether a method takes a lock. */
-  public static boolean locks(Class<?> type, String method) {
+  static boolean locks(Class<?> type, String method) {
     return SideEffects.has(MethodCalls.withInherited(type, method), LOCKS);
   }
 
@@ -46,7 +47,7 @@ public final class FieldAccess {
    * Returns whether a setter adds to a collection of its bean without emptying it, so that old
    * values would stay.
    */
-  public static boolean accumulates(Method setter) {
+  static boolean accumulates(Method setter) {
     Class<?> type = ClassUtils.getUserClass(setter.getDeclaringClass());
     Set<Call> calls = MethodCalls.withInherited(type, setter.getName());
     return SideEffects.has(calls, ADDS)
@@ -58,7 +59,7 @@ public final class FieldAccess {
   }
 
   /** Returns whether a setter does nothing but to write fields. */
-  public static boolean onlyStores(Method setter) {
+  static boolean onlyStores(Method setter) {
     return MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName()).stream()
         .allMatch(
             call ->
@@ -68,7 +69,7 @@ public final class FieldAccess {
   }
 
   /** Returns the field that has all that a setter leaves behind; {@code null} if none has. */
-  public static @Nullable Field onlyWrittenBy(Method setter) {
+  static @Nullable Field onlyWrittenBy(Method setter) {
     List<String> effects =
         MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName()).stream()
             .filter(call -> !COMPUTES.matcher(call.owner()).matches())
@@ -83,12 +84,12 @@ public final class FieldAccess {
   }
 
   /** Returns whether a method of a bean reads one of its fields, or calls the getter. */
-  public static boolean reads(Class<?> type, Method method, Field field) {
-    String property = CreationCalls.propertyOf(field.getName());
+  static boolean reads(Class<?> type, Method method, Field field) {
+    String property = Getters.propertyOf(field.getName());
     return MethodCalls.withInherited(type, method.getName()).stream()
         .anyMatch(
             call ->
                 call.owner().equals(method.getDeclaringClass().getName())
-                    && CreationCalls.propertyOf(call.method()).equals(property));
+                    && Getters.propertyOf(call.method()).equals(property));
   }
 }

@@ -1,5 +1,6 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
+import io.gossip.spring.binding.ServletBeans;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** The two parts of a start, with the methods of a bean that Spring calls once in each. */
-public enum StartPhase {
+enum StartPhase {
   /** Beans are created and asked for their configuration, with the values of the file. */
   CREATION(
       "InitializingBean|SmartInitializingSingleton|FactoryBean|ServletContextInitializer|(?!Scheduling)\\w*Configurer|\\w*Customizer"),
@@ -32,15 +33,6 @@ public enum StartPhase {
 
   StartPhase(String interfaces) {
     this.interfaces = Pattern.compile("org\\.springframework\\..*\\.(" + interfaces + ")");
-  }
-
-  /**
-   * Returns whether a servlet container would keep an instance of this class, and call its {@code
-   * init}.
-   */
-  public static boolean isServletOrFilter(Class<?> type) {
-    return ClassUtils.getAllInterfacesForClassAsSet(type).stream()
-        .anyMatch(each -> each.getName().matches("jakarta\\.servlet\\.(Filter|Servlet)"));
   }
 
   /** Returns the names of the methods. */
@@ -59,7 +51,7 @@ public enum StartPhase {
       }
     } else if (AbstractFactoryBean.class.isAssignableFrom(type)) {
       names.add("createInstance");
-    } else if (isServletOrFilter(type)) {
+    } else if (ServletBeans.isServletOrFilter(type)) {
       names.addAll(List.of("init", "initFilterBean"));
     }
     return names;

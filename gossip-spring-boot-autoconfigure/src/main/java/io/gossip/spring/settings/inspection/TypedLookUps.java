@@ -1,5 +1,6 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
+import io.gossip.spring.binding.Inspection.LookUp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,16 +16,18 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A call such as {@code environment.getProperty("shop.limit", Integer.class)}, with a constant key.
- * It is found in the byte code, so a member knows the type before its first request.
+ * Finds calls such as {@code environment.getProperty("shop.limit", Integer.class)}, with a constant
+ * key. So a member knows the type before its first request.
  */
-public record TypedLookUp(String key, Class<?> type, boolean isRequired) {
+final class TypedLookUps {
+
+  private TypedLookUps() {}
 
   /**
    * Returns those of a class that holds the environment or the context, and of its superclasses.
    */
-  public static List<TypedLookUp> in(Class<?> bean) {
-    List<TypedLookUp> found = new ArrayList<>();
+  static List<LookUp> in(Class<?> bean) {
+    List<LookUp> found = new ArrayList<>();
     if (!bean.getName().startsWith("org.springframework.") && holdsEnvironment(bean)) {
       for (Class<?> each = bean;
           each != null && each.getClassLoader() != null;
@@ -57,12 +60,12 @@ public record TypedLookUp(String key, Class<?> type, boolean isRequired) {
   /** Looks for a constant text, a class directly after it, and the call that takes both. */
   private static final class Finder extends MethodVisitor {
     private final @Nullable ClassLoader loader;
-    private final List<TypedLookUp> found;
+    private final List<LookUp> found;
     private @Nullable String lastText;
     private @Nullable String key;
     private String typeName = "";
 
-    Finder(@Nullable ClassLoader loader, List<TypedLookUp> found) {
+    Finder(@Nullable ClassLoader loader, List<LookUp> found) {
       super(SpringAsmInfo.ASM_VERSION);
       this.loader = loader;
       this.found = found;
@@ -102,7 +105,7 @@ public record TypedLookUp(String key, Class<?> type, boolean isRequired) {
       if (key != null && types.contains("Ljava/lang/Class;")) {
         if (owner.startsWith("org/springframework/core/env/")) {
           found.add(
-              new TypedLookUp(
+              new LookUp(
                   key,
                   ClassUtils.resolveClassName(typeName, loader),
                   method.equals("getRequiredProperty")));

@@ -1,4 +1,4 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
 import java.io.IOException;
 import java.io.InputStream;

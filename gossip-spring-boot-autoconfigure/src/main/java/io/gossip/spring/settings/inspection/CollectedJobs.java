@@ -1,6 +1,6 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.reads.MethodCalls.Call;
+import io.gossip.spring.settings.inspection.MethodCalls.Call;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -17,7 +17,7 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Finds the work that callers leave in a bean, and that one of its scheduled methods does later.
  */
-public final class CollectedJobs {
+final class CollectedJobs {
 
   private static final Pattern FILLS = Pattern.compile("java\\.util\\..*\\.(add|offer|put|push).*");
   private static final Pattern EMPTIES =
@@ -31,7 +31,7 @@ public final class CollectedJobs {
   private CollectedJobs() {}
 
   /** Returns the collections and maps with such work, unless the class has a destroy method. */
-  public static List<Field> lostWith(Class<?> type) {
+  static List<Field> lostWith(Class<?> type) {
     Predicate<Method> isScheduled = method -> method.isAnnotationPresent(Scheduled.class);
     List<Field> emptied = fieldsOf(type, isScheduled, EMPTIES);
     if (emptied.isEmpty()

@@ -1,4 +1,4 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.settings.inspection;
 
 import java.util.List;
 import java.util.Set;
@@ -10,7 +10,7 @@ import org.springframework.util.ClassUtils;
  * Finds a singleton that puts something into another bean during the start, which a new instance
  * would lack.
  */
-public record SetUpCalls(List<CreationCalls> phases) {
+record SetUpCalls(List<CreationCalls> phases) {
 
   private static final Pattern SETS_UP =
       Pattern.compile("(put|add|set|register|subscribe)(\\p{Lu}.*)?");
@@ -19,7 +19,7 @@ public record SetUpCalls(List<CreationCalls> phases) {
   private static final Set<String> OPEN_LISTS = Set.of("getInterceptors", "getMessageConverters");
 
   /** Returns the name of such a singleton; {@code null} if there is none. */
-  public @Nullable String callerOf(String bean, Class<?> type) {
+  @Nullable String callerOf(String bean, Class<?> type) {
     return phases.stream()
         .flatMap(phase -> phase.callers(bean, call -> setsUp(call, type)).stream())
         .findFirst()

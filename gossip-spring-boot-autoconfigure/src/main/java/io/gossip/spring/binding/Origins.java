@@ -1,4 +1,4 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.binding;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package io.gossip.spring.binding.reads;
+package io.gossip.spring.binding;
 
 import java.util.Objects;
 import java.util.Set;
