@@ -6,6 +6,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.DateTimeFeature;
@@ -31,6 +32,7 @@ final class MessageJson {
           .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build()) // allows none
           .addModule(
               new SimpleModule()
+                  .setDeserializerModifier(new NoOtherNumbers(this::toTree))
                   .addDeserializer(Class.class, new NoClass<>())
                   .addDeserializer(JavaType.class, new NoClass<>())
                   .addKeyDeserializer(Class.class, new NoClassAsKey()))
@@ -59,6 +61,10 @@ final class MessageJson {
       throw new IllegalArgumentException("the payload must be a JSON object, but was null");
     }
     return message;
+  }
+
+  private JsonNode toTree(Object value) {
+    return mapper.valueToTree(value);
   }
 
   private static final class NoClass<T> extends ValueDeserializer<T> {
