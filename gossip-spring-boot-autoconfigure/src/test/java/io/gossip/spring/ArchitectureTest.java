@@ -134,7 +134,7 @@ class ArchitectureTest {
           .callMethod(String.class, "format", String.class, Object[].class)
           .orShould()
           .dependOnClassesThat()
-          .resideInAPackage("java.text");
+          .haveNameMatching("java\\.text\\.(?!Normalizer).*");
 
   @ArchTest
   static final ArchRule noClassDoesReverseNameLookups =
@@ -145,4 +145,25 @@ class ArchitectureTest {
           .callMethod(java.net.InetAddress.class, "getCanonicalHostName")
           .orShould()
           .callMethod(java.net.InetSocketAddress.class, "getHostName");
+
+  @ArchTest
+  static final ArchRule settingsReadByteCodeAndStacksOnlyInTheirInspection =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..spring.settings..", "..spring.binding..", "..spring.flag..")
+          .and()
+          .resideOutsideOfPackage("..settings.inspection")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "org\\.springframework\\.asm\\..*|java\\.lang\\.Stack(Walker|TraceElement).*|.*\\.settings\\.inspection\\..*");
+
+  @ArchTest
+  static final ArchRule cachesWalkNoStack =
+      noClasses()
+          .that()
+          .resideInAPackage("..spring.cache")
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(StackWalker.class, StackTraceElement.class);
 }

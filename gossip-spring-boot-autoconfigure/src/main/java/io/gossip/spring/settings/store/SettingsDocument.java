@@ -3,8 +3,9 @@ package io.gossip.spring.settings.store;
 import io.gossip.setting.Setting;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.Utf8;
-import java.math.BigInteger;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import tools.jackson.core.JsonToken;
@@ -70,6 +72,10 @@ final class SettingsDocument {
   private final Map<String, String> values = new LinkedHashMap<>();
   private final Map<String, Setting> writes = new LinkedHashMap<>();
   private final Map<ConfigurationPropertyName, List<String>> spellings = new HashMap<>();
+
+  /** The keys of the writes as the file spells them, which may differ in the form of accents. */
+  private final Map<String, String> savedKeys = new HashMap<>();
+
   private final Set<String> unknownKeys = new HashSet<>();
   private final List<String> skipped = new ArrayList<>();
   private final FileLimits limits = new FileLimits();
@@ -175,7 +181,9 @@ final class SettingsDocument {
   }
 
   int line(String key) {
-    JsonText.Field field = settingsText.fields().getOrDefault(key, writesText.fields().get(key));
+    String saved = savedKeys.getOrDefault(key, key);
+    JsonText.Field field =
+        settingsText.fields().getOrDefault(saved, writesText.fields().get(saved));
     return field == null ? 1 : field.line();
   }
 
@@ -190,21 +198,29 @@ final class SettingsDocument {
     String value = write == null ? null : write.value();
     boolean isNewValue = !Objects.equals(value, values.get(key));
     boolean isNewWrite = !Objects.equals(write, writes.get(key));
-    settingsText.removeMark(key, INITIAL);
+    String saved = savedKeys.getOrDefault(key, key);
+    if (isNewWrite && !saved.equals(key)) { // so that the record has one form of accents
+      settingsText.remove(saved);
+      writesText.remove(saved);
+      savedKeys.remove(key);
+      saved = key;
+      isNewValue = true;
+    }
+    settingsText.removeMark(saved, INITIAL);
     if (value == null) {
       values.remove(key);
-      settingsText.remove(key);
-    } else if (isNewValue) {
+      settingsText.remove(saved);
+    } else if (isNewValue || (isNewWrite && !isPlain(value))) {
       values.put(key, value);
-      settingsText.put(key, JsonText.quote(value));
+      settingsText.put(saved, JsonText.quote(value));
     }
     if (write == null) {
       writes.remove(key);
-      writesText.remove(key);
+      writesText.remove(saved);
     } else if (isNewWrite) {
       writes.put(key, write);
       writesText.put(
-          key,
+          saved,
           String.format(
               Locale.ROOT,
               "{\"value\": %s, \"stamp\": %s, \"writer\": %s, \"proof\": %s}",
@@ -222,6 +238,12 @@ final class SettingsDocument {
     root.put(SETTINGS, settingsText.toString());
     root.put(WRITES, writesText.toString());
     return root.toString().replace("\n", source.lineEnd()).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns whether an editor cannot have saved a text in another form. */
+  private static boolean isPlain(String text) {
+    return Normalizer.isNormalized(text, Normalizer.Form.NFC)
+        && Normalizer.isNormalized(text, Normalizer.Form.NFD);
   }
 
   private JsonText section(String name) throws DamagedFileException {
@@ -243,20 +265,27 @@ final class SettingsDocument {
     skipped.add("a part of a later version is kept but not used (" + reason.getMessage() + ")");
   }
 
-  private void readKey(String key) throws DamagedFileException {
-    JsonText.Field value = settingsText.fields().get(key);
+  private void readKey(String saved) throws DamagedFileException {
+    JsonText.Field value = settingsText.fields().get(saved);
     if (value != null && value.type().isStructStart()) {
       throw new DamagedFileException(
           value.line(),
-          JsonText.quote(key)
+          JsonText.quote(saved)
               + " must be a string, a number, true or false: write names with dots, and a list as"
               + " \"a,b\"");
     }
-    if (writesText.fields().containsKey(key)) {
-      writes.put(key, readWrite(key));
+    String key = saved;
+    String text = value == null ? null : value.text();
+    if (writesText.fields().containsKey(saved)) {
+      Setting asSaved = readWrite(saved);
+      Setting write = proven(asSaved);
+      key = write.key();
+      writes.put(key, write);
+      savedKeys.put(key, saved);
+      text = Objects.equals(text, asSaved.value()) ? write.value() : text;
     }
-    if (value != null && value.type() != JsonToken.VALUE_NULL) {
-      values.put(key, value.text());
+    if (value != null && value.type() != JsonToken.VALUE_NULL && text != null) {
+      values.put(key, text);
       spellings.computeIfAbsent(property(key), name -> new ArrayList<>()).add(key);
     }
   }
@@ -266,32 +295,61 @@ final class SettingsDocument {
     JsonText parts = new JsonText(field.text(), field.line(), 2);
     JsonText.Field value =
         parts.required("value", "a string or null", JsonToken.VALUE_STRING, JsonToken.VALUE_NULL);
-    Setting write =
-        new Setting(
-            key,
-            value.type() == JsonToken.VALUE_NULL ? null : value.text(),
-            positive(parts, "stamp"),
-            parts.required("writer", "a string", JsonToken.VALUE_STRING).text(),
-            parts.required("proof", "a string", JsonToken.VALUE_STRING).text());
-    TableEntry entry = write.toEntry().orElse(null);
-    if (entry == null) {
-      throw new DamagedFileException(
-          field.line(),
-          "the write of "
-              + key
-              + " does not match its proof: remove it from \"writes\", and edit only \"settings\"");
+    return new Setting(
+        key,
+        value.type() == JsonToken.VALUE_NULL ? null : value.text(),
+        positive(parts, "stamp"),
+        parts.required("writer", "a string", JsonToken.VALUE_STRING).text(),
+        parts.required("proof", "a string", JsonToken.VALUE_STRING).text());
+  }
+
+  /** Returns the write that matches the proof. An editor may have saved accents in another form. */
+  private Setting proven(Setting saved) throws DamagedFileException {
+    int line = Objects.requireNonNull(writesText.fields().get(saved.key())).line();
+    List<UnaryOperator<String>> forms =
+        List.of(
+            UnaryOperator.identity(),
+            text -> Normalizer.normalize(text, Normalizer.Form.NFC),
+            text -> Normalizer.normalize(text, Normalizer.Form.NFD));
+    for (UnaryOperator<String> form : forms) {
+      String value = saved.value();
+      Setting write =
+          new Setting(
+              form.apply(saved.key()),
+              value == null ? null : form.apply(value),
+              saved.stamp(),
+              form.apply(saved.writer()),
+              saved.proof());
+      TableEntry entry = write.toEntry().orElse(null);
+      if (entry != null) {
+        limits.count(entry, line);
+        return write;
+      }
     }
-    limits.count(entry, field.line());
-    return write;
+    throw new DamagedFileException(
+        line,
+        "the write of "
+            + saved.key()
+            + " does not match its proof: remove it from \"writes\", and edit only \"settings\"");
   }
 
   private static long positive(JsonText object, String name) throws DamagedFileException {
     String what = "a whole number from 1";
-    JsonText.Field field = object.required(name, what, JsonToken.VALUE_NUMBER_INT);
-    BigInteger number = new BigInteger(field.text());
-    if (number.signum() <= 0 || number.bitLength() >= Long.SIZE) {
-      throw new DamagedFileException(field.line(), JsonText.quote(name) + " must be " + what);
+    JsonText.Field field =
+        object.required(
+            name,
+            what,
+            JsonToken.VALUE_NUMBER_INT,
+            JsonToken.VALUE_NUMBER_FLOAT,
+            JsonToken.VALUE_STRING);
+    try {
+      long number = new BigDecimal(field.text()).longValueExact();
+      if (number > 0) {
+        return number;
+      }
+    } catch (NumberFormatException | ArithmeticException e) {
+      // The same advice helps.
     }
-    return number.longValue();
+    throw new DamagedFileException(field.line(), JsonText.quote(name) + " must be " + what);
   }
 }

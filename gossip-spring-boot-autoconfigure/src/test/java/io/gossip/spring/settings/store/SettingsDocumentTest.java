@@ -7,11 +7,15 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.gossip.setting.Setting;
 import io.gossip.spring.settings.store.SettingsDocument.Edit;
+import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,6 +54,44 @@ class SettingsDocumentTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "\"1\"", "1.0"})
+  void versionOneOpensWithDecomposedAccentsAndAnyFormOfItsNumber(String version)
+      throws IOException {
+    String saved =
+        Normalizer.normalize(sample(), Normalizer.Form.NFD)
+            .replace("\"version\": 1", "\"version\": " + version);
+
+    SettingsDocument document = read(saved);
+
+    assertThat(document.writes()).isEqualTo(read(sample()).writes());
+    assertThat(document.edits()).isEmpty();
+    assertThatThrownBy(() -> read(saved.replace("Gott", "Gatt")))
+        .hasMessageContaining("does not match its proof");
+  }
+
+  @Test
+  void keyWithDecomposedAccentsStaysOneKeyThroughEditsAndWrites() throws IOException {
+    String key = "shop.prices[café]";
+    SettingsDocument first = new SettingsDocument(null, "shop");
+    first.put(key, write(key, "groß, süß", 1));
+    String saved = Normalizer.normalize(new String(first.toBytes(), UTF_8), Normalizer.Form.NFD);
+
+    assertThat(read(saved.replaceFirst("\"groß[^\"]*", "\"klein")).edits())
+        .containsExactly(new Edit(key, "klein", write(key, "groß, süß", 1)));
+
+    SettingsDocument document = read(saved);
+    document.put(key, write(key, "groß, süß", 2));
+    SettingsDocument next = new SettingsDocument(document.toBytes(), "shop");
+    assertThat(next.writes()).isEqualTo(Map.of(key, write(key, "groß, süß", 2)));
+    assertThat(next.edits()).isEmpty();
+  }
+
+  private static Setting write(String key, String value, long stamp) {
+    return Setting.of(
+        new TableEntry(TableName.SETTINGS, key, value, stamp, "shop-1", List.of(), null));
+  }
+
   @Test
   void numbersAndBooleansCountAsTheyAreWritten() throws IOException {
     assertThat(
@@ -67,7 +109,7 @@ class SettingsDocumentTest {
           ``                                            | line 1: the file is empty
           ~[]                                           | line 2: the text must begin with {
           {'settings':{}}                               | line 1: "version" is missing
-          {~'version':'1'}                              | line 2: "version" must be a whole number
+          {~'version':1.5}                              | line 2: "version" must be a whole number
           {'version':99999999999999999999}              | line 1: "version" must be a whole number
           {'version':1,'setings':{}}                    | line 1: "settings" is missing
           {'version':1,~'cluster':'bank'}               | line 2: the file belongs to cluster bank
