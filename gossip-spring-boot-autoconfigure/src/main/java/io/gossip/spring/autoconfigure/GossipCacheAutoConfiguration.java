@@ -2,6 +2,7 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipCacheProperties;
+import io.gossip.spring.cache.CacheAnnotations;
 import io.gossip.spring.cache.CacheHints;
 import io.gossip.spring.cache.CacheLifecycle;
 import io.gossip.spring.cache.CacheManagers;
@@ -36,6 +37,11 @@ public final class GossipCacheAutoConfiguration {
   }
 
   @Bean
+  static CacheAnnotations gossipCacheAnnotations(Environment environment) {
+    return new CacheAnnotations(!OnCacheNames.names(environment).isEmpty());
+  }
+
+  @Bean
   CacheLifecycle gossipCacheLifecycle(
       CacheManagers managers,
       GossipNode node,
@@ -45,7 +51,12 @@ public final class GossipCacheAutoConfiguration {
     if (!properties.names().isEmpty()) {
       HibernateCacheWarning.check(environment);
     }
-    return new CacheLifecycle(managers.caches(), node, beans, properties.clearOnFailure());
+    return new CacheLifecycle(
+        managers.caches(),
+        node,
+        beans,
+        environment.getProperty("spring.application.name", ""),
+        properties.clearOnFailure());
   }
 
   /** For applications with meters. */

@@ -10,6 +10,7 @@ import java.util.List;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -25,6 +26,7 @@ public final class CacheLifecycle
   private final SharedCaches caches;
   private final GossipNode node;
   private final ListableBeanFactory beans;
+  private final String service;
   private final boolean clearOnFailure;
   private final List<Subscription> subscriptions = new ArrayList<>();
   private volatile boolean running;
@@ -32,10 +34,16 @@ public final class CacheLifecycle
   /**
    * Creates the lifecycle.
    *
+   * @param service name of the application
    * @param clearOnFailure whether to clear the caches that a failed member had
    */
   public CacheLifecycle(
-      SharedCaches caches, GossipNode node, ListableBeanFactory beans, boolean clearOnFailure) {
+      SharedCaches caches,
+      GossipNode node,
+      ListableBeanFactory beans,
+      String service,
+      boolean clearOnFailure) {
+    this.service = service;
     this.caches = caches;
     this.node = node;
     this.beans = beans;
@@ -47,7 +55,10 @@ public final class CacheLifecycle
     if (caches.names().isEmpty()) {
       return;
     }
-    CacheNames.check(caches.names(), beans);
+    CachedMethods methods = CachedMethods.in(beans);
+    CacheNames.check(caches.names(), beans, methods);
+    caches.keyVersions = new KeyVersions(service, cache -> methods.keyFormsOf(cache, caches));
+    markResolvers(methods);
     node.put(EvictionReceiver.STATE_KEY, EvictionReceiver.announcement(caches.names()));
     EvictionReceiver receiver = new EvictionReceiver(caches);
     subscriptions.add(node.messages().subscribe(receiver));
@@ -84,5 +95,15 @@ public final class CacheLifecycle
   @Override
   public int getPhase() {
     return GossipLifecycle.PHASE + 1;
+  }
+
+  private void markResolvers(CachedMethods methods) {
+    CacheAnnotations annotations = beans.getBean(CacheAnnotations.class);
+    List<String> unseen = methods.putByOwnResolver().stream().filter(caches::isListed).toList();
+    for (CacheAspectSupport aspect : beans.getBeansOfType(CacheAspectSupport.class).values()) {
+      if (annotations.markResolverOf(aspect)) {
+        caches.withUnmarkedPuts.addAll(unseen);
+      }
+    }
   }
 }

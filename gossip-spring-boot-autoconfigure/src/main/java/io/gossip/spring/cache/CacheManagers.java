@@ -25,7 +25,7 @@ public final class CacheManagers extends ProxyingPostProcessor {
 
   /** Creates the post-processor for the caches with these names. */
   public CacheManagers(List<String> names) {
-    this(new SharedCaches(names, System::nanoTime, timer()::after));
+    this(new SharedCaches(names, System::nanoTime, timer()::after, EvictionQueue.threads()));
   }
 
   /** Needs no stop: it has a thread only while an eviction waits. */
@@ -116,7 +116,7 @@ public final class CacheManagers extends ProxyingPostProcessor {
       if (local == null) {
         return cache;
       }
-      return CacheCallers.isResolver() ? local.forOneCall(cache) : local.forApplication(cache);
+      return CacheAnnotations.areAtWork() ? local.forOneCall(cache) : local.forApplication(cache);
     }
   }
 }

@@ -1,8 +1,6 @@
 package io.gossip.spring.cache;
 
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
-import java.lang.reflect.Method;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -14,12 +12,9 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.cache.interceptor.CacheOperation;
-import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.PatternMatchUtils;
-import org.springframework.util.ReflectionUtils;
 
 /** The check of {@code gossip.cache.names} against the caches of the application. */
 final class CacheNames {
@@ -33,7 +28,7 @@ final class CacheNames {
    *
    * @throws InvalidGossipPropertyException if a cache cannot exist or is not local
    */
-  static void check(Set<String> names, ListableBeanFactory beans) {
+  static void check(Set<String> names, ListableBeanFactory beans, CachedMethods methods) {
     List<CacheManager> managers =
         beans.getBeansOfType(CacheManager.class, false, true).values().stream()
             .filter(manager -> CacheManagers.isOfApplication(manager.getClass()))
@@ -49,9 +44,7 @@ final class CacheNames {
     Set<String> known = new TreeSet<>();
     managers.forEach(manager -> known.addAll(manager.getCacheNames()));
     exact(names).forEach(name -> checkLocal(name, managers, known));
-    if (!known.containsAll(names)) {
-      known.addAll(inAnnotations(beans));
-    }
+    known.addAll(methods.names());
     for (String name : names) {
       if (known.stream().noneMatch(each -> PatternMatchUtils.simpleMatch(name, each))) {
         log.warn(
@@ -72,7 +65,7 @@ final class CacheNames {
     for (String name : exact(names)) {
       for (CacheAspectSupport aspect : beans.getBeansOfType(CacheAspectSupport.class).values()) {
         Cache cache =
-            aspect.getCacheResolver() instanceof SimpleCacheResolver resolver
+            CacheAnnotations.resolverOf(aspect) instanceof SimpleCacheResolver resolver
                 ? cacheAtStart(resolver.getCacheManager(), name)
                 : null;
         if (cache != null
@@ -137,33 +130,6 @@ final class CacheNames {
                   + " only on a server needs no messages, so remove its name)"
               : "must name caches whose manager can get a proxy (this one was created too early:"
                   + " inject it into post-processors with @Lazy)");
-    }
-  }
-
-  /** Spring has read these annotations already, and answers from its memory. */
-  private static Set<String> inAnnotations(ListableBeanFactory beans) {
-    Set<String> names = new TreeSet<>();
-    for (CacheOperationSource source : beans.getBeansOfType(CacheOperationSource.class).values()) {
-      for (String bean : beans.getBeanDefinitionNames()) {
-        Class<?> type = beans.getType(bean, false);
-        if (type != null && !type.getName().startsWith("org.springframework.")) {
-          addNames(source, ClassUtils.getUserClass(type), names);
-        }
-      }
-    }
-    return names;
-  }
-
-  private static void addNames(CacheOperationSource source, Class<?> type, Set<String> names) {
-    try {
-      for (Method method : ReflectionUtils.getAllDeclaredMethods(type)) {
-        Collection<CacheOperation> operations = source.getCacheOperations(method, type);
-        if (operations != null) {
-          operations.forEach(operation -> names.addAll(operation.getCacheNames()));
-        }
-      }
-    } catch (IllegalStateException e) {
-      log.debug("The methods of {} cannot be read", type, e);
     }
   }
 }

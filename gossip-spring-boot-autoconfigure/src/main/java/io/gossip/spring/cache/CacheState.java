@@ -29,6 +29,7 @@ final class CacheState {
   final String name;
   final boolean isOfSpring;
   final Misses misses = new Misses();
+  final EvictionQueue queue = new EvictionQueue();
   final Map<Object, SingleLoads.Load> loads = new ConcurrentHashMap<>();
 
   /** The wrapper that is in use, so that the application gets the same object each time. */

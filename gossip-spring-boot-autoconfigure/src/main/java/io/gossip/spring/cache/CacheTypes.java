@@ -33,6 +33,12 @@ final class CacheTypes {
   private static final boolean HAS_JCACHE =
       ClassUtils.isPresent("javax.cache.Cache", CacheTypes.class.getClassLoader());
 
+  static final boolean HAS_JCACHE_ANNOTATIONS =
+      HAS_JCACHE
+          && ClassUtils.isPresent(
+              "org.springframework.cache.jcache.interceptor.JCacheOperationSource",
+              CacheTypes.class.getClassLoader());
+
   private CacheTypes() {}
 
   /**

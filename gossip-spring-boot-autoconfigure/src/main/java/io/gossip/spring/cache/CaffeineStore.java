@@ -1,6 +1,7 @@
 package io.gossip.spring.cache;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of a Caffeine cache. */
@@ -31,5 +32,10 @@ record CaffeineStore(Cache<Object, Object> owner) implements LocalStore {
   @Override
   public void clear() {
     owner.invalidateAll();
+  }
+
+  @Override
+  public boolean mayWaitForLoad() {
+    return owner instanceof LoadingCache;
   }
 }

@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param cache name of the cache
  * @param keys the {@linkplain KeyText texts} or {@linkplain KeyHash hashes} of the keys; none
  *     stands for the whole cache
+ * @param keyVersion the sender's {@linkplain KeyVersions version}, or empty. It travels before the
+ *     eviction as the only key of a cache with an empty name, which older members ignore
  */
-record Eviction(String cache, List<String> keys) {
+record Eviction(String cache, List<String> keys, String keyVersion) {
 
   static final String MESSAGE = "gossip.cache";
 
@@ -30,6 +32,10 @@ record Eviction(String cache, List<String> keys) {
   static final int FULL_BYTES = 32 * 1024;
 
   static final int MAX_NAME_LENGTH = 128;
+
+  Eviction(String cache, List<String> keys) {
+    this(cache, keys, "");
+  }
 
   static Eviction clear(String cache) {
     return new Eviction(cache, List.of());
@@ -45,7 +51,8 @@ record Eviction(String cache, List<String> keys) {
   }
 
   int bytes() {
-    return textBytes(cache) + 1 + keysBytes();
+    int version = hasVersion() ? textBytes("") + 1 + textBytes(keyVersion) : 0;
+    return version + textBytes(cache) + 1 + keysBytes();
   }
 
   /** Returns evictions that do the same, and can each be written. */
@@ -55,13 +62,13 @@ record Eviction(String cache, List<String> keys) {
     int bytes = 0;
     for (int i = 0; i < keys.size(); i++) {
       if (i - start == MOST_KEYS || bytes >= FULL_BYTES) {
-        parts.add(new Eviction(cache, keys.subList(start, i)));
+        parts.add(new Eviction(cache, keys.subList(start, i), keyVersion));
         start = i;
         bytes = 0;
       }
       bytes += textBytes(keys.get(i));
     }
-    parts.add(new Eviction(cache, keys.subList(start, keys.size())));
+    parts.add(new Eviction(cache, keys.subList(start, keys.size()), keyVersion));
     return parts;
   }
 
@@ -69,6 +76,11 @@ record Eviction(String cache, List<String> keys) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       for (Eviction eviction : evictions) {
+        if (eviction.hasVersion()) {
+          out.writeUTF("");
+          out.writeByte(1);
+          out.writeUTF(eviction.keyVersion);
+        }
         out.writeUTF(eviction.cache);
         out.writeByte(eviction.keys.size());
         for (String key : eviction.keys) {
@@ -85,18 +97,28 @@ record Eviction(String cache, List<String> keys) {
   static @Nullable List<Eviction> read(byte[] payload) {
     List<Eviction> evictions = new ArrayList<>();
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(payload))) {
+      String version = "";
       while (in.available() > 0) {
         String cache = in.readUTF();
         List<String> keys = new ArrayList<>();
         for (int left = in.readUnsignedByte(); left > 0; left--) {
           keys.add(in.readUTF());
         }
-        evictions.add(new Eviction(cache, keys));
+        if (cache.isEmpty() && keys.size() == 1) {
+          version = keys.get(0);
+        } else {
+          evictions.add(new Eviction(cache, keys, version));
+          version = "";
+        }
       }
       return evictions;
     } catch (IOException e) {
       return null;
     }
+  }
+
+  private boolean hasVersion() {
+    return !keyVersion.isEmpty() && !isClear();
   }
 
   private int keysBytes() {

@@ -79,23 +79,34 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
           "An eviction of " + message.publisher() + " cannot be read");
       return;
     }
-    for (Eviction eviction : evictions) {
-      if (caches.isListed(eviction.cache())) {
-        caches.apply(eviction);
-        if (eviction.isClear()) {
+    for (Eviction received : evictions) {
+      if (caches.isListed(received.cache())) {
+        Eviction eviction = forOwnKeys(received);
+        caches.applyWithoutWaiting(eviction);
+        if (received.isClear()) {
           caches.clearedByOther(eviction.cache());
         }
         if (caches.mayHaveSecondLevel(eviction.cache())) {
           repeatLater(eviction);
         }
-        caches.counts().received.add(eviction.count());
+        caches.counts().received.add(received.count());
       }
     }
   }
 
+  private Eviction forOwnKeys(Eviction received) {
+    if (received.isClear() || !caches.keyVersions.differsFrom(received)) {
+      return received;
+    }
+    caches.clearedForKey(
+        received.cache(),
+        "another instance of this service has other cached methods, so its keys may differ");
+    return Eviction.clear(received.cache());
+  }
+
   /** An eviction can overtake the write to Redis, from which the old value is then read again. */
   private void repeatLater(Eviction eviction) {
-    caches.timer.accept(() -> caches.apply(eviction), SECOND_LEVEL_DELAY);
+    caches.timer.accept(() -> caches.applyWithoutWaiting(eviction), SECOND_LEVEL_DELAY);
   }
 
   @Override
@@ -191,7 +202,7 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
             .sorted()
             .toList();
     for (String name : names) {
-      caches.apply(Eviction.clear(name));
+      caches.applyWithoutWaiting(Eviction.clear(name));
       caches.counts().count(reason);
     }
     if (!names.isEmpty() && logLines.take(now(), 1)) {

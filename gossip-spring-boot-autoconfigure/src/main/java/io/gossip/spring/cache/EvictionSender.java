@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ final class EvictionSender {
   private final long createdAt;
   private final BiConsumer<Runnable, Duration> timer;
 
+  private final UnaryOperator<String> keyVersions;
   private final TokenBucket warnings = new TokenBucket(1, 1.0 / 600);
 
   /** The keys by cache. No keys stand for the whole cache. */
@@ -45,7 +47,12 @@ final class EvictionSender {
   private boolean stopped;
   private boolean paused;
 
-  EvictionSender(CacheCounts counts, LongSupplier clock, BiConsumer<Runnable, Duration> timer) {
+  EvictionSender(
+      CacheCounts counts,
+      LongSupplier clock,
+      BiConsumer<Runnable, Duration> timer,
+      UnaryOperator<String> keyVersions) {
+    this.keyVersions = keyVersions;
     this.counts = counts;
     this.clock = clock;
     this.createdAt = clock.getAsLong();
@@ -135,7 +142,9 @@ final class EvictionSender {
       return null;
     }
     List<Eviction> all = new ArrayList<>();
-    waiting.forEach((cache, keys) -> all.addAll(new Eviction(cache, List.copyOf(keys)).split()));
+    waiting.forEach(
+        (cache, keys) ->
+            all.addAll(new Eviction(cache, List.copyOf(keys), keyVersions.apply(cache)).split()));
     for (int start = 0, end = 0; start < all.size(); start = end) {
       for (int bytes = 0; end < all.size() && bytes < Eviction.FULL_BYTES; end++) {
         bytes += all.get(end).bytes();

@@ -51,6 +51,11 @@ record JCacheStore(Cache<Object, Object> owner) implements LocalStore {
     }
   }
 
+  @Override
+  public boolean mayWaitForLoad() {
+    return true; // not every provider tells whether it reads through
+  }
+
   private boolean canHave(Object key) {
     return !owner.isClosed() && configuration().getKeyType().isInstance(key);
   }

@@ -20,6 +20,11 @@ interface LocalStore {
 
   void clear();
 
+  /** Returns whether a removal may wait for a load that the store runs itself. */
+  default boolean mayWaitForLoad() {
+    return false;
+  }
+
   /** The entries in a map. */
   record OfMap(Object owner, Map<?, ?> map) implements LocalStore {
     @Override

@@ -88,7 +88,9 @@ final class SharedCache implements ListedCache {
   public void put(Object key, @Nullable Object value) {
     boolean isFirstUse = takeFirstUse();
     Long missedAt = endMiss(key);
-    if (isFirstUse || (missedAt == null && CacheCallers.isAnnotation())) {
+    if (isFirstUse
+        || (missedAt == null
+            && (CacheAnnotations.areAtWork() || caches.withUnmarkedPuts.contains(local.name)))) {
       try {
         local.replace(key, value, isFirstUse ? createdAt : local.state.now());
       } finally {

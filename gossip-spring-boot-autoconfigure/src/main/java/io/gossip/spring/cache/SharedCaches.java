@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,12 @@ public final class SharedCaches {
   final LongSupplier clock;
   final BiConsumer<Runnable, Duration> timer;
 
+  volatile KeyVersions keyVersions = KeyVersions.NONE;
+
+  /** The caches in which any put may be a {@code @CachePut}, so that each counts as a change. */
+  final Set<String> withUnmarkedPuts = ConcurrentHashMap.newKeySet();
+
+  private final Executor waitingThreads;
   private final Set<String> names;
   private final String[] patterns;
   private final CacheCounts counts = new CacheCounts();
@@ -37,7 +44,11 @@ public final class SharedCaches {
   private final Set<String> alsoOnServer = ConcurrentHashMap.newKeySet();
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-  SharedCaches(List<String> names, LongSupplier clock, BiConsumer<Runnable, Duration> timer) {
+  SharedCaches(
+      List<String> names,
+      LongSupplier clock,
+      BiConsumer<Runnable, Duration> timer,
+      Executor waitingThreads) {
     for (String name : names) {
       if (name.length() > Eviction.MAX_NAME_LENGTH) {
         throw new InvalidGossipPropertyException(
@@ -50,7 +61,8 @@ public final class SharedCaches {
     this.patterns = names.stream().filter(SharedCaches::isPattern).toArray(String[]::new);
     this.clock = clock;
     this.timer = timer;
-    this.sender = new EvictionSender(counts, clock, timer);
+    this.waitingThreads = waitingThreads;
+    this.sender = new EvictionSender(counts, clock, timer, cache -> keyVersions.of(cache));
   }
 
   static boolean isPattern(String name) {
@@ -122,15 +134,29 @@ public final class SharedCaches {
 
   /** Evicts in this process only. */
   void apply(Eviction eviction) {
+    states.named(eviction.cache()).forEach(state -> apply(eviction, state));
+  }
+
+  /** Evicts for another member, and does not wait for a loader. */
+  void applyWithoutWaiting(Eviction eviction) {
     for (CacheState state : states.named(eviction.cache())) {
-      try {
-        LocalStore store = state.store();
-        if (store != null && (eviction.isClear() || !evictEach(state, store, eviction.keys()))) {
-          state.clear(store);
-        }
-      } catch (Throwable e) { // the other caches must still evict
-        log.warn("Cache '{}' has failed to evict, and may keep stale values", state.name, e);
+      LocalStore store = state.store();
+      if (store == null || !store.mayWaitForLoad()) {
+        apply(eviction, state);
+      } else if (state.queue.add(eviction, waitingThreads, each -> apply(each, state))) {
+        counts.count(CacheCounts.Clear.OVERLOAD);
       }
+    }
+  }
+
+  private void apply(Eviction eviction, CacheState state) {
+    try {
+      LocalStore store = state.store();
+      if (store != null && (eviction.isClear() || !evictEach(state, store, eviction.keys()))) {
+        state.clear(store);
+      }
+    } catch (Throwable e) { // the other caches must still evict
+      log.warn("Cache '{}' has failed to evict, and may keep stale values", state.name, e);
     }
   }
 

@@ -114,7 +114,7 @@ class CacheManagersTest {
     CacheManager proxy = proxy(pair.here, manager);
     DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
     beans.registerSingleton("manager", proxy);
-    CacheNames.check(pair.here.names(), beans);
+    CacheNames.check(pair.here.names(), beans, CachedMethods.in(beans));
     return proxy;
   }
 

@@ -42,8 +42,12 @@ final class CachePair implements Messages {
   private long now;
 
   CachePair(String... names) {
-    here = new SharedCaches(List.of(names), () -> now, (task, delay) -> timers.add(task));
-    there = new SharedCaches(List.of(names), () -> now, (task, delay) -> timers.add(task));
+    here =
+        new SharedCaches(
+            List.of(names), () -> now, (task, delay) -> timers.add(task), Runnable::run);
+    there =
+        new SharedCaches(
+            List.of(names), () -> now, (task, delay) -> timers.add(task), Runnable::run);
     receiver = new EvictionReceiver(there);
   }
 
@@ -77,7 +81,7 @@ final class CachePair implements Messages {
     interceptor.setCacheResolver(resolver);
     interceptor.afterSingletonsInstantiated();
     ProxyFactory factory = new ProxyFactory(bean);
-    factory.addAdvice(interceptor);
+    factory.addAdvice(CacheAnnotations.marking(interceptor));
     return factory.getProxy();
   }
 
