@@ -7,6 +7,7 @@ import io.gossip.spring.binding.ConfiguredTypes;
 import io.gossip.spring.binding.EntriesFromCode;
 import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.binding.SettingsSource;
 import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.DefinitionPlaceholders;
@@ -185,6 +186,9 @@ public final class GossipSettingsAutoConfiguration {
     @Override
     public void onApplicationEvent(EnvironmentChangeEvent event) {
       start.keepPlace();
+      if (!SettingsSource.NAME.equals(event.getSource())) {
+        start.refreshHandles(event.getKeys());
+      }
     }
 
     @Override

@@ -9,15 +9,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
-import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
-import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
-import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionFailedException;
@@ -146,7 +142,7 @@ final class BeanTrial {
                     copies.haveSafeSetters)));
         return null;
       }
-      BindHandler checks = withChecks(handler(null));
+      BindHandler checks = withChecks(trial.validation(bean, null));
       Object copy =
           bean.isImmutable()
               ? binder.bind(bean.prefix(), copies.create(sources), checks).orElse(null)
@@ -155,7 +151,7 @@ final class BeanTrial {
         binder.bind(
             bean.prefix(),
             copies.create(sources),
-            new EntriesFromCode(new ConfiguredTypes(handler(own))));
+            new EntriesFromCode(new ConfiguredTypes(trial.validation(bean, own))));
       }
       return null;
     } catch (BindException e) {
@@ -167,26 +163,6 @@ final class BeanTrial {
     BindHandler ofValues = new ConfiguredTypes(new IgnoredValues(handler));
     return new EntriesFromCode(
         new ElementsFromCode(new DoubledEntries(ofValues, trial.conversion())));
-  }
-
-  private BindHandler handler(@Nullable Validator own) {
-    List<Validator> validators =
-        new ArrayList<>(bean.isValidated() ? trial.beanValidation() : List.of());
-    if (own != null) {
-      validators.add(own);
-    }
-    if (context.containsBean(EnableConfigurationProperties.VALIDATOR_BEAN_NAME)) {
-      validators.add(
-          context.getBean(EnableConfigurationProperties.VALIDATOR_BEAN_NAME, Validator.class));
-    }
-    BindHandler handler =
-        bean.annotation().ignoreUnknownFields()
-            ? BindHandler.DEFAULT
-            : new NoUnboundElementsBindHandler(
-                BindHandler.DEFAULT, new UnboundElementsSourceFilter());
-    return validators.isEmpty()
-        ? handler
-        : new ValidationBindHandler(handler, validators.toArray(Validator[]::new));
   }
 
   /** Returns the rules that a failure has found broken, each with its place and value. */

@@ -110,6 +110,7 @@ public final class BindTargets {
   private final List<Use> nested = new ArrayList<>();
 
   private final List<BeanReference> references = new ArrayList<>();
+  private final Set<String> withProperties = new HashSet<>();
   private final Set<ConfigurationPropertyName> fixed = new HashSet<>();
 
   private final List<Injection> inRequests = new ArrayList<>();
@@ -177,6 +178,11 @@ public final class BindTargets {
         .toList();
   }
 
+  /** Returns whether a bean is bound to properties, or has placeholders in its annotations. */
+  public boolean takesProperties(String bean) {
+    return withProperties.contains(bean);
+  }
+
   /** Returns whether a property has become a part of the definition of a bean. */
   public boolean isFixed(ConfigurationPropertyName property) {
     return fixed.contains(property);
@@ -215,6 +221,9 @@ public final class BindTargets {
   }
 
   private void index(Use use) {
+    if (use.injection.properties().findAny().isPresent()) {
+      withProperties.add(use.bean);
+    }
     references.addAll(BeanReference.in(use.bean, use.injection.text()));
     use.injection
         .properties()
@@ -235,6 +244,7 @@ public final class BindTargets {
     FeignPlaceholders.fixed(type).forEach(fixed::add);
     ConfigurationProperties annotation = annotationOf(factory, name);
     if (annotation != null) {
+      withProperties.add(name);
       beans.add(
           new PropertiesBean(
               name,

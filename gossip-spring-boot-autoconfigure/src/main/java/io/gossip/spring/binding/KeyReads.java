@@ -16,6 +16,8 @@ public final class KeyReads {
 
   private final Set<ConfigurationPropertyName> names = ConcurrentHashMap.newKeySet();
 
+  private volatile boolean hasOthers;
+
   public KeyReads() {}
 
   /** Runs work of the starter that goes through all keys, which is no use of them. */
@@ -43,6 +45,19 @@ public final class KeyReads {
     if (reader != IGNORED && !reader.names.contains(name)) {
       reader.names.add(reader.names.size() < MOST_NAMES ? name : ConfigurationPropertyName.EMPTY);
     }
+  }
+
+  /** Notes that the reader of this thread has looked up a property that is no setting. */
+  public static void noteOther() {
+    KeyReads reader = READER.get();
+    if (reader != null && reader != IGNORED) {
+      reader.hasOthers = true;
+    }
+  }
+
+  /** Returns whether the reader has looked up no property at all. */
+  public boolean isEmpty() {
+    return names.isEmpty() && !hasOthers;
   }
 
   /** Returns whether noting this name would add it. */

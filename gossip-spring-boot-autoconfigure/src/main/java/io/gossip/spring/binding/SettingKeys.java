@@ -123,9 +123,14 @@ public final class SettingKeys {
     return name.length() <= MAX_NAME_LENGTH && NAME.matcher(name).matches();
   }
 
-  /** Includes names like {@code GOSSIP_KEY}, which placeholders in the configuration refer to. */
-  private static boolean isReserved(String name) {
-    String first = parse(name).getElement(0, ConfigurationPropertyName.Form.UNIFORM);
+  /**
+   * Returns whether a name controls the process. That includes names like {@code GOSSIP_KEY}, which
+   * placeholders in the configuration refer to.
+   */
+  public static boolean isReserved(String name) {
+    ConfigurationPropertyName parsed = parse(name);
+    String first =
+        parsed.isEmpty() ? "" : parsed.getElement(0, ConfigurationPropertyName.Form.UNIFORM);
     String lower = name.toLowerCase(Locale.ROOT);
     return RESERVED.stream().anyMatch(word -> first.equals(word) || lower.startsWith(word + "_"));
   }

@@ -11,12 +11,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.convert.ConversionService;
@@ -42,7 +46,8 @@ public final class TrialBinding {
   private final SingletonSupplier<BindTargets> targets;
   private final UndefinedBeans undefined;
   private final Inspection inspection;
-  private final Map<String, TrialCopies> copiesByBean = new ConcurrentHashMap<>();
+  private final Set<PropertiesBean> withoutBean = ConcurrentHashMap.newKeySet();
+  private final Map<PropertiesBean, TrialCopies> copiesByBean = new ConcurrentHashMap<>();
   private final SingletonSupplier<ApplicationConversionService> conversion =
       SingletonSupplier.of(this::createConversion);
   private final SingletonSupplier<List<Validator>> beanValidation =
@@ -79,6 +84,16 @@ public final class TrialBinding {
     return refusals;
   }
 
+  /** Returns the reasons of one object only. */
+  public Map<String, String> refusals(PropertiesBean target, Map<String, String> values) {
+    Map<String, String> refusals = new TreeMap<>();
+    List<String> keys = keysByBean(values.keySet()).get(target);
+    if (keys != null) {
+      new BeanTrial(this, target, values, refusals).run(keys);
+    }
+    return refusals;
+  }
+
   /**
    * Returns the deleted keys without which an annotation or another property cannot be resolved, if
    * these values remain.
@@ -91,8 +106,27 @@ public final class TrialBinding {
         .filter(key -> !binder.bind(SettingKeys.parse(key), Bindable.of(Object.class)).isBound())
         .filter(
             key ->
-                placeholders.affectedBy(key).stream().anyMatch(name -> lacks(name, key, sources)))
+                placeholders.affectedBy(key).stream()
+                    .anyMatch(name -> lacks(name, key, sources) || failsWithout(name, key, values)))
         .toList();
+  }
+
+  /** Returns whether an object without a bean can be bound with a key, but not without it. */
+  private boolean failsWithout(
+      ConfigurationPropertyName property, String key, Map<String, String> values) {
+    String present = context.getEnvironment().getProperty(key);
+    if (present == null) {
+      return false;
+    }
+    Map<String, String> with = new TreeMap<>(values);
+    with.put(key, present);
+    WholeObjects objects = new WholeObjects(this);
+    return withoutBean.stream()
+        .filter(target -> target.declares(property))
+        .anyMatch(
+            target ->
+                !objects.canBind(target, binderWith(values))
+                    && objects.canBind(target, binderWith(with)));
   }
 
   private boolean lacks(
@@ -104,16 +138,23 @@ public final class TrialBinding {
             .anyMatch(each -> each.lacks(deleted, resolver::resolvePlaceholders));
   }
 
+  /** Tries values for objects that are no beans too. */
+  public void alsoCheck(PropertiesBean target) {
+    withoutBean.add(target);
+  }
+
   /** Returns the beans that these keys concern. */
   private Map<PropertiesBean, List<String>> keysByBean(Set<String> keys) {
     Map<PropertiesBean, List<String>> found = new LinkedHashMap<>();
     if (keys.isEmpty()) {
       return found;
     }
+    List<PropertiesBean> all = new ArrayList<>(targets.obtain().beans);
+    all.addAll(withoutBean);
     Placeholders placeholders = new Placeholders(context.getEnvironment());
     for (String key : keys) {
       List<ConfigurationPropertyName> affected = placeholders.affectedBy(key);
-      for (PropertiesBean bean : targets.obtain().beans) {
+      for (PropertiesBean bean : all) {
         if (affected.stream().anyMatch(bean::binds)) {
           found.computeIfAbsent(bean, any -> new ArrayList<>()).add(key);
         }
@@ -280,9 +321,29 @@ public final class TrialBinding {
     return sources;
   }
 
+  /** Returns the checks that Spring Boot makes for a bean. */
+  BindHandler validation(PropertiesBean bean, @Nullable Validator own) {
+    List<Validator> validators = new ArrayList<>(bean.isValidated() ? beanValidation() : List.of());
+    if (own != null) {
+      validators.add(own);
+    }
+    if (context.containsBean(EnableConfigurationProperties.VALIDATOR_BEAN_NAME)) {
+      validators.add(
+          context.getBean(EnableConfigurationProperties.VALIDATOR_BEAN_NAME, Validator.class));
+    }
+    BindHandler handler =
+        bean.annotation().ignoreUnknownFields()
+            ? BindHandler.DEFAULT
+            : new NoUnboundElementsBindHandler(
+                BindHandler.DEFAULT, new UnboundElementsSourceFilter());
+    return validators.isEmpty()
+        ? handler
+        : new ValidationBindHandler(handler, validators.toArray(Validator[]::new));
+  }
+
   TrialCopies copiesOf(PropertiesBean bean) {
     return copiesByBean.computeIfAbsent(
-        bean.name(), any -> new TrialCopies(bean, context.getBeanFactory(), inspection));
+        bean, any -> new TrialCopies(bean, context.getBeanFactory(), inspection));
   }
 
   List<Validator> beanValidation() {

@@ -104,7 +104,7 @@ final class AcceptedValues {
         reasons.put(
             key,
             key
-                + " cannot be deleted, because a bean or placeholder has no default for it: set another value, or configure one");
+                + " cannot be deleted, because a bean, handle or placeholder has no default for it: set another value, or configure one");
       }
     }
     return reasons;

@@ -5,11 +5,13 @@ import io.gossip.spring.binding.BindTargets;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.FeignPlaceholders;
 import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.Placeholders;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.TrialBinding;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ final class BoundContext {
   final ConfigurableApplicationContext context;
   final TrialBinding trial;
   final PropertiesBeans beans;
+  final Handles handles;
   final Inspection inspection;
   final ChildrenWithoutSettings children = new ChildrenWithoutSettings(this);
   private final SingletonSupplier<ParentsWithoutSettings> parents;
@@ -85,6 +88,7 @@ final class BoundContext {
     this.inspection = inspection;
     this.trial = new TrialBinding(context, inspection);
     this.beans = new PropertiesBeans(context, trial);
+    this.handles = new Handles(trial);
     this.binding = binding;
     this.parents = SingletonSupplier.of(() -> new ParentsWithoutSettings(context));
     this.hasCloud =
@@ -151,14 +155,19 @@ final class BoundContext {
     Map<String, List<ConfigurationPropertyName>> changed = affectedBy(differences(bound, values));
     bound = values;
     setLogLevels(changed);
-    return beans.follow(changed, settled, this::mayChange);
+    List<LateRefusal> refusals = new ArrayList<>(handles.prepare(changed, settled));
+    refusals.addAll(beans.follow(changed, settled, this::mayChange));
+    return refusals;
   }
 
-  /** Returns whether these values have a change for a singleton with properties. */
+  /**
+   * Returns whether these values have a change for a singleton with properties, or for a handle.
+   */
   boolean wouldChange(String bean, Map<String, String> values) {
     return !values.equals(bound)
-        && targets().beans.stream()
-            .filter(each -> each.isSingleton() && each.name().equals(bean))
+        && Stream.concat(
+                targets().beans.stream().filter(PropertiesBean::isSingleton), handles.targets())
+            .filter(each -> each.name().equals(bean))
             .anyMatch(
                 each ->
                     affectedBy(differences(bound, values)).values().stream()
@@ -185,6 +194,7 @@ final class BoundContext {
   /** Ends a change, and returns whether any value is new. */
   boolean settle() {
     Set<String> changed = differences(settled, bound);
+    handles.settle();
     settled = bound;
     if (!changed.isEmpty()) {
       beans.unstartedPools().forEach(pool -> atLateCreation.put(pool, settled));
@@ -209,6 +219,7 @@ final class BoundContext {
     listenerFailures.keySet().removeIf(key -> !values.containsKey(key));
     listenerFailures.keySet().removeAll(keys);
     if (!keys.isEmpty()) {
+      tellSubscribers(keys);
       announce(Collections.unmodifiableSet(keys));
     }
     if (isStarted && !hasToldStored && binding.accepted.hasFollowedCluster()) {
@@ -239,6 +250,27 @@ final class BoundContext {
     publishChange(Set.of(), event);
   }
 
+  /** Lets the handles follow properties that a refresh of the configuration has changed. */
+  void refreshHandles(Set<String> keys) {
+    if (!handles.isEmpty()) {
+      synchronized (binding) {
+        handles.forEachAffected(
+            KeyReads.ignoredIn(() -> affectedBy(keys)),
+            (handle, own) -> attempt("Binding the " + handle, handle::prepare));
+        handles.settle();
+      }
+      tellSubscribers(keys);
+    }
+  }
+
+  private void tellSubscribers(Set<String> keys) {
+    if (!handles.isEmpty()) {
+      handles.forEachAffected(
+          KeyReads.ignoredIn(() -> affectedBy(keys)),
+          (handle, own) -> handle.calls().forEach(call -> deliver(own, "the " + handle, call)));
+    }
+  }
+
   private void publishChange(Set<String> keys, Object event) {
     if (!isStarted) {
       return;
@@ -246,13 +278,14 @@ final class BoundContext {
     ApplicationEvent sent =
         event instanceof ApplicationEvent own ? own : new PayloadApplicationEvent<>(context, event);
     // Finding the listeners can fail too, because it creates lazy ones.
+    String name = event.getClass().getSimpleName();
     deliver(
         keys,
-        event,
-        () -> EachListener.calls(multicaster(), sent).forEach(call -> deliver(keys, event, call)));
+        name,
+        () -> EachListener.calls(multicaster(), sent).forEach(call -> deliver(keys, name, call)));
   }
 
-  private void deliver(Set<String> keys, Object event, Runnable call) {
+  private void deliver(Set<String> keys, String source, Runnable call) {
     try {
       call.run();
     } catch (Throwable e) { // of the application's code
@@ -261,7 +294,7 @@ final class BoundContext {
               ? Objects.requireNonNullElse(e.getCause(), e)
               : e;
       keys.forEach(key -> listenerFailures.put(key, own.getClass().getSimpleName()));
-      failed("A listener of " + event.getClass().getSimpleName(), e);
+      failed("A listener of " + source, e);
     }
   }
 

@@ -27,6 +27,21 @@ public interface ClusterSettings {
    */
   Map<String, String> values();
 
+  /**
+   * Binds the properties below a prefix to an object that follows the settings, and refreshes of
+   * the configuration. It is bound and validated like a class with
+   * {@code @ConfigurationProperties}. From now on, this member refuses a value with which that
+   * fails.
+   *
+   * @param prefix as in {@code shop} or {@code shop.billing-client}
+   * @return the same handle for the same arguments
+   * @throws org.springframework.boot.context.properties.bind.BindException if the configuration
+   *     itself is not valid
+   */
+  default <T> SettingsHandle<T> bind(String prefix, Class<T> type) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no handles");
+  }
+
   /** Sets one key; see {@link #update}. */
   default CompletionStage<Receipt> set(String key, String value) {
     return update(Map.of(key, value));

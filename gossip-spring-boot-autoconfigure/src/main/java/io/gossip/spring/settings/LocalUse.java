@@ -20,6 +20,7 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
@@ -35,6 +36,11 @@ final class LocalUse {
       new SettingUse(
           State.NEEDS_RESTART,
           "a reload of the logging configuration or the loggers endpoint has changed the level: set it again");
+
+  private static final SettingUse REFUSED_BEFORE =
+      new SettingUse(
+          State.NEEDS_RESTART,
+          "a member has refused this value, so each start uses the last good one: set it again when all members accept it, and then restart");
 
   private static final SettingUse READ_BEFORE_SETTINGS =
       new SettingUse(
@@ -53,6 +59,7 @@ final class LocalUse {
   private final SettingsService service;
   private final SettingsBinding binding;
   private final Map<String, SettingUse> uses = new HashMap<>();
+  private final Set<SettingUse> waitingForStart = new HashSet<>();
 
   LocalUse(SettingsService service, Set<String> keys) {
     this.service = service;
@@ -72,9 +79,19 @@ final class LocalUse {
 
   SettingUse of(String key) {
     String refusal = binding.accepted.whyRefused(key);
-    return refusal != null
-        ? new SettingUse(State.REFUSED, refusal)
-        : uses.getOrDefault(key, SettingUse.of(State.UNUSED));
+    if (refusal != null) {
+      return new SettingUse(State.REFUSED, refusal);
+    }
+    SettingUse use = uses.getOrDefault(key, SettingUse.of(State.UNUSED));
+    return waitingForStart.contains(use) && startsWithLastGood(key) ? REFUSED_BEFORE : use;
+  }
+
+  /** A value that some member has refused could fail a start, so beans are created without it. */
+  private boolean startsWithLastGood(String key) {
+    return binding.accepted.lastGood.withOtherRecords().stream()
+            .anyMatch(write -> write.key().equals(key))
+        && binding.contexts.stream()
+            .noneMatch(each -> each.targets().isOnlyInImmutableBeans(SettingKeys.parse(key)));
   }
 
   private void inspect(BoundContext context, Set<String> keys) {
@@ -90,6 +107,9 @@ final class LocalUse {
                 List<String> holders = scope.holders.of(bean);
                 used.forEach(key -> addCopiers(context, key, holders));
               });
+      keys.stream()
+          .filter(key -> scope.mayUse(key) && !scope.have(key, context.values().get(key)))
+          .forEach(key -> add(key, waiting()));
       inScope.forEach(
           key -> add(key, scope.have(key, context.values().get(key)) ? APPLIED : waiting()));
     }
@@ -233,6 +253,9 @@ final class LocalUse {
   }
 
   private void inspectBeans(BoundContext context, String key, ConfigurationPropertyName property) {
+    if (context.handles.have(property)) {
+      add(key, APPLIED);
+    }
     RefreshedBeans scope = context.refreshed;
     for (PropertiesBean bean : context.targets().beans) {
       if (context.beans.has(bean, property) && !isIdle(context, bean)) {
@@ -314,7 +337,9 @@ final class LocalUse {
    */
   private void inspectReads(BoundContext context, String key) {
     ConfigurationPropertyName name = SettingKeys.parse(key);
-    boolean isBelowBean = context.targets().beans.stream().anyMatch(bean -> bean.binds(name));
+    boolean isBelowBean =
+        Stream.concat(context.targets().beans.stream(), context.handles.targets())
+            .anyMatch(bean -> bean.binds(name));
     int least = isBelowBean ? name.getNumberOfElements() : 0;
     if (binding.readLater.include(name, least)) {
       add(key, APPLIED);
@@ -337,12 +362,13 @@ final class LocalUse {
   }
 
   private SettingUse restart(String why) {
-    return new SettingUse(
-        State.NEEDS_RESTART,
-        why
-            + (service.keeper == null
-                ? ": it needs a restart with gossip.settings.file"
-                : ": it waits for the next start"));
+    if (service.keeper == null) {
+      return new SettingUse(
+          State.NEEDS_RESTART, why + ": it needs a restart with gossip.settings.file");
+    }
+    SettingUse use = new SettingUse(State.NEEDS_RESTART, why + ": it waits for the next start");
+    waitingForStart.add(use);
+    return use;
   }
 
   /** Adds a reason that a restart does not remove, in place of the advice to restart. */

@@ -3,6 +3,7 @@ package io.gossip.spring.settings;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.KeyReads;
+import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.settings.scope.BeanDependencies;
 import io.gossip.spring.settings.scope.KeptBeans;
@@ -40,6 +41,8 @@ final class RefreshedBeans {
   static final String SCOPE = "refresh";
 
   private static final Duration JOB_PAUSE = Duration.ofMillis(200);
+
+  private static final Duration LONGEST_WAIT_FOR_LOCKS = Duration.ofSeconds(30);
 
   final KeptBeans kept;
   final OldInstanceHolders holders;
@@ -129,7 +132,7 @@ final class RefreshedBeans {
             .allMatch(
                 each ->
                     Objects.equals(each.getValue().get(key), value)
-                        || !users(Set.of(key)).containsKey(each.getKey()));
+                        || !affectedBy(Set.of(key)).containsKey(each.getKey()));
   }
 
   /** Destroys the replaced instances that still wait. */
@@ -161,6 +164,54 @@ final class RefreshedBeans {
       }
     }
     return users;
+  }
+
+  /** Returns whether a bean is built again for this key only because its keys are not known. */
+  boolean mayUse(String key) {
+    return isForBeans(key) && !withUnknownKeys().isEmpty();
+  }
+
+  /** Returns the keys for which each bean is built again, of these. */
+  private Map<String, Set<String>> affectedBy(Set<String> keys) {
+    Map<String, Set<String>> affected = users(keys);
+    Set<String> forBeans =
+        keys.stream().filter(RefreshedBeans::isForBeans).collect(Collectors.toSet());
+    if (!forBeans.isEmpty()) {
+      withUnknownKeys().forEach(bean -> affected.putIfAbsent(bean, forBeans));
+    }
+    return affected;
+  }
+
+  private static boolean isForBeans(String key) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    return !ConfiguredValues.isFlag(name) && !LogLevels.LEVELS.isAncestorOf(name);
+  }
+
+  /**
+   * Returns the built beans in which no property is seen, directly or through a dependency. They
+   * are in this scope for a reason, so they reach their properties in some other way.
+   */
+  private List<String> withUnknownKeys() {
+    BeanDependencies dependencies = new BeanDependencies(factory);
+    List<String> findable = bound.targets().beans.stream().map(PropertiesBean::name).toList();
+    return watched.reads().keySet().stream()
+        .filter(bean -> dependencies.of(bean, findable).stream().noneMatch(this::showsProperties))
+        .filter(bean -> kept.whyKept(bean) == null && !kept.isSetUpAtLaunch(bean))
+        .toList();
+  }
+
+  private boolean showsProperties(String bean) {
+    KeyReads reads = watched.reads().get(bean);
+    return bound.targets().takesProperties(bean)
+        || (reads != null && !reads.isEmpty())
+        || handleIn(bean) != null;
+  }
+
+  private @Nullable BoundHandle<?> handleIn(String bean) {
+    return factory.containsSingleton(bean)
+            && factory.getSingleton(bean) instanceof BoundHandle<?> handle
+        ? handle
+        : null;
   }
 
   /**
@@ -195,7 +246,7 @@ final class RefreshedBeans {
     }
     Set<String> others = new HashSet<>(BoundContext.differences(builtWith, bound.values()));
     refused.values().forEach(others::removeAll);
-    return users(others).keySet().stream()
+    return affectedBy(others).keySet().stream()
         .filter(bean -> refused.containsKey(shownName(bean)))
         .toList();
   }
@@ -209,7 +260,7 @@ final class RefreshedBeans {
   private Set<String> rebuildOnce(boolean isStarting) {
     hasRefused = false;
     Map<String, String> values = bound.values();
-    Map<String, Set<String>> stale = users(BoundContext.differences(builtWith, values));
+    Map<String, Set<String>> stale = affectedBy(BoundContext.differences(builtWith, values));
     if (isStarting) {
       stale.keySet().retainAll(watched.reads().keySet());
     }
@@ -217,7 +268,7 @@ final class RefreshedBeans {
         (bean, held) ->
             stale.put(
                 bean,
-                users(BoundContext.differences(held, bound.values()))
+                affectedBy(BoundContext.differences(held, bound.values()))
                     .getOrDefault(bean, Set.of())));
     Predicate<String> stays =
         bean -> kept.whyKept(bean) != null || (!isStarting && kept.isSetUpAtLaunch(bean));
@@ -228,7 +279,7 @@ final class RefreshedBeans {
     if (hasRefused) { // other beans may have taken the value
       Map<String, String> tried = values;
       values = bound.values();
-      Set<String> others = users(BoundContext.differences(tried, values)).keySet();
+      Set<String> others = affectedBy(BoundContext.differences(tried, values)).keySet();
       others.retainAll(watched.reads().keySet());
       others.removeIf(stays);
       replace(others, tried);
@@ -249,7 +300,9 @@ final class RefreshedBeans {
             .sorted(Comparator.comparing(name -> dependencies.of(name, beans).size()))
             .toList();
 
-    order.forEach(name -> bound.attempt("Destroying bean " + name, () -> watched.retire(name)));
+    long deadline = System.nanoTime() + LONGEST_WAIT_FOR_LOCKS.toNanos();
+    order.forEach(
+        name -> bound.attempt("Destroying bean " + name, () -> watched.retire(name, deadline)));
     order.forEach(name -> bound.attempt("Building bean " + name, () -> factory.getBean(name)));
     beans.forEach(
         name ->
@@ -287,6 +340,14 @@ final class RefreshedBeans {
     Set<String> users = new HashSet<>();
     properties.forEach(property -> users.addAll(bound.targets().injectedBeans(property)));
     users.retainAll(declared);
+    if (properties.stream().anyMatch(bound.handles::have)) {
+      for (String bean : factory.getSingletonNames()) {
+        BoundHandle<?> handle = handleIn(bean);
+        if (handle != null && properties.stream().anyMatch(handle.target::declares)) {
+          users.add(bean);
+        }
+      }
+    }
     Map<String, Integer> shortestRead = new HashMap<>();
     for (PropertiesBean bean : bound.targets().beans) {
       if (properties.stream().anyMatch(property -> bound.beans.has(bean, property))

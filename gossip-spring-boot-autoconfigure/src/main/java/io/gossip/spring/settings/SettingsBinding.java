@@ -2,11 +2,13 @@ package io.gossip.spring.settings;
 
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
+import io.gossip.spring.binding.BindTargets.PropertiesBean;
 import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.binding.LogLevels;
 import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.binding.SettingsSource;
+import io.gossip.spring.binding.WholeObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +125,29 @@ final class SettingsBinding {
     return hasChanged;
   }
 
+  /** Returns the handle for an object. A setting that it does not take is refused first. */
+  <T> SettingsHandle<T> handle(
+      BoundContext context, ConfigurationPropertyName prefix, Class<T> type) {
+    if (KeyReads.hasReader()) {
+      noteRead(prefix); // a scoped bean may copy from the object
+    }
+    PropertiesBean target = WholeObjects.target(prefix, type);
+    BoundHandle<T> handle = context.handles.find(target);
+    while (handle == null) {
+      context.handles.checkRoom(target);
+      Map<String, String> values = source.values();
+      if (refuseFor(context, target)) {
+        continue;
+      }
+      // Outside the lock, because it may create converter beans.
+      BoundHandle<T> created = context.handles.create(target, type);
+      synchronized (this) {
+        handle = values.equals(source.values()) ? context.handles.add(created) : null;
+      }
+    }
+    return handle;
+  }
+
   /** Goes back to the last good values. Listeners are told by the next {@link #apply}. */
   synchronized void refuse(List<LateRefusal> late) {
     if (addLateRefusals(late)) {
@@ -162,7 +187,12 @@ final class SettingsBinding {
 
   /** Notes that the application has looked up a name. */
   void noteRead(ConfigurationPropertyName name) {
-    if (keys.concerns(name) && !isOnlyListed(name)) {
+    if (!keys.concerns(name)) {
+      // Spring reads its own properties in the creation and the calls of any bean.
+      if (KeyReads.hasReader() && !SettingKeys.isReserved(name.toString())) {
+        KeyReads.noteOther();
+      }
+    } else if (!isOnlyListed(name)) {
       KeyReads.note(name, hasBeans ? readLater : readAtStart);
       if (telling.isHeldByCurrentThread()
           || Thread.currentThread().getName().startsWith(FLAG_HANDLERS)) {
@@ -190,6 +220,23 @@ final class SettingsBinding {
   /** Looks at the stack only until a name has really been read. */
   private boolean isOnlyListed(ConfigurationPropertyName name) {
     return hasBeans && !KeyReads.hasReader() && readLater.lack(name) && inspection.isListing();
+  }
+
+  /**
+   * Returns whether a value that was in force has given way, because a new handle fails with it.
+   */
+  private boolean refuseFor(BoundContext context, PropertiesBean target) {
+    context.trial.alsoCheck(target);
+    Map<String, String> values = source.values();
+    if (KeyReads.ignoredIn(() -> context.trial.refusals(target, values)).isEmpty()) {
+      return false;
+    }
+    synchronized (this) {
+      accepted.tryAgain(List.of());
+      follow();
+    }
+    onUnplannedChange.run();
+    return !values.equals(source.values());
   }
 
   private boolean addLateRefusals(List<LateRefusal> late) {

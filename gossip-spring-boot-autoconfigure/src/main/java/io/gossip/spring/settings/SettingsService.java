@@ -54,6 +54,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   final LongAdder lostWrites = new LongAdder();
   final @Nullable GossipNode node;
 
+  private final BoundContext context;
   private final Background changes = new Background("gossip-settings");
   private final Background refresh = new Background("gossip-settings-refresh");
   private final Background records = new Background("gossip-settings-last-good");
@@ -73,6 +74,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
 
     this.properties = start.properties;
     this.binding = start.binding;
+    this.context = start.context;
     this.table = node == null ? new LocalSettings() : node.settings();
     this.writer = new SettingsWriter(table, binding, refusalWatch);
     String whyClosed = table.whyClosed().orElse(null);
@@ -118,6 +120,11 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
       public Map<String, String> values() {
         binding.noteRead(ConfigurationPropertyName.EMPTY);
         return binding.source.values();
+      }
+
+      @Override
+      public <T> SettingsHandle<T> bind(String prefix, Class<T> type) {
+        return binding.handle(context, ConfigurationPropertyName.of(prefix), type);
       }
 
       @Override

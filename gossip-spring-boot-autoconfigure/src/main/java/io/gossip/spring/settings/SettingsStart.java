@@ -79,6 +79,11 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
     }
   }
 
+  /** Lets handles follow the keys that something else than a setting has changed. */
+  public void refreshHandles(Set<String> keys) {
+    context.refreshHandles(keys);
+  }
+
   @Override
   public void afterSingletonsInstantiated() {
     addSettings();

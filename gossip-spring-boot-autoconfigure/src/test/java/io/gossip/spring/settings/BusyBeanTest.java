@@ -14,12 +14,14 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.sql.Connection;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Test;
@@ -483,6 +485,54 @@ class BusyBeanTest {
               assertThat(wasAlone.join()).isTrue();
               assertThat(ledger.limit()).isEqualTo(2);
             });
+  }
+
+  @Test
+  void quickCallsDoNotWaitForALongOneWhileTheReplacementDoes() {
+    local(Bulkhead.class)
+        .run(
+            context -> {
+              Bulkhead bulkhead = context.getBean(Bulkhead.class);
+              AtomicReference<Thread> change = new AtomicReference<>();
+
+              int longCall =
+                  bulkhead.call(
+                      () -> {
+                        change.set(untilItWaits(() -> set(context, "shop.limit", "3")));
+                        await()
+                            .during(Duration.ofMillis(500))
+                            .until(() -> change.get().getState() != Thread.State.RUNNABLE);
+                        assertThat(CompletableFuture.supplyAsync(() -> bulkhead.call(() -> {})))
+                            .succeedsWithin(Duration.ofSeconds(10))
+                            .isEqualTo(2);
+                      });
+              change.get().join();
+
+              assertThat(longCall).isEqualTo(2);
+              await().until(() -> bulkhead.call(() -> {}) == 3);
+            });
+  }
+
+  @RefreshScope
+  static class Bulkhead {
+
+    private final Semaphore permits;
+    private final int limit;
+
+    Bulkhead(@Value("${shop.limit:2}") int limit) {
+      this.limit = limit;
+      this.permits = new Semaphore(limit);
+    }
+
+    int call(Runnable work) {
+      permits.acquireUninterruptibly();
+      try {
+        work.run();
+        return limit;
+      } finally {
+        permits.release();
+      }
+    }
   }
 
   private static Thread untilItWaits(Runnable work) {

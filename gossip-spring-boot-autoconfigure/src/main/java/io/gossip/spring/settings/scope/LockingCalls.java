@@ -4,9 +4,10 @@ import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.binding.Origins;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -15,18 +16,22 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 
 /**
- * Holds up the replacement of one bean while a method of the application runs that takes a lock.
- * The new instance has locks of its own, so two calls would run at once. The locks of a library
- * guard only its own instance. Thread-safe.
+ * Lets the replacement of one bean wait for a moment in which none of its methods runs that take a
+ * lock. The new instance has locks of its own, so two calls would run at once. The locks of a
+ * library guard only its own instance. Calls never wait for each other here. Thread-safe.
  */
 final class LockingCalls implements MethodInterceptor {
 
-  private static final int LONGEST_WAIT_SECONDS = 30;
-
-  private final ReentrantReadWriteLock replacement = new ReentrantReadWriteLock();
   private final Map<String, Boolean> locking = new ConcurrentHashMap<>();
+  private final Lock lock = new ReentrantLock();
+  private final Condition changed = lock.newCondition();
   private final BeanDefinition definition;
   private final Inspection inspection;
+
+  private int running;
+
+  /** While it is set and no call runs, new calls wait for the replacement, which is brief. */
+  private boolean isReplacementDue;
 
   LockingCalls(BeanDefinition definition, Inspection inspection) {
     this.inspection = inspection;
@@ -40,29 +45,55 @@ final class LockingCalls implements MethodInterceptor {
         || !locking.computeIfAbsent(call.getMethod().getName(), method -> locks(bean, method))) {
       return call.proceed();
     }
-    Lock shared = replacement.readLock();
-    shared.lock();
+    enter();
     try {
       return call.proceed();
     } finally {
-      shared.unlock();
+      leave();
     }
   }
 
-  /** Runs the replacement between such calls, or beside one that does not end. */
-  void between(Runnable replace) {
-    boolean isAlone = false;
+  /** Runs the replacement between such calls, or beside them from the deadline on. */
+  <T> T between(Supplier<T> replace, long deadline) {
+    lock.lock();
     try {
-      isAlone = replacement.writeLock().tryLock(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    try {
-      replace.run();
-    } finally {
-      if (isAlone) {
-        replacement.writeLock().unlock();
+      isReplacementDue = true;
+      try {
+        long left = deadline - System.nanoTime();
+        while (running > 0 && left > 0) {
+          left = changed.awaitNanos(left);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
+      isReplacementDue = false;
+      changed.signalAll();
+      return replace.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void enter() {
+    lock.lock();
+    try {
+      while (isReplacementDue && running == 0) {
+        changed.awaitUninterruptibly();
+      }
+      running++;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void leave() {
+    lock.lock();
+    try {
+      if (--running == 0) {
+        changed.signalAll();
+      }
+    } finally {
+      lock.unlock();
     }
   }
 

@@ -37,14 +37,20 @@ final class ReplacedInstances {
     thread.start();
   }
 
-  /** Destroys an instance on this thread if its work ends soon, and else later. */
-  void add(String name, BooleanSupplier hasEnded, Runnable destruction) {
+  /**
+   * Adds an instance. The result destroys it on its thread if the work ends soon, and else later.
+   */
+  Runnable add(String name, BooleanSupplier hasEnded, Runnable destruction) {
     Instance instance =
         new Instance(
             name, hasEnded, SingletonSupplier.of(() -> run(name, destruction)), System.nanoTime());
     waiting.add(instance);
+    return () -> destroySoon(instance);
+  }
+
+  private void destroySoon(Instance instance) {
     for (int i = 0; i < SHORT_WAIT_MILLIS; i++) {
-      if (hasEnded.getAsBoolean()) {
+      if (instance.hasEnded.getAsBoolean()) {
         destroy(instance::equals);
         return;
       }

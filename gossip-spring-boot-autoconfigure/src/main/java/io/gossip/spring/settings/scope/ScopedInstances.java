@@ -159,10 +159,10 @@ public final class ScopedInstances {
   }
 
   /**
-   * Takes an instance out of the scope and ends its schedules. It is destroyed when its work has
-   * ended.
+   * Takes an instance out of the scope and ends its schedules. The result destroys it when its work
+   * has ended, and may wait for that briefly.
    */
-  void retire(String name) {
+  Runnable retire(String name) {
     BooleanSupplier jobsHaveEnded = jobs.cancel(name);
     forgetError(name);
     if (isRunningService(history.newest(name))) {
@@ -179,16 +179,16 @@ public final class ScopedInstances {
     Object bean = scope.remove(name);
     OpenWork open = Objects.requireNonNullElseGet(work.remove(name), OpenWork::new);
     if (bean == null) {
-      return;
+      return () -> {};
     }
     jobs.remove(name, bean);
     Runnable destruction = destructionOf(name, bean);
-    if (destruction != null || isRunningService(bean) || servlets.isInContainer(name)) {
-      replaced.add(
-          name,
-          () -> jobsHaveEnded.getAsBoolean() && open.hasEnded(bean),
-          () -> end(name, bean, destruction));
-    }
+    return destruction != null || isRunningService(bean) || servlets.isInContainer(name)
+        ? replaced.add(
+            name,
+            () -> jobsHaveEnded.getAsBoolean() && open.hasEnded(bean),
+            () -> end(name, bean, destruction))
+        : () -> {};
   }
 
   /** Clears the failure that the health indicator of the scope would show. */

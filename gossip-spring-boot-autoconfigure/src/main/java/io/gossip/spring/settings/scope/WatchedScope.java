@@ -93,8 +93,10 @@ public final class WatchedScope implements Scope {
   /**
    * Takes the present instance out of the scope, unless a sample shows that its successor would
    * fail.
+   *
+   * @param deadline when to stop waiting for calls that take a lock, as {@link System#nanoTime}
    */
-  public void retire(String name) {
+  public void retire(String name, long deadline) {
     try {
       instances.trySample(name);
     } catch (RuntimeException e) {
@@ -103,11 +105,11 @@ public final class WatchedScope implements Scope {
       }
     }
     LockingCalls calls = locking.get(name);
-    if (calls == null) {
-      instances.retire(name);
-    } else {
-      calls.between(() -> instances.retire(name));
-    }
+    Runnable end =
+        calls == null
+            ? instances.retire(name)
+            : calls.between(() -> instances.retire(name), deadline);
+    end.run();
   }
 
   @Override
