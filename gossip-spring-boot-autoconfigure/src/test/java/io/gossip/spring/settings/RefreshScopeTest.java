@@ -103,7 +103,7 @@ class RefreshScopeTest {
 
     @Bean
     @RefreshScope
-    Runnable bystander() {
+    Runnable bystander(@Value("${shop.text:old}") String other) {
       built.add("bystander");
       return () -> {};
     }
