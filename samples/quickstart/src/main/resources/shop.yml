@@ -21,7 +21,7 @@ gossip:
   loadbalancer:
     strategy: least-busy
     load-number: load # counts for an inventory that the shop has not called lately
-  settings.keys: feature.* # nothing else can be set from outside
+  settings.keys: feature.*, shop.* # nothing else can be set from outside
 
 feature.free-shipping: false # until a setting says otherwise
 

@@ -50,6 +50,9 @@ final class Guide {
             Switch a flag for every shop (on, off or 25%%), and order again:
               curl -H 'Content-Type: application/json' -d '{"key":"feature.free-shipping","value":"on"}' %s
 
+            Give a discount in every shop (0 to 100), and order again:
+              curl -H 'Content-Type: application/json' -d '{"key":"shop.discount","value":"10"}' %s
+
             Make one inventory answer 500 (or 200 again), and order until the shop avoids it:
               curl -X PUT %s
 
@@ -72,6 +75,7 @@ final class Guide {
                     Instance.SHOP.url("/actuator/health"),
                     Instance.PRICING.url("/price/apple/0.49"),
                     Instance.SHOP.url("/prices"),
+                    Instance.SHOP.url("/actuator/gossipsettings"),
                     Instance.SHOP.url("/actuator/gossipsettings"),
                     Instance.INVENTORY_2.url("/status/500"),
                     Instance.INVENTORY_2.url("/delay/200"),

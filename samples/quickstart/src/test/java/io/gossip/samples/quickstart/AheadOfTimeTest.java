@@ -100,14 +100,10 @@ class AheadOfTimeTest {
     await().until(() -> get(port, "/prices").contains("\"apple\":0.49"));
 
     assertThat(get(port, "/order/apple")).contains("\"freeShipping\":false");
-    String flag = "{\"key\":\"feature.free-shipping\",\"value\":\"on\"}";
-    HTTP.send(
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/gossipsettings"))
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(flag))
-            .build(),
-        BodyHandlers.discarding());
-    assertThat(get(port, "/order/apple")).contains("\"freeShipping\":true");
+    set(port, "feature.free-shipping", "on");
+    set(port, "shop.discount", "50");
+    assertThat(set(port, "shop.discount", "200")).isEqualTo(400);
+    assertThat(get(port, "/order/apple")).contains("\"freeShipping\":true", "\"price\":0.24");
     await().until(() -> get(port, "/inventories").contains(":1.0}"));
 
     put(inventory, "/status/500");
@@ -250,5 +246,17 @@ class AheadOfTimeTest {
     try (ServerSocket socket = new ServerSocket(0)) {
       return socket.getLocalPort();
     }
+  }
+
+  private static int set(int port, String key, String value) throws Exception {
+    String body = "{\"key\":\"" + key + "\",\"value\":\"" + value + "\"}";
+    return HTTP.send(
+            HttpRequest.newBuilder(
+                    URI.create("http://127.0.0.1:" + port + "/actuator/gossipsettings"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build(),
+            BodyHandlers.discarding())
+        .statusCode();
   }
 }

@@ -2,8 +2,12 @@ package io.gossip.samples.quickstart.shop;
 
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.ImmutableContext;
+import io.gossip.spring.settings.ClusterSettings;
+import io.gossip.spring.settings.SettingsHandle;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Objects;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -26,9 +30,14 @@ class OrderController {
   private final RestClient inventory;
   private final WebClient pricing;
   private final Client flags;
+  private final SettingsHandle<Sale> sale;
 
   OrderController(
-      @LoadBalanced RestClient.Builder rest, @LoadBalanced WebClient.Builder web, Client flags) {
+      @LoadBalanced RestClient.Builder rest,
+      @LoadBalanced WebClient.Builder web,
+      Client flags,
+      ClusterSettings settings) {
+    this.sale = settings.bind("shop", Sale.class);
     this.flags = flags;
     this.inventory = rest.baseUrl("http://inventory").build(); // a name, not a host
     this.pricing = web.baseUrl("http://pricing").build();
@@ -52,7 +61,7 @@ class OrderController {
                 new Order(
                     item,
                     stock.stock(),
-                    price.price(),
+                    sale.get().reduce(price.price()),
                     freeShipping,
                     stock.instance(),
                     price.instance()));
@@ -63,6 +72,20 @@ class OrderController {
   ResponseEntity<String> inventoryFailed(RestClientResponseException failure) {
     return ResponseEntity.status(HttpStatus.BAD_GATEWAY)
         .body("An inventory answered with status " + failure.getStatusCode().value() + "\n");
+  }
+
+  /** The settings below {@code shop}. A value that the constructor does not take is refused. */
+  record Sale(@DefaultValue("0") int discount) {
+
+    Sale {
+      if (discount < 0 || discount > 100) {
+        throw new IllegalArgumentException("shop.discount must be a percentage from 0 to 100");
+      }
+    }
+
+    BigDecimal reduce(BigDecimal price) {
+      return price.multiply(BigDecimal.valueOf(100 - discount, 2)).setScale(2, RoundingMode.DOWN);
+    }
   }
 
   /** The answer that the customer gets. */
