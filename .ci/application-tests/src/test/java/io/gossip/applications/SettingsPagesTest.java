@@ -24,7 +24,12 @@ class SettingsPagesTest {
   private static final ManualPage SECURITY = SETTINGS.from("## Beside Spring Security");
 
   private static final Pom POM =
-      Pom.of(Pom.STARTER, Pom.boot("webmvc"), Pom.boot("actuator"), "dev.openfeature:sdk:1.22.0");
+      Pom.of(
+          Pom.STARTER,
+          Pom.boot("webmvc"),
+          Pom.boot("actuator"),
+          Pom.boot("validation"),
+          "dev.openfeature:sdk:1.22.0");
 
   private static final String SECURITY_IMPORTS =
       """
@@ -53,7 +58,13 @@ class SettingsPagesTest {
 
   @Test
   void examplesChangeASettingReleaseAFlagAndRevokeAMember() throws IOException {
-    try (ApplicationProcess shop = application(POM, "", "", "").start("shop")) {
+    try (ApplicationProcess shop =
+        application(
+                POM,
+                "",
+                "",
+                "management.endpoints.web.exposure.include=gossipsettings,gossiprevocations")
+            .start("shop")) {
       assertExamplesWork(shop, "");
     }
   }
@@ -82,6 +93,10 @@ class SettingsPagesTest {
     assertThat(shop.awaitLine("Checkout: ")).isEqualTo("Checkout: false, then true");
     shop.awaitLine("Changed settings: [shop.limit]");
     shop.awaitLine("Changed flags: [new-checkout]");
+    String write = SETTINGS.firstExample("sh");
+    assertThat(curl(shop, login, write)).contains("\"complete\":true", "\"applied\":1", "<200>");
+    shop.awaitLine("Workers: 12");
+    assertThat(curl(shop, login, write.replace("\"12\"", "\"0\""))).contains("Positive", "<400>");
     assertThat(curl(shop, login, REVOCATION.examples("sh").get(1)))
         .containsSubsequence(
             "\"stored\":true", "<200>", "\"stock-1\"", "<200>", "\"stored\":true", "<200>");
@@ -97,7 +112,9 @@ class SettingsPagesTest {
         Files.createDirectory(sources.resolve("page")).resolve("Shop.java"),
         Files.readString(Build.MODULE.resolve("src/test/resources/page-application.txt"))
             .formatted(
-                imports, SETTINGS.firstExample("java") + FLAGS.firstExample("java") + beans));
+                imports,
+                SETTINGS.examples("java").get(1) + FLAGS.firstExample("java") + beans,
+                SETTINGS.firstExample("java")));
     Application application = Application.compile("page.Shop", sources, pom.classPath());
     Files.writeString(
         application.classes().resolve("application.yml"),
