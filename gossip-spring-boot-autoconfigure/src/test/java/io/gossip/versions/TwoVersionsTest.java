@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +36,7 @@ import org.springframework.context.event.EventListener;
  * The middle of a rolling deployment. It has a package of its own, because other applications would
  * find its records with equal names.
  */
+@NullMarked
 @Tag("once")
 class TwoVersionsTest {
 
@@ -43,7 +44,7 @@ class TwoVersionsTest {
       List.of("wider", "text", "more", "typed", "expression", "getter");
 
   /** Stands for the database. */
-  private static final AtomicReference<String> row = new AtomicReference<>("old");
+  private static volatile String row = "old";
 
   /** What both versions have. */
   abstract static class Counter {
@@ -56,7 +57,7 @@ class TwoVersionsTest {
 
     @Cacheable("same")
     public String same(long id) {
-      return row.get();
+      return row;
     }
 
     @EventListener
@@ -81,37 +82,37 @@ class TwoVersionsTest {
 
     @Cacheable("wider")
     public String wider(int id) {
-      return row.get();
+      return row;
     }
 
     @Cacheable("text")
     public String text(long id) {
-      return row.get();
+      return row;
     }
 
     @Cacheable("more")
     public String more(long id) {
-      return row.get();
+      return row;
     }
 
     @Cacheable("typed")
     public String typed(long id) {
-      return row.get();
+      return row;
     }
 
     @Cacheable(cacheNames = "expression", key = "#p0")
     public String expression(long id) {
-      return row.get();
+      return row;
     }
 
     @Cacheable(cacheNames = "getter", key = "#p0.id")
-    public String getter(Book book) {
-      return row.get();
+    public String getter(One.Book book) {
+      return row;
     }
 
     @Cacheable("value")
     public String value(long id) {
-      return row.get();
+      return row;
     }
 
     @CacheEvict(cacheNames = {"text", "more", "typed", "expression", "value", "same"})
@@ -137,37 +138,37 @@ class TwoVersionsTest {
 
     @Cacheable("wider")
     public String wider(long id) {
-      return row.get();
+      return row;
     }
 
     @Cacheable("text")
     public String text(String id) {
-      return row.get();
+      return row;
     }
 
     @Cacheable("more")
     public String more(long id, String shop) {
-      return row.get();
+      return row;
     }
 
     @Cacheable("typed")
-    public String typed(Book id) {
-      return row.get();
+    public String typed(Two.Book id) {
+      return row;
     }
 
     @Cacheable(cacheNames = "expression", key = "'item-' + #p0")
     public String expression(long id) {
-      return row.get();
+      return row;
     }
 
     @Cacheable(cacheNames = "getter", key = "#p0.id")
-    public String getter(Book book) {
-      return row.get();
+    public String getter(Two.Book book) {
+      return row;
     }
 
     @Cacheable("value")
     public List<String> value(long id) {
-      return List.of(row.get());
+      return List.of(row);
     }
 
     @EventListener
@@ -191,7 +192,7 @@ class TwoVersionsTest {
 
     @Cacheable(cacheNames = "wider", key = "#p0")
     public String find(int id, boolean isUrgent) {
-      return row.get();
+      return row;
     }
   }
 
@@ -199,7 +200,7 @@ class TwoVersionsTest {
 
   @Test
   void noVersionStaysStaleOrMisreadsAndOneVersionAloneClearsNothing() {
-    row.set("old");
+    row = "old";
     try (Cluster cluster = new Cluster()) {
       ConfigurableApplicationContext writer = start(cluster, One.class, "counter");
       ConfigurableApplicationContext peer = start(cluster, One.class, "counter");
@@ -225,7 +226,7 @@ class TwoVersionsTest {
               });
       two.got().clear();
 
-      row.set("new");
+      row = "new";
       writer.getBean(One.class).change(7);
       writer.getBean(One.class).change(7L);
       writer.getBean(ClusterMessages.class).publish(new One.SaleEnds(1_799_064_000_000L));

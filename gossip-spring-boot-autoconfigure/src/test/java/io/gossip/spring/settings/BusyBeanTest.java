@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Test;
@@ -493,20 +492,20 @@ class BusyBeanTest {
         .run(
             context -> {
               Bulkhead bulkhead = context.getBean(Bulkhead.class);
-              AtomicReference<Thread> change = new AtomicReference<>();
+              CompletableFuture<Thread> change = new CompletableFuture<>();
 
               int longCall =
                   bulkhead.call(
                       () -> {
-                        change.set(untilItWaits(() -> set(context, "shop.limit", "3")));
+                        change.complete(untilItWaits(() -> set(context, "shop.limit", "3")));
                         await()
                             .during(Duration.ofMillis(500))
-                            .until(() -> change.get().getState() != Thread.State.RUNNABLE);
+                            .until(() -> change.join().getState() != Thread.State.RUNNABLE);
                         assertThat(CompletableFuture.supplyAsync(() -> bulkhead.call(() -> {})))
                             .succeedsWithin(Duration.ofSeconds(10))
                             .isEqualTo(2);
                       });
-              change.get().join();
+              change.join().join();
 
               assertThat(longCall).isEqualTo(2);
               await().until(() -> bulkhead.call(() -> {}) == 3);

@@ -110,7 +110,8 @@ class ContractTest {
       @Bean
       @RefreshScope
       @DependsOn("shop")
-      Client declared(Helper helper, @Value("${pool.size:1}") int size) {
+      Client declared(Helper helper, Environment environment) {
+        assertThat(environment.getProperty("pool.size")).isNull(); // so that it has a known key
         return helper.create();
       }
 
