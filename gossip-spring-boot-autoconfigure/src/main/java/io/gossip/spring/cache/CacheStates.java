@@ -38,12 +38,18 @@ final class CacheStates {
   }
 
   private final Map<String, Map<StoreKey, CacheState>> byName = new ConcurrentHashMap<>();
+  private final Map<String, CacheState> newestByName = new ConcurrentHashMap<>();
   private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
 
   CacheState of(String name, LocalStore store, boolean isOfSpring) {
     CacheState known =
         byName.getOrDefault(name, Map.of()).get(new StoreKey(name, store.owner(), null));
     return known != null ? known : add(name, store, isOfSpring);
+  }
+
+  /** Returns the newest state of this name, which is the only one in most applications. */
+  @Nullable CacheState newest(String name) {
+    return newestByName.get(name);
   }
 
   Set<String> names() {
@@ -59,14 +65,17 @@ final class CacheStates {
       byName.computeIfPresent(
           gone.name,
           (same, states) -> {
-            states.remove(gone);
+            newestByName.remove(gone.name, states.remove(gone));
             return states.isEmpty() ? null : states;
           });
     }
-    return byName
-        .computeIfAbsent(name, key -> new ConcurrentHashMap<>())
-        .computeIfAbsent(
-            new StoreKey(name, store.owner(), collected),
-            key -> new CacheState(name, store, isOfSpring));
+    CacheState state =
+        byName
+            .computeIfAbsent(name, key -> new ConcurrentHashMap<>())
+            .computeIfAbsent(
+                new StoreKey(name, store.owner(), collected),
+                key -> new CacheState(name, store, isOfSpring));
+    newestByName.put(name, state);
+    return state;
   }
 }

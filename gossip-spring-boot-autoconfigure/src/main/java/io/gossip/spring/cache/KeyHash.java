@@ -7,6 +7,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Currency;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
@@ -58,7 +60,7 @@ record KeyHash(long value, Set<Shape> shapes, @Nullable Class<?> unknown) {
     }
   }
 
-  private record Structure(@Nullable List<Field> fields, List<Shape> shapes) {}
+  private record Structure(@Nullable List<Field> fields, Set<Shape> shapes) {}
 
   private static final int MOST_DEPTH = 16;
 
@@ -117,14 +119,14 @@ record KeyHash(long value, Set<Shape> shapes, @Nullable Class<?> unknown) {
     return new Structure(
         fields,
         fields != null
-            ? List.of(Shape.of(type, fields))
+            ? Set.of(Shape.of(type, fields))
             : Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .map(each -> Shape.of(each, null))
-                .toList());
+                .collect(Collectors.toUnmodifiableSet()));
   }
 
   private static final class Walk {
-    final Set<Shape> shapes = new LinkedHashSet<>();
+    Set<Shape> shapes = Set.of();
     @Nullable Class<?> unknown;
 
     long hash(@Nullable Object part, int depth) {
@@ -144,9 +146,10 @@ record KeyHash(long value, Set<Shape> shapes, @Nullable Class<?> unknown) {
         unknown = part.getClass();
         return 0;
       }
+      boolean hasOrder = !(parts instanceof Set);
       for (Object each : parts) {
         long next = mix(hash(each, depth + 1));
-        hash = parts instanceof Set ? hash + next : mix(hash + next);
+        hash = hasOrder ? mix(hash + next) : hash + next;
       }
       return hash;
     }
@@ -184,20 +187,39 @@ record KeyHash(long value, Set<Shape> shapes, @Nullable Class<?> unknown) {
       } else if (whole instanceof Map.Entry<?, ?> entry) {
         return Arrays.asList(entry.getKey(), entry.getValue());
       }
-      Structure structure =
-          Objects.requireNonNull(
-              structures.computeIfAbsent(whole.getClass(), KeyHash::structureOf));
-      shapes.addAll(structure.shapes);
-      return structure.fields == null
-          ? null
-          : structure.fields.stream()
-              .<@Nullable Object>map(field -> ReflectionUtils.getField(field, whole))
-              .toList();
+      return fieldsOf(whole);
+    }
+
+    private @Nullable List<?> fieldsOf(Object whole) {
+      Structure structure = structures.get(whole.getClass());
+      if (structure == null) {
+        structure = structureOf(whole.getClass());
+        structures.put(whole.getClass(), structure);
+      }
+      add(structure.shapes);
+      if (structure.fields == null) {
+        return null;
+      }
+      List<@Nullable Object> values = new ArrayList<>(structure.fields.size());
+      for (Field field : structure.fields) {
+        values.add(ReflectionUtils.getField(field, whole));
+      }
+      return values;
+    }
+
+    /** Most keys have one class, whose set is then not copied. */
+    private void add(Set<Shape> more) {
+      if (shapes.isEmpty()) {
+        shapes = more;
+      } else if (!shapes.containsAll(more)) {
+        shapes = new LinkedHashSet<>(shapes);
+        shapes.addAll(more);
+      }
     }
 
     /** With a comparator, a set can equal one that has other elements. */
     private @Nullable Set<?> unordered(Set<?> parts, boolean hasComparator) {
-      shapes.add(Shape.of(Set.class, hasComparator ? null : List.of()));
+      add(Set.of(Shape.of(Set.class, hasComparator ? null : List.of())));
       return hasComparator ? null : parts;
     }
 

@@ -5,9 +5,11 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.util.ReflectionUtils;
@@ -37,6 +39,9 @@ final class KeyText {
           new Type('D', BigDecimal.class, BigDecimal::new),
           new Type('z', Boolean.class, Boolean::valueOf),
           new Type('c', Character.class, text -> text.charAt(0)));
+
+  private static final Map<Class<?>, Type> BY_CLASS =
+      TYPES.stream().collect(Collectors.toMap(Type::type, type -> type));
 
   /** The most characters of a string, and the most parts of a key. Any text then fits a message. */
   private static final int MOST_LENGTH = 512;
@@ -88,12 +93,9 @@ final class KeyText {
   private static @Nullable Type typeOf(Object part) {
     boolean canBeLong =
         part instanceof String || part instanceof BigInteger || part instanceof BigDecimal;
-    for (Type type : TYPES) {
-      if (type.type == part.getClass()) {
-        return canBeLong && part.toString().length() > MOST_LENGTH ? null : type;
-      }
-    }
-    return null;
+    return canBeLong && part.toString().length() > MOST_LENGTH
+        ? null
+        : BY_CLASS.get(part.getClass());
   }
 
   private static SimpleKey readSimpleKey(String text) {

@@ -92,7 +92,16 @@ public final class SharedCaches {
   }
 
   /** Applies the evictions of other members to a cache; returns {@code null} if it is not local. */
+  @SuppressWarnings("ReferenceEquality") // a cache of Spring's keeps its store
   @Nullable LocalCache add(String name, Cache target) {
+    CacheState newest = states.newest(name);
+    LocalCache usual = newest == null ? null : newest.wrapper.get();
+    return usual != null && usual.target == target && !usual.mayHaveSecondLevel
+        ? usual
+        : addByStore(name, target);
+  }
+
+  private @Nullable LocalCache addByStore(String name, Cache target) {
     LocalStore store = CacheTypes.storeOf(target);
     if (store == null) {
       if (alsoOnServer.size() < MOST_ON_SERVER) {
