@@ -231,6 +231,11 @@ public final class TableCopy implements TableOutput {
   }
 
   @Override
+  public synchronized void receivedTogether(List<TableEntry> entries) {
+    entries.forEach(this::received);
+  }
+
+  @Override
   public synchronized void held(long ticket, boolean isHeld) {
     CompletableFuture<Void> held = unconfirmed.remove(ticket);
     if (held != null) {

@@ -14,6 +14,7 @@ import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -89,10 +90,9 @@ final class Replica implements TableInput {
         && repair.expects(sender, page.nonce())) {
       checks.markProven();
     }
+    entriesReceived(now, sender, messages);
     for (Message message : messages) {
-      if (message instanceof TableEntry entry && entry.table() == name) {
-        entryReceived(now, sender, entry);
-      } else if (message instanceof Message.TableRoot root && root.table() == name) {
+      if (message instanceof Message.TableRoot root && root.table() == name) {
         rootReceived(now, sender, root.sum());
       } else if (message instanceof Message.TableRequest request && request.table() == name) {
         requestReceived(now, sender, request);
@@ -117,11 +117,7 @@ final class Replica implements TableInput {
     if (!download.owns(stream) || !(last instanceof Message.TablePage page)) {
       return false;
     }
-    for (Message message : messages) {
-      if (message instanceof TableEntry entry && entry.table() == table.name()) {
-        entryReceived(now, sender, entry);
-      }
-    }
+    entriesReceived(now, sender, messages);
     download.pageReceived(now, page);
     return true;
   }
@@ -170,12 +166,20 @@ final class Replica implements TableInput {
     }
   }
 
-  private void entryReceived(long now, Peer sender, TableEntry entry) {
-    if (entry.winsAgainst(table.find(entry.key()))
-        && checks.admits(sender, entry)
-        && merge(entry)) {
-      output.received(entry);
-      repair.entryReceived(now, sender);
+  private void entriesReceived(long now, Peer sender, List<Message> messages) {
+    List<TableEntry> won = new ArrayList<>();
+    for (Message message : messages) {
+      if (message instanceof TableEntry entry
+          && entry.table() == table.name()
+          && entry.winsAgainst(table.find(entry.key()))
+          && checks.admits(sender, entry)
+          && merge(entry)) {
+        won.add(entry);
+        repair.entryReceived(now, sender);
+      }
+    }
+    if (!won.isEmpty()) {
+      output.receivedTogether(won);
     }
   }
 

@@ -4,6 +4,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
+import java.util.List;
 import java.util.Map;
 
 /** What the protocol of one table asks and tells the application. */
@@ -16,6 +17,11 @@ public interface TableOutput {
 
   /** Passes on an entry of another member that has won here. */
   void received(TableEntry entry);
+
+  /** Passes on such entries that have arrived together, so that no reader sees only some. */
+  default void receivedTogether(List<TableEntry> entries) {
+    entries.forEach(this::received);
+  }
 
   /** Reports, once for each {@link TableInput#write}, whether enough other members hold it. */
   void held(long ticket, boolean isHeld);
