@@ -109,10 +109,9 @@ public final class CacheManagers extends ProxyingPostProcessor {
 
     private Cache wrap(String name, Cache cache) {
       Cache target = CacheTypes.undecorated(cache);
-      if (target instanceof ListedCache) {
-        return cache; // it comes from another manager
-      }
-      LocalCache local = caches.add(name, target);
+      // A listed one comes from another manager, and may have been kept since an earlier call.
+      LocalCache local =
+          target instanceof ListedCache listed ? listed.local() : caches.add(name, target);
       if (local == null) {
         return cache;
       }

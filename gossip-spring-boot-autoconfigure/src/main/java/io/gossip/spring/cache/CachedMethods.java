@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +23,7 @@ import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.jcache.interceptor.JCacheOperation;
 import org.springframework.cache.jcache.interceptor.JCacheOperationSource;
+import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -61,7 +63,7 @@ final class CachedMethods {
           for (CacheOperationSource source : sources) {
             Stream.ofNullable(source.getCacheOperations(method, type))
                 .flatMap(Collection::stream)
-                .forEach(operation -> uses.add(useOf(operation, method)));
+                .forEach(operation -> uses.add(useOf(operation, method, type)));
           }
         }
         if (CacheTypes.HAS_JCACHE_ANNOTATIONS) {
@@ -126,25 +128,36 @@ final class CachedMethods {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static Use useOf(CacheOperation operation, Method method) {
-    String key = operation.getKey() + " " + operation.getKeyGenerator();
-    String result = key.contains("#result") ? describe(method.getReturnType()) : "";
+  private static Use useOf(CacheOperation operation, Method method, Class<?> type) {
     return new Use(
         operation.getCacheNames(),
-        operation instanceof CacheEvictOperation ? "" : describe(method) + key + result,
+        operation instanceof CacheEvictOperation ? "" : keyForm(operation, method, type),
         operation instanceof CachePutOperation
             && StringUtils.hasText(operation.getCacheManager() + operation.getCacheResolver()));
   }
 
-  private static String describe(Method method) {
-    return Stream.of(method.getParameters())
-        .map(
-            each ->
-                each.getParameterizedType().getTypeName()
-                    + " "
-                    + each.getName()
-                    + describe(each.getType()))
-        .collect(Collectors.joining(",", method.getName() + "(", ")"));
+  /** Leaves out what a key cannot depend on, so that methods with the same keys count as one. */
+  private static String keyForm(CacheOperation operation, Method method, Class<?> type) {
+    String key = operation.getKey();
+    StringBuilder form = new StringBuilder(parameterTypes(method, type));
+    form.append(key).append(' ').append(operation.getKeyGenerator());
+    if (!key.isEmpty()) {
+      Stream.of(method.getParameters()).forEach(each -> form.append(' ').append(each.getName()));
+    }
+    if (key.contains("method") || !operation.getKeyGenerator().isEmpty()) {
+      form.append(' ').append(method.getName());
+    }
+    if (key.contains("#result")) {
+      form.append(describe(ResolvableType.forMethodReturnType(method, type).toClass()));
+    }
+    return form.toString();
+  }
+
+  private static String parameterTypes(Method method, Class<?> type) {
+    return IntStream.range(0, method.getParameterCount())
+        .mapToObj(index -> ResolvableType.forMethodParameter(method, index, type))
+        .map(each -> each + describe(each.toClass()))
+        .collect(Collectors.joining(",", "(", ")"));
   }
 
   /** An expression such as {@code #book.id} depends on the getters of a class. */
@@ -169,7 +182,7 @@ final class CachedMethods {
         for (Method method : ReflectionUtils.getAllDeclaredMethods(type)) {
           JCacheOperation<?> operation = source.getCacheOperation(method, type);
           if (operation != null) {
-            uses.add(new Use(operation.getCacheNames(), describe(method), false));
+            uses.add(new Use(operation.getCacheNames(), parameterTypes(method, type), false));
           }
         }
       }

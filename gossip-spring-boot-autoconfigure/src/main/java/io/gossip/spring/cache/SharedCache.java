@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cache.Cache;
 
 /**
  * A listed cache as the application gets it: evictions are told to all members, values never.
@@ -37,8 +36,8 @@ final class SharedCache implements ListedCache {
   }
 
   @Override
-  public Cache target() {
-    return local.target;
+  public LocalCache local() {
+    return local;
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cache.Cache;
 import org.springframework.cache.caffeine.CaffeineCache;
 
 /** A {@link SharedCache} that the application can cast to {@link CaffeineCache}. */
@@ -35,8 +34,8 @@ final class SharedCaffeineCache extends CaffeineCache implements ListedCache {
   }
 
   @Override
-  public Cache target() {
-    return shared.target();
+  public LocalCache local() {
+    return shared.local();
   }
 
   @Override

@@ -4,7 +4,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 
 /** A {@link SharedCache} that the application can cast to {@link ConcurrentMapCache}. */
@@ -18,8 +17,8 @@ final class SharedMapCache extends ConcurrentMapCache implements ListedCache {
   }
 
   @Override
-  public Cache target() {
-    return shared.target();
+  public LocalCache local() {
+    return shared.local();
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipCacheAutoConfiguration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -21,6 +22,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
@@ -53,6 +55,11 @@ class AnnotatedPutsTest {
       return "new";
     }
 
+    @CachePut(cacheNames = "prices", cacheManager = "keeping", key = "#p0")
+    public CompletableFuture<String> later(String item, CompletableFuture<String> price) {
+      return price;
+    }
+
     @javax.cache.annotation.CachePut(cacheName = "prices")
     public void byJCache(String item, @javax.cache.annotation.CacheValue String price) {}
 
@@ -73,6 +80,13 @@ class AnnotatedPutsTest {
     @Bean
     CacheManager second() {
       return new ConcurrentMapCacheManager();
+    }
+
+    @Bean
+    CacheManager keeping(CacheManager first) {
+      SimpleCacheManager manager = new SimpleCacheManager();
+      manager.setCaches(List.of(cache(first, "prices")));
+      return manager;
     }
 
     @Bean
@@ -131,6 +145,23 @@ class AnnotatedPutsTest {
                           .flatMap(List::stream)
                           .flatMap(each -> each.keys().stream()))
                   .containsExactly("sa", "sb", "sc", "sd");
+            });
+  }
+
+  @Test
+  void putAtTheEndOfAFutureTellsAlsoIfAManagerKeepsTheCacheOfAnother() {
+    application(WithAdvisors.class)
+        .run(
+            context -> {
+              CachePair others = listen(context);
+              CompletableFuture<String> price = new CompletableFuture<>();
+
+              CompletableFuture<String> stored = context.getBean(Prices.class).later("a", price);
+              price.complete("new");
+
+              assertThat(stored).isCompletedWithValue("new");
+              assertThat(others.published.stream().flatMap(List::stream).map(Eviction::keys))
+                  .containsExactly(List.of("sa"));
             });
   }
 
