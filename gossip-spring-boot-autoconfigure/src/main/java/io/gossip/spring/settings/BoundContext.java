@@ -70,6 +70,7 @@ final class BoundContext {
 
   private final Set<String> toTellAgain = ConcurrentHashMap.newKeySet();
   private final SettingsBinding binding;
+  private final HandleCallbacks callbacks;
   private final boolean hasCloud;
   private final Set<ConfigurationPropertyName> inDefinitions = ConcurrentHashMap.newKeySet();
   private final Map<String, Map<String, String>> atLateCreation = new ConcurrentHashMap<>();
@@ -90,6 +91,7 @@ final class BoundContext {
     this.beans = new PropertiesBeans(context, trial);
     this.handles = new Handles(trial);
     this.binding = binding;
+    this.callbacks = new HandleCallbacks(this, binding);
     this.parents = SingletonSupplier.of(() -> new ParentsWithoutSettings(context));
     this.hasCloud =
         ClassUtils.isPresent(
@@ -111,6 +113,7 @@ final class BoundContext {
     bound = values;
     settled = values;
     told = values;
+    callbacks.createdWith(values);
     context.addApplicationListener(children);
     if (hasCloud
         && context.getBeanFactory().getRegisteredScope(RefreshedBeans.SCOPE)
@@ -211,6 +214,7 @@ final class BoundContext {
 
   /** Tells the listeners what has been bound since the last call. */
   void tell() {
+    callbacks.settingsChanged();
     Map<String, String> values = settled;
     Set<String> keys = new TreeSet<>(differences(told, values));
     keys.addAll(toTellAgain);
@@ -219,7 +223,6 @@ final class BoundContext {
     listenerFailures.keySet().removeIf(key -> !values.containsKey(key));
     listenerFailures.keySet().removeAll(keys);
     if (!keys.isEmpty()) {
-      tellSubscribers(keys);
       announce(Collections.unmodifiableSet(keys));
     }
     if (isStarted && !hasToldStored && binding.accepted.hasFollowedCluster()) {
@@ -259,15 +262,7 @@ final class BoundContext {
             (handle, own) -> attempt("Binding the " + handle, handle::prepare));
         handles.settle();
       }
-      tellSubscribers(keys);
-    }
-  }
-
-  private void tellSubscribers(Set<String> keys) {
-    if (!handles.isEmpty()) {
-      handles.forEachAffected(
-          KeyReads.ignoredIn(() -> affectedBy(keys)),
-          (handle, own) -> handle.calls().forEach(call -> deliver(own, "the " + handle, call)));
+      callbacks.configurationChanged(keys);
     }
   }
 

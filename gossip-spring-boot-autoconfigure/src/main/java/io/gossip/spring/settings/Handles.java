@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
@@ -23,6 +24,7 @@ final class Handles {
   private static final int MOST = 10_000;
 
   private final Map<PropertiesBean, BoundHandle<?>> byTarget = new ConcurrentHashMap<>();
+  private final Map<String, Set<PropertiesBean>> byOwner = new ConcurrentHashMap<>();
   private final TrialBinding trial;
 
   Handles(TrialBinding trial) {
@@ -76,6 +78,27 @@ final class Handles {
           }
         });
     return refusals;
+  }
+
+  /**
+   * Notes which beans have asked for a handle: those that are being created and were given the
+   * settings.
+   */
+  void noteOwners(PropertiesBean target, ConfigurableListableBeanFactory beans) {
+    Stream.of(beans.getBeanNamesForType(ClusterSettings.class, false, false))
+        .flatMap(settings -> Stream.of(beans.getDependentBeans(settings)))
+        .filter(beans::isCurrentlyInCreation)
+        .forEach(
+            bean ->
+                byOwner.computeIfAbsent(bean, any -> ConcurrentHashMap.newKeySet()).add(target));
+  }
+
+  /** Returns what the handles are bound to that a bean has asked for, or that it is. */
+  List<PropertiesBean> of(String bean, ConfigurableListableBeanFactory beans) {
+    return beans.containsSingleton(bean)
+            && beans.getSingleton(bean) instanceof BoundHandle<?> handle
+        ? List.of(handle.target)
+        : List.copyOf(byOwner.getOrDefault(bean, Set.of()));
   }
 
   void settle() {

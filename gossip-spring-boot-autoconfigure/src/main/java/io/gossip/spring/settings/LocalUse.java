@@ -110,6 +110,17 @@ final class LocalUse {
       keys.stream()
           .filter(key -> scope.mayUse(key) && !scope.have(key, context.values().get(key)))
           .forEach(key -> add(key, waiting()));
+      for (String key : keys) {
+        for (String bean : scope.notBuiltWith(key, context.values().get(key))) {
+          addObstacle(
+              key,
+              new SettingUse(
+                  State.NEEDS_RESTART,
+                  "bean "
+                      + bean
+                      + " may use it, and could not be built again: see the log; the next change tries again"));
+        }
+      }
       inScope.forEach(
           key -> add(key, scope.have(key, context.values().get(key)) ? APPLIED : waiting()));
     }

@@ -59,6 +59,9 @@ final class RefreshedBeans {
   /** The beans that wait for the end of a scheduled job, with the values that they have. */
   private final Map<String, Map<String, String>> postponed = new ConcurrentHashMap<>();
 
+  /** The beans with unknown keys that could not be built again, with the values that they have. */
+  private final Map<String, Map<String, String>> outdated = new ConcurrentHashMap<>();
+
   private final Set<String> awaited = ConcurrentHashMap.newKeySet();
   private final Background jobWatch = new Background("gossip-settings-jobs");
   private volatile Map<String, String> builtWith = Map.of();
@@ -121,6 +124,7 @@ final class RefreshedBeans {
             event -> {
               if (RefreshScopeRefreshedEvent.DEFAULT_NAME.equals(event.getName())) {
                 builtWith = bound.values();
+                outdated.clear();
               }
             }));
   }
@@ -171,6 +175,15 @@ final class RefreshedBeans {
     return isForBeans(key) && !withUnknownKeys().isEmpty();
   }
 
+  /** Returns the beans that may use this key, and that could not be built with its value. */
+  List<String> notBuiltWith(String key, @Nullable String value) {
+    return outdated.entrySet().stream()
+        .filter(each -> isForBeans(key) && !Objects.equals(each.getValue().get(key), value))
+        .map(each -> shownName(each.getKey()))
+        .sorted()
+        .toList();
+  }
+
   /** Returns the keys for which each bean is built again, of these. */
   private Map<String, Set<String>> affectedBy(Set<String> keys) {
     Map<String, Set<String>> affected = users(keys);
@@ -204,14 +217,7 @@ final class RefreshedBeans {
     KeyReads reads = watched.reads().get(bean);
     return bound.targets().takesProperties(bean)
         || (reads != null && !reads.isEmpty())
-        || handleIn(bean) != null;
-  }
-
-  private @Nullable BoundHandle<?> handleIn(String bean) {
-    return factory.containsSingleton(bean)
-            && factory.getSingleton(bean) instanceof BoundHandle<?> handle
-        ? handle
-        : null;
+        || !bound.handles.of(bean, factory).isEmpty();
   }
 
   /**
@@ -274,6 +280,7 @@ final class RefreshedBeans {
         bean -> kept.whyKept(bean) != null || (!isStarting && kept.isSetUpAtLaunch(bean));
     stale.keySet().removeIf(stays);
     inTrial.putAll(stale);
+    withUnknownKeys().forEach(inTrial::remove); // nothing shows that a key is to blame
     replace(stale.keySet(), builtWith);
     inTrial.clear();
     if (hasRefused) { // other beans may have taken the value
@@ -288,21 +295,33 @@ final class RefreshedBeans {
     return stale.keySet();
   }
 
-  /** A bean goes after those that it depends on, so that a caller cannot build it from old ones. */
+  /**
+   * A bean goes after those that it depends on, so that a caller cannot build it from old ones. One
+   * with unknown keys may reach any other, so it goes last, and only if it can be built.
+   */
   private void replace(Set<String> beans, Map<String, String> held) {
     BeanDependencies dependencies = new BeanDependencies(factory);
     // A new instance would start its job beside the one that runs.
     Set<String> busy =
         beans.stream().filter(instances.jobs()::finishRunning).collect(Collectors.toSet());
+    List<String> unknown = withUnknownKeys();
     List<String> order =
         beans.stream()
             .filter(name -> Collections.disjoint(busy, dependencies.of(name, beans)))
-            .sorted(Comparator.comparing(name -> dependencies.of(name, beans).size()))
+            .sorted(
+                Comparator.<String, Boolean>comparing(unknown::contains)
+                    .thenComparing(name -> dependencies.of(name, beans).size()))
             .toList();
 
     long deadline = System.nanoTime() + LONGEST_WAIT_FOR_LOCKS.toNanos();
-    order.forEach(
-        name -> bound.attempt("Destroying bean " + name, () -> watched.retire(name, deadline)));
+    for (String name : order) {
+      if (unknown.contains(name) && !watched.canBeBuilt(name)) {
+        outdated.putIfAbsent(name, held);
+      } else {
+        outdated.remove(name);
+        bound.attempt("Destroying bean " + name, () -> watched.retire(name, deadline));
+      }
+    }
     order.forEach(name -> bound.attempt("Building bean " + name, () -> factory.getBean(name)));
     beans.forEach(
         name ->
@@ -342,8 +361,8 @@ final class RefreshedBeans {
     users.retainAll(declared);
     if (properties.stream().anyMatch(bound.handles::have)) {
       for (String bean : factory.getSingletonNames()) {
-        BoundHandle<?> handle = handleIn(bean);
-        if (handle != null && properties.stream().anyMatch(handle.target::declares)) {
+        if (bound.handles.of(bean, factory).stream()
+            .anyMatch(target -> properties.stream().anyMatch(target::declares))) {
           users.add(bean);
         }
       }

@@ -145,6 +145,7 @@ final class SettingsBinding {
         handle = values.equals(source.values()) ? context.handles.add(created) : null;
       }
     }
+    context.handles.noteOwners(target, context.context.getBeanFactory());
     return handle;
   }
 

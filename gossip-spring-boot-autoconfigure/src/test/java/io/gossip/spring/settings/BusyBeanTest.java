@@ -21,6 +21,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Test;
@@ -483,6 +486,41 @@ class BusyBeanTest {
               change.join();
               assertThat(wasAlone.join()).isTrue();
               assertThat(ledger.limit()).isEqualTo(2);
+            });
+  }
+
+  @Test
+  void beanWhoseShortCallsNeverPauseIsReplacedBetweenThem() {
+    local(Ledger.class)
+        .run(
+            context -> {
+              Ledger ledger = context.getBean(Ledger.class);
+              AtomicBoolean goesOn = new AtomicBoolean(true);
+              AtomicInteger inside = new AtomicInteger();
+              AtomicInteger mostInside = new AtomicInteger();
+              Runnable booking =
+                  () -> {
+                    mostInside.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                    LockSupport.parkNanos(2_000_000); // the work of one call
+                    inside.decrementAndGet();
+                  };
+              for (int i = 0; i < 4; i++) {
+                untilItWaits(
+                    () -> {
+                      while (goesOn.get()) {
+                        ledger.book(booking);
+                      }
+                    });
+              }
+              try {
+                assertThat(CompletableFuture.runAsync(() -> set(context, "shop.limit", "2")))
+                    .as("before the wait for a pause is given up")
+                    .succeedsWithin(Duration.ofSeconds(25));
+                assertThat(ledger.limit()).isEqualTo(2);
+                assertThat(mostInside).hasValue(1);
+              } finally {
+                goesOn.set(false);
+              }
             });
   }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossip.setting.SettingRefusedException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -42,6 +43,27 @@ class ContractTest {
 
     public int limit() {
       return limit;
+    }
+  }
+
+  /** Is loaded from a database. */
+  static class Table implements AutoCloseable {
+
+    private boolean isOpen = true;
+
+    Table(boolean isDatabaseDown) {
+      if (isDatabaseDown) {
+        throw new IllegalStateException("no database");
+      }
+    }
+
+    public boolean isOpen() {
+      return isOpen;
+    }
+
+    @Override
+    public void close() {
+      isOpen = false;
     }
   }
 
@@ -156,6 +178,37 @@ class ContractTest {
               set(context, "logging.level.contract.other", "info");
               assertThat(context.getBean("scopedTarget.client")).isSameAs(built);
               assertThat(set(context, "shop.limitt", "5").warning()).contains("spelling");
+            });
+  }
+
+  @Test
+  void scopedBeanWithoutAVisiblePropertyThatCannotBeBuiltKeepsServingAndRefusesNothing() {
+    AtomicBoolean isDown = new AtomicBoolean();
+    record Beans() {
+      @Bean
+      @RefreshScope
+      Table table(AtomicBoolean isDown) {
+        return new Table(isDown.get());
+      }
+    }
+    application(Beans.class)
+        .withBean(AtomicBoolean.class, () -> isDown)
+        .run(
+            context -> {
+              assertThat(context.getBean(Table.class).isOpen()).isTrue();
+              isDown.set(true);
+
+              SettingOutcome outcome = set(context, "shop.limit", "5");
+
+              assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(5);
+              assertThat(context.getBean(Table.class).isOpen()).isTrue();
+              assertThat(outcome.refused()).isEmpty();
+              assertThat(outcome.needRestart().get("local")).contains("table");
+
+              isDown.set(false);
+              set(context, "shop.prices.tea", "2");
+              assertThat(settings(context).outcome("shop.limit").complete()).isTrue();
+              assertThat(context.getBean(Table.class).isOpen()).isTrue();
             });
   }
 

@@ -13,6 +13,7 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.Subscription;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.spring.Cluster;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,14 +21,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.annotation.Bean;
@@ -165,34 +168,98 @@ class HandlesTest {
   }
 
   @Test
-  void failedCallbackIsReportedAndCalledAgainForTheSameValue() {
+  void valueAtWhichACallbackFailsIsRefusedUntilItIsSetAgain() {
     local()
         .run(
             context -> {
-              AtomicBoolean isDown = new AtomicBoolean();
+              AtomicInteger most = new AtomicInteger(19);
               List<Integer> told = new ArrayList<>();
               SettingsHandle<Hours> hours = settings(context).bind("shop", Hours.class);
-              hours.subscribe(
-                  now -> {
-                    if (isDown.get()) {
-                      throw new IllegalStateException("down");
-                    }
-                    told.add(now.to());
-                  });
-              isDown.set(true);
+              hours.subscribe(now -> told.add(Objects.checkIndex(now.to(), most.get())));
 
-              assertThat(set(context, "shop.to", "20").needRestart().get("local"))
-                  .contains("IllegalStateException");
+              assertThat(set(context, "shop.to", "20").refused().get("local"))
+                  .contains("IndexOutOfBoundsException");
+              assertThat(hours.get().to()).isEqualTo(18);
               assertThatThrownBy(() -> hours.subscribe(now -> Objects.checkIndex(now.to(), 1)))
                   .isInstanceOf(IndexOutOfBoundsException.class);
-              isDown.set(false);
+              most.set(24);
               long written = System.currentTimeMillis();
-              await()
-                  .until(
-                      () -> System.currentTimeMillis() > written); // so that the write is a new one
+              await().until(() -> System.currentTimeMillis() > written); // the write must be new
 
               assertThat(set(context, "shop.to", "20").complete()).isTrue();
-              assertThat(told).containsExactly(18, 20);
+              assertThat(told).containsExactly(18, 18, 20);
+            });
+  }
+
+  @Test
+  void valueAtWhichACallbackFailsKeepsNoOtherKeyOfTheHandleBack() {
+    local()
+        .run(
+            context -> {
+              SettingsHandle<Hours> hours = settings(context).bind("shop", Hours.class);
+              hours.subscribe(now -> Objects.checkIndex(now.to(), 19));
+
+              settings(context).update(Map.of("shop.from", "9", "shop.to", "20"));
+              assertThat(hours.get()).isEqualTo(new Hours(9, 18));
+
+              assertThat(set(context, "shop.from", "10").complete()).isTrue();
+              assertThat(hours.get()).isEqualTo(new Hours(10, 18));
+              assertThat(settings(context).outcome("shop.to").refused()).containsKey("local");
+            });
+  }
+
+  @Test
+  void valueAtWhichACallbackFailsStopsNoLaterStart(@TempDir Path folder) {
+    record Beans() {
+      @Bean
+      SettingsHandle<Hours> hours(ClusterSettings settings) {
+        SettingsHandle<Hours> hours = settings.bind("shop", Hours.class);
+        hours.subscribe(now -> Objects.checkIndex(now.to(), 19));
+        return hours;
+      }
+    }
+    ApplicationContextRunner shop =
+        member("shop", Beans.class)
+            .withPropertyValues("gossip.settings.file=" + folder.resolve("settings.json"));
+    shop.run(
+        context -> {
+          settings(context).set("shop.to", "20");
+          await().until(() -> Cluster.node(context).settings().entries().size() == 2);
+        });
+
+    shop.run(
+        context ->
+            await()
+                .untilAsserted(
+                    () -> {
+                      assertThat(settings(context).outcome("shop.to").refused()).hasSize(1);
+                      assertThat(context.getBean(SettingsHandle.class).get())
+                          .isEqualTo(new Hours(8, 18));
+                    }));
+  }
+
+  @Test
+  void scopedBeanIsBuiltAgainIfItDependsOnTheBeanThatHasBoundAHandle() {
+    record Owner(SettingsHandle<Hours> hours) {}
+    record Beans() {
+      @Bean
+      Owner owner(ClusterSettings settings) {
+        return new Owner(settings.bind("shop", Hours.class));
+      }
+
+      @Bean
+      @RefreshScope
+      Supplier<Integer> closing(Owner owner, @Value("${pool.size:1}") int size) {
+        int to = owner.hours().get().to();
+        return () -> to * size;
+      }
+    }
+    local(Beans.class)
+        .run(
+            context -> {
+              assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(18);
+              assertThat(set(context, "shop.to", "20").complete()).isTrue();
+              assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(20);
             });
   }
 

@@ -2,6 +2,7 @@ package io.gossip.spring.settings.scope;
 
 import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.binding.Origins;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
@@ -18,9 +19,16 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 /**
  * Lets the replacement of one bean wait for a moment in which none of its methods runs that take a
  * lock. The new instance has locks of its own, so two calls would run at once. The locks of a
- * library guard only its own instance. Calls never wait for each other here. Thread-safe.
+ * library guard only its own instance. Thread-safe.
  */
 final class LockingCalls implements MethodInterceptor {
+
+  /*
+   * Short calls that queue for one lock leave no pause. So new calls are held back now and then, for
+   * long enough that such a queue ends, and so briefly that none waits for a long call.
+   */
+  private static final Duration LONGEST_HOLD = Duration.ofMillis(100);
+  private static final Duration BETWEEN_HOLDS = Duration.ofSeconds(2);
 
   private final Map<String, Boolean> locking = new ConcurrentHashMap<>();
   private final Lock lock = new ReentrantLock();
@@ -32,6 +40,8 @@ final class LockingCalls implements MethodInterceptor {
 
   /** While it is set and no call runs, new calls wait for the replacement, which is brief. */
   private boolean isReplacementDue;
+
+  private boolean isHolding;
 
   LockingCalls(BeanDefinition definition, Inspection inspection) {
     this.inspection = inspection;
@@ -59,9 +69,9 @@ final class LockingCalls implements MethodInterceptor {
     try {
       isReplacementDue = true;
       try {
-        long left = deadline - System.nanoTime();
-        while (running > 0 && left > 0) {
-          left = changed.awaitNanos(left);
+        while (running > 0 && deadline - System.nanoTime() > 0) {
+          awaitPause(LONGEST_HOLD, deadline, /* holdsCalls= */ true);
+          awaitPause(BETWEEN_HOLDS, deadline, /* holdsCalls= */ false);
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -74,10 +84,20 @@ final class LockingCalls implements MethodInterceptor {
     }
   }
 
+  private void awaitPause(Duration longest, long deadline, boolean holdsCalls)
+      throws InterruptedException {
+    isHolding = holdsCalls;
+    changed.signalAll();
+    long left = Math.min(longest.toNanos(), deadline - System.nanoTime());
+    while (running > 0 && left > 0) {
+      left = changed.awaitNanos(left);
+    }
+  }
+
   private void enter() {
     lock.lock();
     try {
-      while (isReplacementDue && running == 0) {
+      while (isReplacementDue && (isHolding || running == 0)) {
         changed.awaitUninterruptibly();
       }
       running++;

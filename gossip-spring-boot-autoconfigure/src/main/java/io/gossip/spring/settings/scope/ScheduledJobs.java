@@ -32,6 +32,10 @@ public final class ScheduledJobs {
     return bean;
   }
 
+  boolean has(String name) {
+    return of(name).findAny().isPresent();
+  }
+
   /** Returns whether a job of this bean runs. Such a job is not started again. */
   public boolean finishRunning(String name) {
     List<ScheduledTask> running = of(name).filter(ScheduledJobs::isRunning).toList();

@@ -32,7 +32,7 @@ public final class ScopedInstances {
   final ServletCalls servlets = new ServletCalls();
   final InstanceHistory history = new InstanceHistory();
   final ReplacedInstances replaced = new ReplacedInstances();
-  final SampleDataSources samples;
+  final SampleInstances samples;
   final NullBeans nullBeans;
 
   /** Retired instances that need no destruction, until they have a successor. */
@@ -57,7 +57,7 @@ public final class ScopedInstances {
     this.scope = scope;
     this.jobs = new ScheduledJobs(factory);
     this.factory = factory;
-    this.samples = new SampleDataSources(factory);
+    this.samples = new SampleInstances(factory);
     this.nullBeans = new NullBeans(scope);
   }
 
@@ -97,7 +97,7 @@ public final class ScopedInstances {
   /** Throws if a bean is a data source that gets no connection with the new values. */
   void trySample(String name) {
     if (ConnectionTrial.appliesTo(history.newest(name)) && hasUntriedValue.test(name)) {
-      samples.connect(name);
+      samples.build(name);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings.scope;
 
+import io.gossip.membership.OneLine;
 import io.gossip.spring.binding.Inspection;
 import io.gossip.spring.binding.KeyReads;
 import java.net.BindException;
@@ -12,6 +13,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.ObjectFactory;
@@ -24,6 +27,7 @@ import org.springframework.core.NestedExceptionUtils;
  */
 public final class WatchedScope implements Scope {
   private static final int MOST_ATTEMPTS = 3;
+  private static final Logger log = LoggerFactory.getLogger(WatchedScope.class);
 
   private final Map<String, KeyReads> reads = new ConcurrentHashMap<>();
 
@@ -87,6 +91,27 @@ public final class WatchedScope implements Scope {
       LockingCalls calls = new LockingCalls(beanFactory.getMergedBeanDefinition(name), inspection);
       locking.put(name, calls);
       proxy.addAdvice(0, calls); // before a call counts as work of the old instance
+    }
+  }
+
+  /**
+   * Returns whether a sample of a bean can be built now. A bean with scheduled jobs is not tried,
+   * because the sample would run them.
+   */
+  public boolean canBeBuilt(String name) {
+    try {
+      if (!instances.jobs().has(name)) {
+        instances.samples.build(name);
+      }
+      return true;
+    } catch (RuntimeException e) {
+      if (!isTaken(e)) {
+        log.warn(
+            "Bean {} cannot be built after a change of the settings, so its old instance stays",
+            name,
+            OneLine.trace(e));
+      }
+      return isTaken(e);
     }
   }
 

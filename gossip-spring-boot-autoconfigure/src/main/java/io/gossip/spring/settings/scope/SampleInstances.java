@@ -8,21 +8,21 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
- * Tries new values on an instance of a data source that stays out of the scope. To connect can take
- * seconds, in which calls go on with the present instance. Thread-safe.
+ * Tries new values on an instance that stays out of the scope. That can take seconds, as for a data
+ * source, in which calls go on with the present instance. Thread-safe.
  */
-final class SampleDataSources {
+final class SampleInstances {
   private final BeanFactory factory;
   private final Set<Creation> inCreation = ConcurrentHashMap.newKeySet();
   private final Map<Creation, Runnable> destructions = new ConcurrentHashMap<>();
   private final Map<String, Object> successors = new ConcurrentHashMap<>();
 
-  SampleDataSources(BeanFactory factory) {
+  SampleInstances(BeanFactory factory) {
     this.factory = factory;
   }
 
-  /** Builds a sample, and throws if it gets no connection. */
-  void connect(String name) {
+  /** Builds a sample, and throws if that fails or a data source gets no connection. */
+  void build(String name) {
     Creation sample = Creation.inThisThread(name);
     inCreation.add(sample);
     try {
