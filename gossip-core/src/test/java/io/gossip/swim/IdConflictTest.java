@@ -89,7 +89,7 @@ class IdConflictTest {
   @Test
   void olderProcessGivesWayAlsoWhileItSearchesASeedThatIsSilent() {
     Seeds.each(
-        10,
+        200,
         seed -> {
           Simulation sim = new Simulation(seed).seeds(2).nodes(3);
           sim.runUntilConverged(Duration.ofSeconds(10));

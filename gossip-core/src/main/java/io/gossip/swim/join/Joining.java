@@ -92,6 +92,9 @@ public final class Joining implements Streams.Owner {
     }
   }
 
+  /** A refusal because another process has the id of this node. */
+  private record Conflict(Attempt attempt, long seed, JoinRefused refusal, long since) {}
+
   private final SwimConfig config;
   private final LocalMember self;
   private final IdConflictCheck idConflict;
@@ -106,6 +109,7 @@ public final class Joining implements Streams.Owner {
   private final PageRequests pages;
   private final Map<Long, Attempt> attempts = new LinkedHashMap<>();
   private final Map<InetSocketAddress, Lead> waiting = new LinkedHashMap<>();
+  private @Nullable Conflict conflict;
 
   public Joining(
       EngineContext context,
@@ -298,6 +302,7 @@ public final class Joining implements Streams.Owner {
       contact.answeredByMember(now, attempt.lead.address);
       contact.answeredBy(by);
     }
+    conflict = null;
     stats.add(Counter.JOINS_ACCEPTED);
     if (attempt.lead.proof != Proof.NONE) {
       boolean bySeed = attempt.lead.proof == Proof.SEED;
@@ -372,14 +377,24 @@ public final class Joining implements Streams.Owner {
       }
     } else if (refusal.reason() == RefusalReason.CONFLICT) {
       // If there are other members, they see from the two records which process is newer.
-      if (list.activeCount() == 1 && !awaitsOtherAnswer()) {
-        giveWay(attempt, by, refusal);
-      }
+      conflict = new Conflict(attempt, by, refusal, now);
+      giveWayIfNoAnswerIsAwaited(now);
     } else if (refusal.reason() == RefusalReason.STALE_GENERATION
         && !self.isFuture(now, refusal.generation())) {
       self.renew(now, refusal.generation(), attempt.lead.address);
       if (!self.isInConflict()) {
         ask(now, attempt.lead);
+      }
+    }
+  }
+
+  /** Another seed may still accept this node, but one that is silent must not keep it asking. */
+  private void giveWayIfNoAnswerIsAwaited(long now) {
+    Conflict last = conflict;
+    if (last != null && !awaitsOtherAnswer()) {
+      conflict = null;
+      if (list.activeCount() == 1 && now - last.since <= config.joinTimeout().toNanos()) {
+        giveWay(last.attempt, last.seed, last.refusal);
       }
     }
   }
@@ -461,6 +476,7 @@ public final class Joining implements Streams.Owner {
         reportProblem(attempt, "no connection");
       }
       askWaiting(now);
+      giveWayIfNoAnswerIsAwaited(now);
     }
   }
 
@@ -469,6 +485,7 @@ public final class Joining implements Streams.Owner {
     if (attempt != null) {
       end(now, stream);
       reportProblem(attempt, "no answer within " + config.joinTimeout().toMillis() + " ms");
+      giveWayIfNoAnswerIsAwaited(now);
     }
   }
 
