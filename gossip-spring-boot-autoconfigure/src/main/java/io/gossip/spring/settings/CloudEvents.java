@@ -39,6 +39,10 @@ final class CloudEvents {
         : new Wave();
   }
 
+  static boolean isWave(RefreshScopeRefreshedEvent event) {
+    return event instanceof Wave;
+  }
+
   static void exemptListeners(
       ConfigurableApplicationContext context, ApplicationEventMulticaster multicaster) {
     for (String name : context.getBeanNamesForType(ApplicationListener.class, false, false)) {

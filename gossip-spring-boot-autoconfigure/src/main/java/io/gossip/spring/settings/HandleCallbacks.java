@@ -2,6 +2,8 @@ package io.gossip.spring.settings;
 
 import io.gossip.spring.binding.KeyReads;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,34 +47,41 @@ final class HandleCallbacks {
   /** Returns the keys that have failed only together with others. */
   private Set<String> tellUntilNothingFails() {
     Set<String> together = new TreeSet<>();
+    Set<BoundHandle<?>> called = new LinkedHashSet<>();
     while (!told.equals(context.values())) {
       Map<String, String> before = told;
       told = context.values();
-      List<LateRefusal> refusals = context.handles.isEmpty() ? List.of() : tell(before);
+      List<LateRefusal> refusals = context.handles.isEmpty() ? List.of() : tell(before, called);
       if (!refusals.isEmpty()) {
         refusals.stream()
             .filter(each -> each.kind() == LateRefusal.Kind.TOGETHER)
             .forEach(each -> together.add(each.key()));
+        told = before;
         binding.refuse(refusals);
         binding.onUnplannedChange.run();
       }
     }
+    called.forEach(this::attempt); // those that have seen a refused value get the last good one
     return together;
   }
 
-  private List<LateRefusal> tell(Map<String, String> before) {
+  private List<LateRefusal> tell(Map<String, String> before, Set<BoundHandle<?>> called) {
     List<LateRefusal> refusals = new ArrayList<>();
     context.handles.forEachAffected(
         KeyReads.ignoredIn(() -> context.affectedBy(BoundContext.differences(before, told))),
         (handle, keys) -> {
+          called.add(handle);
           keys.removeAll(binding.accepted.refusals().keySet());
-          if (keys.isEmpty()) { // back to the last good values
-            attempt(handle);
+          if (keys.isEmpty()) {
             return;
           }
           try {
             handle.calls().forEach(Runnable::run);
           } catch (Throwable e) { // of the application's code
+            Set<String> refusedBefore = binding.accepted.lastGood.refusedKeys();
+            if (!Collections.disjoint(keys, refusedBefore)) {
+              keys.retainAll(refusedBefore); // the others may be good only together
+            }
             // Under the handle's own name, the value would be tried again at each binding.
             refusals.addAll(LateRefusal.of(keys, false, handle + ", in a callback", e, before));
           }

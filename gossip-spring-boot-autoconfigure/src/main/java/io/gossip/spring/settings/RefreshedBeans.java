@@ -100,6 +100,7 @@ final class RefreshedBeans {
 
   void start(Map<String, String> values) {
     jobWatch.start();
+    onWholeRefresh(outdated::clear);
     builtWith = values;
     Stream.of(factory.getBeanDefinitionNames())
         .filter(
@@ -118,13 +119,17 @@ final class RefreshedBeans {
 
   /** Notes when the application refreshes the whole scope, which it does instead of waves. */
   void watchRefreshes() {
+    onWholeRefresh(() -> builtWith = bound.values());
+  }
+
+  private void onWholeRefresh(Runnable action) {
     bound.context.addApplicationListener(
         GenericApplicationListener.forEventType(
             RefreshScopeRefreshedEvent.class,
             event -> {
-              if (RefreshScopeRefreshedEvent.DEFAULT_NAME.equals(event.getName())) {
-                builtWith = bound.values();
-                outdated.clear();
+              if (RefreshScopeRefreshedEvent.DEFAULT_NAME.equals(event.getName())
+                  && !CloudEvents.isWave(event)) {
+                action.run();
               }
             }));
   }

@@ -501,7 +501,7 @@ class BusyBeanTest {
               Runnable booking =
                   () -> {
                     mostInside.accumulateAndGet(inside.incrementAndGet(), Math::max);
-                    LockSupport.parkNanos(2_000_000); // the work of one call
+                    LockSupport.parkNanos(40_000_000); // the work of one call
                     inside.decrementAndGet();
                   };
               for (int i = 0; i < 4; i++) {

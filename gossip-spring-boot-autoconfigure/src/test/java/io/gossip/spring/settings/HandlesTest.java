@@ -34,6 +34,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.annotation.Bean;
+import org.springframework.util.Assert;
 import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
@@ -236,6 +237,38 @@ class HandlesTest {
                       assertThat(context.getBean(SettingsHandle.class).get())
                           .isEqualTo(new Hours(8, 18));
                     }));
+  }
+
+  @Test
+  void newMemberTakesKeysThatNeedEachOtherBesideOneThatItsCallbackRefuses() {
+    record Login(@DefaultValue("0") int user, @DefaultValue("0") int password, int size) {}
+    record Beans() {
+      @Bean
+      SettingsHandle<Login> login(ClusterSettings settings) {
+        SettingsHandle<Login> login = settings.bind("shop", Login.class);
+        login.subscribe(now -> Assert.isTrue(now.user == now.password && now.size < 9, "no pool"));
+        return login;
+      }
+    }
+    member("first", Beans.class)
+        .run(
+            first -> {
+              settings(first).update(Map.of("shop.user", "2", "shop.password", "2"));
+              settings(first).set("shop.size", "12");
+              await().until(() -> Cluster.node(first).settings().entries().size() == 4);
+
+              member("second", Beans.class)
+                  .withPropertyValues(
+                      "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                      "gossip.settings.startup-timeout=30s")
+                  .run(
+                      second ->
+                          await()
+                              .untilAsserted(
+                                  () ->
+                                      assertThat(second.getBean(SettingsHandle.class).get())
+                                          .isEqualTo(new Login(2, 2, 0))));
+            });
   }
 
   @Test

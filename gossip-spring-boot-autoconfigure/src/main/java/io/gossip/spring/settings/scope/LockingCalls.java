@@ -24,10 +24,11 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 final class LockingCalls implements MethodInterceptor {
 
   /*
-   * Short calls that queue for one lock leave no pause. So new calls are held back now and then, for
-   * long enough that such a queue ends, and so briefly that none waits for a long call.
+   * Short calls that queue for one lock leave no pause. So new calls are held back now and then:
+   * while that queue moves, and not while it waits for a long call.
    */
-  private static final Duration LONGEST_HOLD = Duration.ofMillis(100);
+  private static final Duration LONGEST_STANDSTILL = Duration.ofMillis(100);
+  private static final Duration LONGEST_HOLD = Duration.ofSeconds(1);
   private static final Duration BETWEEN_HOLDS = Duration.ofSeconds(2);
 
   private final Map<String, Boolean> locking = new ConcurrentHashMap<>();
@@ -70,7 +71,12 @@ final class LockingCalls implements MethodInterceptor {
       isReplacementDue = true;
       try {
         while (running > 0 && deadline - System.nanoTime() > 0) {
-          awaitPause(LONGEST_HOLD, deadline, /* holdsCalls= */ true);
+          long holdEnd = System.nanoTime() + LONGEST_HOLD.toNanos();
+          int before;
+          do {
+            before = running;
+            awaitPause(LONGEST_STANDSTILL, deadline, /* holdsCalls= */ true);
+          } while (running < before && holdEnd - System.nanoTime() > 0);
           awaitPause(BETWEEN_HOLDS, deadline, /* holdsCalls= */ false);
         }
       } catch (InterruptedException e) {
