@@ -419,7 +419,7 @@
             <configuration>
               <excludes>
                 <exclude>io/gossip/spring/without/**</exclude>
-                <exclude>io/gossip/spring/dashboard/SecuredDashboardTest.java</exclude>
+                <exclude>io/gossip/spring/actuate/dashboard/SecuredDashboardTest.java</exclude>
               </excludes>
               <classpathDependencyExcludes>
                 <exclude>${kept-out}</exclude>
@@ -487,7 +487,7 @@
                   <excludes>
                     <exclude>io/gossip/spring/without/**</exclude>
                     <exclude>io/gossip/spring/cluster/**</exclude>
-                    <exclude>io/gossip/spring/dashboard/SecuredDashboardTest.java</exclude>
+                    <exclude>io/gossip/spring/actuate/dashboard/SecuredDashboardTest.java</exclude>
                   </excludes>
                 </configuration>
               </execution>
@@ -554,7 +554,7 @@
                 </goals>
                 <configuration>
                   <includes>
-                    <include>io/gossip/spring/dashboard/SecuredDashboardTest.java</include>
+                    <include>io/gossip/spring/actuate/dashboard/SecuredDashboardTest.java</include>
                   </includes>
                   <classpathDependencyExcludes>
                     <exclude>org.springframework.cloud:spring-cloud-config-client</exclude>

@@ -6,7 +6,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{36} - %msg%n</pattern>
     </encoder>
   </appender>
-  <logger name="io.gossip.spring.isolation" level="INFO"/>
+  <logger name="io.gossip.spring.support.isolation" level="INFO"/>
   <logger name="io.gossip.spring.cache" level="INFO"/>
   <root level="WARN">
     <appender-ref ref="console"/>

@@ -21,14 +21,14 @@ class ArchitectureTest {
       Map.ofEntries(
           Map.entry("bus", "GossipBus"),
           Map.entry("cache", "GossipCache"),
-          Map.entry("dashboard", "GossipDashboard"),
-          Map.entry("dns", "GossipDns"),
-          Map.entry("eureka", "GossipEurekaPort"),
-          Map.entry("grpc", "GossipGrpc"),
+          Map.entry("actuate.dashboard", "GossipDashboard"),
+          Map.entry("fleet.dns", "GossipDns"),
+          Map.entry("fleet.eureka", "GossipEurekaPort"),
+          Map.entry("loadbalancer.grpc", "GossipGrpc"),
           Map.entry("message", "GossipMessages"),
           Map.entry("number", "GossipNumbers"),
           Map.entry("owner", "GossipOwners"),
-          Map.entry("prometheus", "GossipTargets"),
+          Map.entry("fleet.prometheus", "GossipTargets"),
           Map.entry("revocation", "GossipRevocation|Revocation"),
           Map.entry("seeds", "GossipSeed"),
           Map.entry("settings|flag", "GossipSettings|GossipFlags|Settings"));
@@ -45,7 +45,7 @@ class ArchitectureTest {
               .haveNameNotMatching(".*\\.autoconfigure\\.(PropertyRecords|" + setUp + ").*")
               .should()
               .dependOnClassesThat()
-              .haveNameMatching(addOn)
+              .haveNameMatching("(?!.*\\.settings\\.binding\\.)" + addOn)
               .check(all);
         });
   }
@@ -150,7 +150,7 @@ class ArchitectureTest {
   static final ArchRule settingsReadByteCodeAndStacksOnlyInTheirInspection =
       noClasses()
           .that()
-          .resideInAnyPackage("..spring.settings..", "..spring.binding..", "..spring.flag..")
+          .resideInAnyPackage("..spring.settings..", "..spring.flag..")
           .and()
           .resideOutsideOfPackage("..settings.inspection")
           .should()

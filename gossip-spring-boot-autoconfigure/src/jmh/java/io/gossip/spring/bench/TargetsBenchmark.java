@@ -2,7 +2,7 @@ package io.gossip.spring.bench;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
-import io.gossip.spring.prometheus.GossipTargetsEndpoint;
+import io.gossip.spring.fleet.prometheus.GossipTargetsEndpoint;
 import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.Members;

@@ -1,9 +1,9 @@
 package io.gossip.spring.actuate;
 
 import io.gossip.membership.Problem;
-import io.gossip.spring.calls.CalledInstance;
-import io.gossip.spring.damping.FlapScores;
-import io.gossip.spring.explain.CallReasons;
+import io.gossip.spring.actuate.explain.CallReasons;
+import io.gossip.spring.loadbalancer.calls.CalledInstance;
+import io.gossip.spring.loadbalancer.damping.FlapScores;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

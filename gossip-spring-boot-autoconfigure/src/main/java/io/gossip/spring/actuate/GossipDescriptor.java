@@ -1,7 +1,7 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.spring.calls.CalledInstance;
-import io.gossip.spring.explain.NotCalled;
+import io.gossip.spring.actuate.explain.NotCalled;
+import io.gossip.spring.loadbalancer.calls.CalledInstance;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

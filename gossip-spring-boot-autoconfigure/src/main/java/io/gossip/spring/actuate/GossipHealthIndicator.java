@@ -5,7 +5,7 @@ import io.gossip.NodeReport;
 import io.gossip.membership.Membership;
 import io.gossip.membership.Problem;
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.explain.ApplicationProblems;
+import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.swim.SwimReport;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.gossip.spring.actuate;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
+import io.gossip.spring.actuate.status.StatusChanges;
 import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.OutsideRegistration;
-import io.gossip.spring.status.StatusChanges;
 import java.security.Principal;
 import java.time.Duration;
 import java.util.List;

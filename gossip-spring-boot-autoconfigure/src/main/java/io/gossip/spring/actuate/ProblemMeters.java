@@ -1,7 +1,7 @@
 package io.gossip.spring.actuate;
 
 import io.gossip.membership.Problem;
-import io.gossip.spring.explain.ApplicationProblems;
+import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;

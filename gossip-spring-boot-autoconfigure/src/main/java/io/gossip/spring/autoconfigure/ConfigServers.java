@@ -1,7 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.seed.SeedSource;
-import io.gossip.spring.isolation.StartOfTest;
+import io.gossip.spring.support.isolation.StartOfTest;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.binding.SettingKeys;
-import io.gossip.spring.binding.TrialBinding;
 import io.gossip.spring.bus.BusCodec;
 import io.gossip.spring.bus.BusCounts;
 import io.gossip.spring.bus.BusHints;
@@ -15,6 +13,8 @@ import io.gossip.spring.bus.GossipBusProperties;
 import io.gossip.spring.bus.LocalBus;
 import io.gossip.spring.bus.RefreshWaves;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.TrialBinding;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.dns.DnsMeters;
-import io.gossip.spring.dns.DnsServer;
-import io.gossip.spring.dns.GossipDnsProperties;
-import io.gossip.spring.dns.ListedServices;
+import io.gossip.spring.fleet.dns.DnsMeters;
+import io.gossip.spring.fleet.dns.DnsServer;
+import io.gossip.spring.fleet.dns.GossipDnsProperties;
+import io.gossip.spring.fleet.dns.ListedServices;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;

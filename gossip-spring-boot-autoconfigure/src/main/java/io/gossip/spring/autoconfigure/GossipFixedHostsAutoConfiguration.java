@@ -1,10 +1,10 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.clients.BaseUrls;
-import io.gossip.spring.clients.FeignCalls;
-import io.gossip.spring.clients.GroupProperties;
-import io.gossip.spring.clients.RestClientGroups;
-import io.gossip.spring.clients.WebClientGroups;
+import io.gossip.spring.loadbalancer.clients.BaseUrls;
+import io.gossip.spring.loadbalancer.clients.FeignCalls;
+import io.gossip.spring.loadbalancer.clients.GroupProperties;
+import io.gossip.spring.loadbalancer.clients.RestClientGroups;
+import io.gossip.spring.loadbalancer.clients.WebClientGroups;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;

@@ -2,9 +2,9 @@ package io.gossip.spring.autoconfigure;
 
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.OpenFeatureAPI;
-import io.gossip.spring.binding.KeyReads;
 import io.gossip.spring.flag.GossipFlagProvider;
 import io.gossip.spring.settings.SettingsChangedEvent;
+import io.gossip.spring.settings.binding.KeyReads;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;

@@ -2,9 +2,9 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.grpc.DiscoveryScheme;
-import io.gossip.spring.grpc.GrpcServers;
 import io.gossip.spring.lifecycle.AfterLastBean;
+import io.gossip.spring.loadbalancer.grpc.DiscoveryScheme;
+import io.gossip.spring.loadbalancer.grpc.GrpcServers;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.ViewWatch;
 import io.grpc.ManagedChannelBuilder;

@@ -6,7 +6,7 @@ import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.actuate.GossipHealthIndicator;
 import io.gossip.spring.actuate.IsolatedStatus;
 import io.gossip.spring.actuate.Reports;
-import io.gossip.spring.explain.ApplicationProblems;
+import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.gossip.spring.keys.OwnCertificate;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

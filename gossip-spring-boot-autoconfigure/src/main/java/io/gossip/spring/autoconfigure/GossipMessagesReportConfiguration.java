@@ -2,11 +2,11 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.actuate.GossipMeterBinder;
-import io.gossip.spring.beans.FirstUse;
-import io.gossip.spring.beans.SendsMessages;
 import io.gossip.spring.message.MessageDelivery;
 import io.gossip.spring.message.MessageMeters;
 import io.gossip.spring.message.MessageReport;
+import io.gossip.spring.support.beans.FirstUse;
+import io.gossip.spring.support.beans.SendsMessages;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,8 +1,8 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.prometheus.GossipTargetsEndpoint;
-import io.gossip.spring.prometheus.GossipTargetsProperties;
+import io.gossip.spring.fleet.prometheus.GossipTargetsEndpoint;
+import io.gossip.spring.fleet.prometheus.GossipTargetsProperties;
 import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.PhaseForOutsiders;

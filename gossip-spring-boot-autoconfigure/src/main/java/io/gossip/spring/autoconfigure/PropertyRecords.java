@@ -4,18 +4,18 @@ import io.gossip.spring.GossipCacheProperties;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
+import io.gossip.spring.actuate.status.GossipRegistryProperties;
 import io.gossip.spring.bus.GossipBusProperties;
-import io.gossip.spring.dns.GossipDnsProperties;
-import io.gossip.spring.eureka.GossipEurekaProperties;
+import io.gossip.spring.fleet.dns.GossipDnsProperties;
+import io.gossip.spring.fleet.eureka.GossipEurekaProperties;
+import io.gossip.spring.fleet.prometheus.GossipTargetsProperties;
 import io.gossip.spring.message.GossipMessagesProperties;
 import io.gossip.spring.owner.GossipOwnersProperties;
-import io.gossip.spring.prometheus.GossipTargetsProperties;
 import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.seeds.GossipSeedRegistryProperties;
 import io.gossip.spring.seeds.GossipSeedTableProperties;
 import io.gossip.spring.service.GossipListsProperties;
 import io.gossip.spring.settings.GossipSettingsProperties;
-import io.gossip.spring.status.GossipRegistryProperties;
 import java.util.Map;
 
 /**

@@ -1,7 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.binding.Inspection;
-import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.inspection.CodeInspection;
 import org.springframework.context.ConfigurableApplicationContext;
 

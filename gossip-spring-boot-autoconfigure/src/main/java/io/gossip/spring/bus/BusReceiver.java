@@ -6,7 +6,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
-import io.gossip.spring.beans.SendsMessages;
+import io.gossip.spring.support.beans.SendsMessages;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;

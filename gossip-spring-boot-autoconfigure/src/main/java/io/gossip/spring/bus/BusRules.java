@@ -1,8 +1,8 @@
 package io.gossip.spring.bus;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.binding.SettingKeys;
-import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.TrialBinding;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;

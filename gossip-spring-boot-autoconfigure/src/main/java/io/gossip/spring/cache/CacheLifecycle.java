@@ -2,8 +2,8 @@ package io.gossip.spring.cache;
 
 import io.gossip.GossipNode;
 import io.gossip.Subscription;
-import io.gossip.spring.beans.SendsMessages;
 import io.gossip.spring.lifecycle.GossipLifecycle;
+import io.gossip.spring.support.beans.SendsMessages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

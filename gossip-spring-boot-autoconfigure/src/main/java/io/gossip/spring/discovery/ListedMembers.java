@@ -1,7 +1,7 @@
 package io.gossip.spring.discovery;
 
-import io.gossip.spring.calls.WebAddress;
 import io.gossip.spring.external.ListedInstances;
+import io.gossip.spring.loadbalancer.calls.WebAddress;
 import java.util.List;
 import java.util.function.Predicate;
 import org.springframework.cloud.client.ServiceInstance;

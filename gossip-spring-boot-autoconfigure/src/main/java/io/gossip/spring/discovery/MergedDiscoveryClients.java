@@ -1,7 +1,7 @@
 package io.gossip.spring.discovery;
 
-import io.gossip.spring.beans.Declarations;
 import io.gossip.spring.external.OtherInstances;
+import io.gossip.spring.support.beans.Declarations;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;

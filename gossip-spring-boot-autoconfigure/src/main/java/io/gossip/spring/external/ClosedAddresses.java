@@ -2,9 +2,9 @@ package io.gossip.spring.external;
 
 import io.gossip.membership.Identity;
 import io.gossip.spring.batch.Background;
-import io.gossip.spring.calls.Callee;
-import io.gossip.spring.calls.WebAddress;
-import io.gossip.spring.portcheck.PortProbe;
+import io.gossip.spring.loadbalancer.calls.Callee;
+import io.gossip.spring.loadbalancer.calls.WebAddress;
+import io.gossip.spring.loadbalancer.portcheck.PortProbe;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

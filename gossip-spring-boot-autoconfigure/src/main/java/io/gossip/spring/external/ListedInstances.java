@@ -1,6 +1,6 @@
 package io.gossip.spring.external;
 
-import io.gossip.spring.calls.WebAddress;
+import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.service.ServiceRecord;
 import java.util.HashMap;
 import java.util.List;

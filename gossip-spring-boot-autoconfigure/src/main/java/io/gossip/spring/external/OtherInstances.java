@@ -1,7 +1,7 @@
 package io.gossip.spring.external;
 
 import io.gossip.membership.Identity;
-import io.gossip.spring.calls.WebAddress;
+import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.service.Avoidance;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.gossip.spring.external;
 
 import io.gossip.membership.OneLine;
 import io.gossip.spring.batch.Background;
-import io.gossip.spring.calls.WebAddress;
+import io.gossip.spring.loadbalancer.calls.WebAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

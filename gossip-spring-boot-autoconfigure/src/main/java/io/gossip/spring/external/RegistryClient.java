@@ -1,7 +1,7 @@
 package io.gossip.spring.external;
 
 import io.gossip.membership.OneLine;
-import io.gossip.spring.calls.WebAddress;
+import io.gossip.spring.loadbalancer.calls.WebAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

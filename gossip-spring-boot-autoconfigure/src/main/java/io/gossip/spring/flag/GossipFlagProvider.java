@@ -10,7 +10,7 @@ import dev.openfeature.sdk.ProviderEvaluation;
 import dev.openfeature.sdk.ProviderEventDetails;
 import dev.openfeature.sdk.Reason;
 import dev.openfeature.sdk.Value;
-import io.gossip.spring.beans.PropertyNames;
+import io.gossip.spring.support.beans.PropertyNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.calls.Call;
+import io.gossip.spring.loadbalancer.calls.Call;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.HttpStatusCode;

@@ -2,9 +2,9 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
-import io.gossip.spring.calls.Standing;
-import io.gossip.spring.calls.WebAddress;
 import io.gossip.spring.discovery.CallableInstances;
+import io.gossip.spring.loadbalancer.calls.Standing;
+import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.AvoidedMembers;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.clients.Requests;
+import io.gossip.spring.loadbalancer.clients.Requests;
 import io.gossip.spring.service.StatusCause;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,14 +1,14 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.calls.Call;
-import io.gossip.spring.calls.Callee;
-import io.gossip.spring.calls.ServiceCalls;
-import io.gossip.spring.calls.Standing;
-import io.gossip.spring.clients.Attempt;
-import io.gossip.spring.clients.AttemptRules;
-import io.gossip.spring.clients.Attempts;
-import io.gossip.spring.clients.Requests;
-import io.gossip.spring.clients.RoutedCall;
+import io.gossip.spring.loadbalancer.calls.Call;
+import io.gossip.spring.loadbalancer.calls.Callee;
+import io.gossip.spring.loadbalancer.calls.ServiceCalls;
+import io.gossip.spring.loadbalancer.calls.Standing;
+import io.gossip.spring.loadbalancer.clients.Attempt;
+import io.gossip.spring.loadbalancer.clients.AttemptRules;
+import io.gossip.spring.loadbalancer.clients.Attempts;
+import io.gossip.spring.loadbalancer.clients.Requests;
+import io.gossip.spring.loadbalancer.clients.RoutedCall;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.beans.Declarations;
-import io.gossip.spring.calls.LeastBusy;
+import io.gossip.spring.loadbalancer.calls.LeastBusy;
+import io.gossip.spring.support.beans.Declarations;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ReactorServiceInstanceLoadBalancer;

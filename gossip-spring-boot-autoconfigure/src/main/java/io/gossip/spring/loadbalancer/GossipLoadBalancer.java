@@ -1,9 +1,9 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Identity;
-import io.gossip.spring.calls.LeastBusy;
-import io.gossip.spring.calls.ServiceCalls;
-import io.gossip.spring.clients.Retries;
+import io.gossip.spring.loadbalancer.calls.LeastBusy;
+import io.gossip.spring.loadbalancer.calls.ServiceCalls;
+import io.gossip.spring.loadbalancer.clients.Retries;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

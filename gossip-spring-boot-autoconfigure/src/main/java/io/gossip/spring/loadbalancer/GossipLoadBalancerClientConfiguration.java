@@ -1,9 +1,9 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.beans.Declarations;
-import io.gossip.spring.clients.AttemptRules;
-import io.gossip.spring.portcheck.PortProbe;
+import io.gossip.spring.loadbalancer.clients.AttemptRules;
+import io.gossip.spring.loadbalancer.portcheck.PortProbe;
+import io.gossip.spring.support.beans.Declarations;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Identity;
-import io.gossip.spring.clients.Retries;
+import io.gossip.spring.loadbalancer.clients.Retries;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;

@@ -1,10 +1,10 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Identity;
-import io.gossip.spring.calls.ServiceCalls;
-import io.gossip.spring.calls.Standing;
 import io.gossip.spring.discovery.CallableInstances;
 import io.gossip.spring.loadbalancer.AvoidedInstances.Reasons;
+import io.gossip.spring.loadbalancer.calls.ServiceCalls;
+import io.gossip.spring.loadbalancer.calls.Standing;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,6 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.beans.Declarations;
+import io.gossip.spring.support.beans.Declarations;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;

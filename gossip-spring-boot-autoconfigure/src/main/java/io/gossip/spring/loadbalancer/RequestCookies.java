@@ -1,6 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.clients.Requests;
+import io.gossip.spring.loadbalancer.clients.Requests;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

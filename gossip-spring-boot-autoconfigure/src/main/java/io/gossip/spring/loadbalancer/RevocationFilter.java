@@ -1,8 +1,8 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.beans.ProxyingPostProcessor;
 import io.gossip.spring.service.RevocationsInUse;
+import io.gossip.spring.support.beans.ProxyingPostProcessor;
 import java.util.Arrays;
 import java.util.List;
 import org.aopalliance.intercept.MethodInterceptor;

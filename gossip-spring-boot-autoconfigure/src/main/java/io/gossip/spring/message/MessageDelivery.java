@@ -7,7 +7,7 @@ import io.gossip.message.MessageListener;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.Publication;
 import io.gossip.message.ReceivedMessage;
-import io.gossip.spring.beans.FirstUse;
+import io.gossip.spring.support.beans.FirstUse;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;

@@ -5,8 +5,8 @@ import io.gossip.addon.numbers.protocol.NumberNames;
 import io.gossip.membership.Identity;
 import io.gossip.number.MemberNumber;
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.calls.AnnouncedLoad;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.loadbalancer.calls.AnnouncedLoad;
 import java.util.Objects;
 
 /** Gives the load balancer the number in which instances announce their load. */

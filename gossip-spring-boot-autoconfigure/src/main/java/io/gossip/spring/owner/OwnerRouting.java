@@ -1,9 +1,9 @@
 package io.gossip.spring.owner;
 
-import io.gossip.spring.clients.Requests;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.loadbalancer.KeyRouting;
 import io.gossip.spring.loadbalancer.RepeatedByWeight;
+import io.gossip.spring.loadbalancer.clients.Requests;
 import io.gossip.spring.service.GossipInstance;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,7 +2,7 @@ package io.gossip.spring.revocation;
 
 import io.gossip.Revocations;
 import io.gossip.revocation.StoredRevocations;
-import io.gossip.spring.file.SharedFile;
+import io.gossip.spring.support.file.SharedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

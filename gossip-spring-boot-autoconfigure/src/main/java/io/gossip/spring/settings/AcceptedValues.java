@@ -1,10 +1,10 @@
 package io.gossip.spring.settings;
 
 import io.gossip.setting.Setting;
-import io.gossip.spring.binding.KeyReads;
-import io.gossip.spring.binding.SettingKeys;
-import io.gossip.spring.binding.SettingsSource;
 import io.gossip.spring.flag.FlagKind;
+import io.gossip.spring.settings.binding.KeyReads;
+import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingsSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.gossip.spring.settings;
 
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
-import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

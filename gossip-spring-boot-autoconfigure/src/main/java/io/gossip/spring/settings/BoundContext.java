@@ -1,15 +1,15 @@
 package io.gossip.spring.settings;
 
 import io.gossip.membership.OneLine;
-import io.gossip.spring.binding.BindTargets;
-import io.gossip.spring.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.binding.FeignPlaceholders;
-import io.gossip.spring.binding.Inspection;
-import io.gossip.spring.binding.KeyReads;
-import io.gossip.spring.binding.LogLevels;
-import io.gossip.spring.binding.Placeholders;
-import io.gossip.spring.binding.SettingKeys;
-import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.settings.binding.BindTargets;
+import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.binding.FeignPlaceholders;
+import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.KeyReads;
+import io.gossip.spring.settings.binding.LogLevels;
+import io.gossip.spring.settings.binding.Placeholders;
+import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.TrialBinding;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.Collections;

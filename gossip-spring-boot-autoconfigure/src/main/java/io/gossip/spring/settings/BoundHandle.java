@@ -1,9 +1,9 @@
 package io.gossip.spring.settings;
 
 import io.gossip.Subscription;
-import io.gossip.spring.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.binding.KeyReads;
-import io.gossip.spring.binding.WholeObjects;
+import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.binding.KeyReads;
+import io.gossip.spring.settings.binding.WholeObjects;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,7 +1,7 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.binding.TrialBinding;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

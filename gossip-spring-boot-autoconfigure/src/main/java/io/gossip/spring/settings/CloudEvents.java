@@ -1,6 +1,6 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.SettingsSource;
+import io.gossip.spring.settings.binding.SettingsSource;
 import java.util.Set;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;

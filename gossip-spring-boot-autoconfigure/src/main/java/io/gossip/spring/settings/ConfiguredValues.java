@@ -1,8 +1,8 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.beans.PropertyNames;
-import io.gossip.spring.binding.SettingKeys;
-import io.gossip.spring.binding.SettingsSource;
+import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingsSource;
+import io.gossip.spring.support.beans.PropertyNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.Placeholders;
+import io.gossip.spring.settings.binding.Placeholders;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.config.BeanDefinitionVisitor;

@@ -1,7 +1,7 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.settings.AcceptedValues.Choice;
+import io.gossip.spring.settings.binding.SettingKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

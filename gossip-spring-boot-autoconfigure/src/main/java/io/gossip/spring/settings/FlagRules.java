@@ -1,9 +1,9 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.ListText;
-import io.gossip.spring.binding.SettingKeys;
 import io.gossip.spring.flag.FlagKind;
 import io.gossip.spring.flag.FlagReads;
+import io.gossip.spring.settings.binding.ListText;
+import io.gossip.spring.settings.binding.SettingKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

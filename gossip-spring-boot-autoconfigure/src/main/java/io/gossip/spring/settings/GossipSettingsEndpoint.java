@@ -3,7 +3,7 @@ package io.gossip.spring.settings;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingUse;
-import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.KeyReads;
+import io.gossip.spring.settings.binding.KeyReads;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;

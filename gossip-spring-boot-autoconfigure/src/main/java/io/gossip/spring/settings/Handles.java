@@ -1,8 +1,8 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.binding.TrialBinding;
-import io.gossip.spring.binding.WholeObjects;
+import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.binding.TrialBinding;
+import io.gossip.spring.settings.binding.WholeObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

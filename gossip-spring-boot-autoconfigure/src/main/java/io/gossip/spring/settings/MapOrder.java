@@ -1,7 +1,7 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.beans.PropertyNames;
-import io.gossip.spring.binding.SettingsSource;
+import io.gossip.spring.settings.binding.SettingsSource;
+import io.gossip.spring.support.beans.PropertyNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

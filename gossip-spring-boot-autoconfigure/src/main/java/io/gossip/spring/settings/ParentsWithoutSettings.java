@@ -1,9 +1,9 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.BindTargets;
-import io.gossip.spring.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.binding.Inspection;
-import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.settings.binding.BindTargets;
+import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.TrialBinding;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

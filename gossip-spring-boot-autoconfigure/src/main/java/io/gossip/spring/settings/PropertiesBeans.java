@@ -1,11 +1,11 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.BindTargets;
-import io.gossip.spring.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.binding.Inspection;
-import io.gossip.spring.binding.KeyReads;
-import io.gossip.spring.binding.SettingKeys;
-import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.settings.binding.BindTargets;
+import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.KeyReads;
+import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.TrialBinding;
 import io.gossip.spring.settings.live.LiveBean;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.gossip.spring.settings;
 
 import io.gossip.spring.batch.Background;
-import io.gossip.spring.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.binding.KeyReads;
-import io.gossip.spring.binding.LogLevels;
-import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
+import io.gossip.spring.settings.binding.KeyReads;
+import io.gossip.spring.settings.binding.LogLevels;
+import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.scope.BeanDependencies;
 import io.gossip.spring.settings.scope.KeptBeans;
 import io.gossip.spring.settings.scope.OldInstanceHolders;

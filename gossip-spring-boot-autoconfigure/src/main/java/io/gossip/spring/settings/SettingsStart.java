@@ -1,7 +1,7 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.Inspection;
-import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.store.SettingsFile;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.gossip.Settings;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingRefusedException.Reason;
-import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingKeys;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.binding.LogLevels;
-import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.settings.binding.LogLevels;
+import io.gossip.spring.settings.binding.SettingKeys;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

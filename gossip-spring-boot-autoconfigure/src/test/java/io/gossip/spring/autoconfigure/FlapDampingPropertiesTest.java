@@ -2,8 +2,8 @@ package io.gossip.spring.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.loadbalancer.damping.FlapScores;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

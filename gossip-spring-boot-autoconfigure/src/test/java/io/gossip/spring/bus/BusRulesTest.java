@@ -3,8 +3,8 @@ package io.gossip.spring.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.binding.SettingKeys;
-import io.gossip.spring.binding.TrialBinding;
+import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.TrialBinding;
 import io.gossip.spring.settings.inspection.CodeInspection;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
-import io.gossip.spring.calls.CallTable;
+import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.swim.SwimStats.Counter;
 import io.netty.handler.timeout.ReadTimeoutException;
 import java.util.ArrayList;

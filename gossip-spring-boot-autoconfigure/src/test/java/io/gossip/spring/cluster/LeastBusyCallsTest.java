@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.Cluster;
-import io.gossip.spring.calls.CallTable;
-import io.gossip.spring.calls.CalledInstance;
-import io.gossip.spring.calls.LeastBusy;
+import io.gossip.spring.loadbalancer.calls.CallTable;
+import io.gossip.spring.loadbalancer.calls.CalledInstance;
+import io.gossip.spring.loadbalancer.calls.LeastBusy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

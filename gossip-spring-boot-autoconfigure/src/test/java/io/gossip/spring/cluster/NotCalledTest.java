@@ -23,7 +23,7 @@ import reactor.netty.DisposableServer;
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class NotCalledTest {
-  private static final String LOG = "logging.level.io.gossip.spring.explain=info";
+  private static final String LOG = "logging.level.io.gossip.spring.actuate.explain=info";
 
   private final Cluster cluster = new Cluster();
   private final Servers servers = new Servers();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossip.spring.Cluster;
-import io.gossip.spring.calls.CallTable;
-import io.gossip.spring.calls.CalledInstance;
+import io.gossip.spring.loadbalancer.calls.CallTable;
+import io.gossip.spring.loadbalancer.calls.CalledInstance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

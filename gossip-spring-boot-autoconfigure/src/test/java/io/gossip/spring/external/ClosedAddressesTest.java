@@ -3,7 +3,7 @@ package io.gossip.spring.external;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.gossip.spring.calls.WebAddress;
+import io.gossip.spring.loadbalancer.calls.WebAddress;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,9 +3,9 @@ package io.gossip.spring.loadbalancer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Member;
-import io.gossip.spring.calls.Call;
-import io.gossip.spring.calls.CalledInstance;
-import io.gossip.spring.clients.AttemptRules;
+import io.gossip.spring.loadbalancer.calls.Call;
+import io.gossip.spring.loadbalancer.calls.CalledInstance;
+import io.gossip.spring.loadbalancer.clients.AttemptRules;
 import io.gossip.spring.service.Members;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -2,13 +2,13 @@ package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.calls.Call;
-import io.gossip.spring.calls.Callee;
-import io.gossip.spring.calls.Rules;
-import io.gossip.spring.calls.Standing;
 import io.gossip.spring.loadbalancer.Fleet.Order;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
 import io.gossip.spring.loadbalancer.Fleet.Server;
+import io.gossip.spring.loadbalancer.calls.Call;
+import io.gossip.spring.loadbalancer.calls.Callee;
+import io.gossip.spring.loadbalancer.calls.Rules;
+import io.gossip.spring.loadbalancer.calls.Standing;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
 import java.time.Duration;

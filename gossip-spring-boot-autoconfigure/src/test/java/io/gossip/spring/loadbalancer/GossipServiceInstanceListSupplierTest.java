@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
-import io.gossip.spring.calls.Call;
+import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.Members;

@@ -7,8 +7,8 @@ import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 
-import io.gossip.spring.calls.CallTable;
-import io.gossip.spring.calls.CalledInstance;
+import io.gossip.spring.loadbalancer.calls.CallTable;
+import io.gossip.spring.loadbalancer.calls.CalledInstance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

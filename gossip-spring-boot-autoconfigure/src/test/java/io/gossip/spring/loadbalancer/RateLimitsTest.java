@@ -2,9 +2,9 @@ package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.calls.Call;
 import io.gossip.spring.loadbalancer.Fleet.Order;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
+import io.gossip.spring.loadbalancer.calls.Call;
 import java.util.Collections;
 import java.util.PriorityQueue;
 import java.util.function.Function;

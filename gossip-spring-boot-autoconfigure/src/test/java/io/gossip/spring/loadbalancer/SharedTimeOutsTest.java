@@ -2,9 +2,9 @@ package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.calls.Call;
 import io.gossip.spring.loadbalancer.Fleet.Order;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
+import io.gossip.spring.loadbalancer.calls.Call;
 import java.util.IntSummaryStatistics;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

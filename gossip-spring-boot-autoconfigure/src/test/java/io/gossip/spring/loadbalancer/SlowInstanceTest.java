@@ -2,9 +2,9 @@ package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.calls.Rules;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
 import io.gossip.spring.loadbalancer.Fleet.Server;
+import io.gossip.spring.loadbalancer.calls.Rules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.gossip.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.calls.Call;
-import io.gossip.spring.calls.Callee;
-import io.gossip.spring.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.Fleet.Order;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
 import io.gossip.spring.loadbalancer.Fleet.Server;
+import io.gossip.spring.loadbalancer.calls.Call;
+import io.gossip.spring.loadbalancer.calls.Callee;
+import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

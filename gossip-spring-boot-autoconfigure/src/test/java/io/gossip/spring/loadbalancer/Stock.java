@@ -2,13 +2,13 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
-import io.gossip.spring.calls.Call;
-import io.gossip.spring.calls.CallTable;
-import io.gossip.spring.calls.Rules;
-import io.gossip.spring.calls.ServiceCalls;
-import io.gossip.spring.damping.FlapScores;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.discovery.ServiceInstances;
+import io.gossip.spring.loadbalancer.calls.Call;
+import io.gossip.spring.loadbalancer.calls.CallTable;
+import io.gossip.spring.loadbalancer.calls.Rules;
+import io.gossip.spring.loadbalancer.calls.ServiceCalls;
+import io.gossip.spring.loadbalancer.damping.FlapScores;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.gossip.spring.calls.Call;
 import io.gossip.spring.loadbalancer.Fleet.Order;
 import io.gossip.spring.loadbalancer.Fleet.Reply;
 import io.gossip.spring.loadbalancer.Fleet.Server;
 import io.gossip.spring.loadbalancer.HealthyFleetTest.Work;
+import io.gossip.spring.loadbalancer.calls.Call;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -6,7 +6,7 @@ import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossip.spring.binding.SettingsSource;
+import io.gossip.spring.settings.binding.SettingsSource;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

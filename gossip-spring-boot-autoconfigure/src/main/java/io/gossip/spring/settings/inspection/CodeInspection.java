@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.settings.binding.Inspection;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingKeys;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;

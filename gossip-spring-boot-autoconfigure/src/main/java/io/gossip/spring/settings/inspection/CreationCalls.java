@@ -1,9 +1,9 @@
 package io.gossip.spring.settings.inspection;
 
-import static io.gossip.spring.binding.Getters.propertyOf;
+import static io.gossip.spring.settings.binding.Getters.propertyOf;
 
-import io.gossip.spring.binding.Getters;
-import io.gossip.spring.binding.Origins;
+import io.gossip.spring.settings.binding.Getters;
+import io.gossip.spring.settings.binding.Origins;
 import io.gossip.spring.settings.inspection.MethodCalls.Call;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

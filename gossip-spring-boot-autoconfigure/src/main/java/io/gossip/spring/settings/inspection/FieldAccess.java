@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.Getters;
+import io.gossip.spring.settings.binding.Getters;
 import io.gossip.spring.settings.inspection.MethodCalls.Call;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.Inspection.Copy;
+import io.gossip.spring.settings.binding.Inspection.Copy;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.Origins;
+import io.gossip.spring.settings.binding.Origins;
 import io.gossip.spring.settings.inspection.MethodCalls.Call;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.ServletBeans;
+import io.gossip.spring.settings.binding.ServletBeans;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.inspection;
 
-import io.gossip.spring.binding.Inspection.LookUp;
+import io.gossip.spring.settings.binding.Inspection.LookUp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

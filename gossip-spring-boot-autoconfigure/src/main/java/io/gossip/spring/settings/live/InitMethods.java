@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.settings.binding.Inspection;
 import io.gossip.spring.settings.live.BeanState.Slot;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

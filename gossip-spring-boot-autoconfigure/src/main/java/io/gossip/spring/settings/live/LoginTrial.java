@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.Inspection;
+import io.gossip.spring.settings.binding.Inspection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Collection;

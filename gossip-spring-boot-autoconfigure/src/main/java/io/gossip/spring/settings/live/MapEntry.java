@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.MapKey;
+import io.gossip.spring.settings.binding.MapKey;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;

@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.live;
 
-import io.gossip.spring.binding.Origins;
+import io.gossip.spring.settings.binding.Origins;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.spring.settings.scope;
 
-import io.gossip.spring.binding.Inspection;
-import io.gossip.spring.binding.ServletBeans;
+import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.ServletBeans;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Objects;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.gossip.spring.settings.scope;
 
-import io.gossip.spring.binding.Inspection;
-import io.gossip.spring.binding.Origins;
+import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.Origins;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

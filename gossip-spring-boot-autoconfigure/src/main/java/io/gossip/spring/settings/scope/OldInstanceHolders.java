@@ -1,6 +1,6 @@
 package io.gossip.spring.settings.scope;
 
-import io.gossip.spring.binding.Origins;
+import io.gossip.spring.settings.binding.Origins;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

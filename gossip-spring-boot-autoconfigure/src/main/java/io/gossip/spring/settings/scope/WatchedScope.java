@@ -1,8 +1,8 @@
 package io.gossip.spring.settings.scope;
 
 import io.gossip.membership.OneLine;
-import io.gossip.spring.binding.Inspection;
-import io.gossip.spring.binding.KeyReads;
+import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.KeyReads;
 import java.net.BindException;
 import java.nio.channels.OverlappingFileLockException;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.gossip.spring.settings.store;
 
 import io.gossip.addon.table.protocol.Table;
-import io.gossip.spring.file.SharedFile;
+import io.gossip.spring.support.file.SharedFile;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.Utf8;
 import java.io.IOException;

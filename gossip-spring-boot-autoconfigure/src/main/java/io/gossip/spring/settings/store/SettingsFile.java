@@ -2,7 +2,7 @@ package io.gossip.spring.settings.store;
 
 import io.gossip.setting.Setting;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
-import io.gossip.spring.file.SharedFile;
+import io.gossip.spring.support.file.SharedFile;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;

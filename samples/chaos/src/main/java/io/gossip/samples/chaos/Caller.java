@@ -1,7 +1,7 @@
 package io.gossip.samples.chaos;
 
-import io.gossip.spring.calls.CallTable;
-import io.gossip.spring.calls.Standing;
+import io.gossip.spring.loadbalancer.calls.CallTable;
+import io.gossip.spring.loadbalancer.calls.Standing;
 import io.gossip.spring.discovery.ServiceInstances;
 import java.io.IOException;
 import java.util.List;

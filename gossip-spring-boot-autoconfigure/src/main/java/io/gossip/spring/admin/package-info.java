@@ -1,5 +1,0 @@
-/** What a server of Spring Boot Admin needs besides the discovery client. */
-@NullMarked
-package io.gossip.spring.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package io.gossip.spring.beans;
-
-/** Marks a bean of an add-on that works through messages, so that their meters exist. */
-public interface SendsMessages {}

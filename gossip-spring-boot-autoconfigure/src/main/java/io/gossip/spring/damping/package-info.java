@@ -1,5 +1,0 @@
-/** Flap damping: endpoints that fail and return too often are called last. */
-@NullMarked
-package io.gossip.spring.damping;
-
-import org.jspecify.annotations.NullMarked;

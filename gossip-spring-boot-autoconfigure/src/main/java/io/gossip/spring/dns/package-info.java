@@ -1,5 +1,0 @@
-/** A DNS server that lists the instances of services, for proxies that are not members. */
-@NullMarked
-package io.gossip.spring.dns;
-
-import org.jspecify.annotations.NullMarked;

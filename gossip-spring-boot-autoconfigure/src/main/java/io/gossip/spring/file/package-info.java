@@ -1,5 +1,0 @@
-/** Files that survive a crash, and that several processes share. */
-@NullMarked
-package io.gossip.spring.file;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Lets gRPC channels to {@code discovery:///name} follow the view. */
-@NullMarked
-package io.gossip.spring.grpc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps the tests of applications out of real clusters. */
-@NullMarked
-package io.gossip.spring.isolation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+package io.gossip.spring.loadbalancer.clients;
+
+import io.gossip.membership.Identity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts of one call of the application. Only the client can repeat or end a call, and only
+ * the load balancer knows its instance, so both use this object. Reactive clients pass it as an
+ * attribute of the request, and blocking ones keep it in their thread. Thread-safe.
+ */
+public abstract class Attempts {
+
+  static final String ATTRIBUTE = Attempts.class.getName();
+
+  static final int MAX_REPEATS = 4;
+
+  private final List<Identity> refused = new ArrayList<>(0);
+  private @Nullable Attempt last;
+  private List<Identity> beforeLast = List.of();
+  private int count;
+  private volatile boolean isWebSocket;
+
+  Attempts() {}
+
+  /** Returns those of a request with these attributes; {@code null} if its client has none. */
+  public static @Nullable Attempts of(Map<String, Object> attributes) {
+    return attributes.get(ATTRIBUTE) instanceof Attempts attempts
+        ? attempts
+        : BlockingAttempts.current();
+  }
+
+  /** Notes that an attempt begins. */
+  public final synchronized void began(Attempt attempt) {
+    if (last != null) {
+      beforeLast = Retries.with(beforeLast, last.call().callee().identity());
+    }
+    last = attempt;
+    count++;
+    isWebSocket = false;
+    stopWatching();
+    watch(attempt);
+  }
+
+  /** Notes that the last attempt has its answer, or has failed. */
+  public abstract void stopWatching();
+
+  /**
+   * Returns whether the last attempt ends with a handshake that the load balancer does not wait
+   * for.
+   */
+  public final boolean isWebSocket() {
+    return isWebSocket;
+  }
+
+  final void becomeWebSocket() {
+    isWebSocket = true;
+  }
+
+  abstract void watch(Attempt attempt);
+
+  final synchronized List<Identity> beforeLast() {
+    return beforeLast;
+  }
+
+  final synchronized @Nullable Attempt last() {
+    return last;
+  }
+
+  /**
+   * Returns whether the call is repeated after a failure. It is not if the application's own
+   * retries have made further attempts, because one of these may have been received.
+   */
+  final synchronized boolean repeats() {
+    if (last == null || !last.rules().repeatsUnsent() || count != refused.size() + 1) {
+      return false;
+    }
+    Identity instance = last.call().callee().identity();
+    if (refused.size() >= MAX_REPEATS || refused.contains(instance)) {
+      return false;
+    }
+    refused.add(instance);
+    return last.service().repeats(last.call());
+  }
+}

@@ -1,0 +1,44 @@
+package io.gossip.spring.loadbalancer.clients;
+
+import feign.Client;
+import io.gossip.spring.support.beans.Declarations;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.PriorityOrdered;
+
+/** Repeats and ends the calls of Feign to services, and leaves those to fixed hosts alone. */
+public final class FeignCalls extends SpringCloudProxies implements PriorityOrdered {
+
+  private static final String PACKAGE = "org.springframework.cloud.openfeign.loadbalancer.";
+
+  private final ConfigurableListableBeanFactory beans;
+  private final FeignHosts hosts;
+  private final boolean repeatsOrEnds;
+
+  /** Creates the post-processor. */
+  public FeignCalls(ConfigurableListableBeanFactory beans, boolean repeatsOrEnds) {
+    super(new Declarations(beans), true);
+    this.beans = beans;
+    hosts = new FeignHosts(beans);
+    this.repeatsOrEnds = repeatsOrEnds;
+  }
+
+  /** Comes before the application's wrappers and aspects, behind which the client is not found. */
+  @Override
+  public int getOrder() {
+    return LOWEST_PRECEDENCE;
+  }
+
+  @Override
+  protected boolean isCandidate(Class<?> type) {
+    return type.getName().startsWith(PACKAGE)
+        && type.getName().endsWith("BlockingLoadBalancerClient");
+  }
+
+  @Override
+  MethodInterceptor around(Object bean) {
+    return hosts.around(
+        bean, repeatsOrEnds ? new FeignSender((Client) bean, beans) : MethodInvocation::proceed);
+  }
+}

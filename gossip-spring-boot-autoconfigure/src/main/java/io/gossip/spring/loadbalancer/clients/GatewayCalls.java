@@ -1,0 +1,78 @@
+package io.gossip.spring.loadbalancer.clients;
+
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_LOADBALANCER_RESPONSE_ATTR;
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
+import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR;
+
+import java.net.URI;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.springframework.cloud.gateway.filter.GatewayFilterChain;
+import org.springframework.cloud.gateway.filter.GlobalFilter;
+import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter;
+import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
+import org.springframework.core.Ordered;
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/**
+ * Repeats the calls of the reactive Spring Cloud Gateway, and reports those that are cancelled:
+ * because the browser has closed its connection, or a circuit breaker has answered.
+ */
+public final class GatewayCalls implements GlobalFilter, Ordered {
+
+  /** Creates the filter. */
+  public GatewayCalls() {}
+
+  @Override
+  public int getOrder() {
+    return ReactiveLoadBalancerClientFilter.LOAD_BALANCER_CLIENT_FILTER_ORDER - 1;
+  }
+
+  @Override
+  public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
+    URI url = exchange.getAttribute(GATEWAY_REQUEST_URL_ATTR);
+    if (url == null
+        || !("lb".equals(url.getScheme())
+            || "lb".equals(exchange.getAttribute(GATEWAY_SCHEME_PREFIX_ATTR)))) {
+      return chain.filter(exchange);
+    }
+    ReactiveAttempts attempts = new ReactiveAttempts();
+    if (exchange.getAttributes().put(Attempts.ATTRIBUTE, attempts) instanceof Attempts former) {
+      Retries.note(exchange.getAttributes(), former.last());
+    }
+    AtomicBoolean wasRead = new AtomicBoolean();
+    ServerWebExchange watched = notingRead(exchange, attempts, wasRead);
+    Mono<Void> call =
+        Mono.defer(
+            () -> {
+              if (attempts.last() != null) {
+                ServerWebExchangeUtils.removeAlreadyRouted(exchange);
+                exchange.getAttributes().remove(GATEWAY_LOADBALANCER_RESPONSE_ATTR);
+                exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);
+              }
+              return chain.filter(watched);
+            });
+    return attempts
+        .send(call, failure -> !wasRead.get() && !exchange.getResponse().isCommitted())
+        .doOnSuccess(nothing -> GatewayAnswers.watch(exchange, attempts.last()));
+  }
+
+  private static ServerWebExchange notingRead(
+      ServerWebExchange exchange, Attempts attempts, AtomicBoolean wasRead) {
+    return exchange
+        .mutate()
+        .request(
+            new ServerHttpRequestDecorator(exchange.getRequest()) {
+              @Override
+              public Flux<DataBuffer> getBody() {
+                Flux<DataBuffer> body =
+                    super.getBody().doOnSubscribe(subscription -> wasRead.set(true));
+                return Flux.defer(() -> Uploads.watched(body, attempts.last()));
+              }
+            })
+        .build();
+  }
+}

@@ -1,0 +1,58 @@
+package io.gossip.spring.loadbalancer.clients;
+
+import io.gossip.membership.Identity;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
+
+/**
+ * Tells where a call has been before. The {@code Retry} filter of a gateway asks the load balancer
+ * as if for a new call, and Spring Cloud's retry names only the last instance.
+ */
+public final class Retries {
+  private static final String ATTRIBUTE = Retries.class.getName();
+
+  private record Tried(List<Identity> instances) {}
+
+  private Retries() {}
+
+  static void note(Map<String, Object> attributes, @Nullable Attempt attempt) {
+    if (attempt != null && attempt.service().countsErrors()) {
+      attributes.put(
+          ATTRIBUTE, new Tried(with(inGateway(attributes), attempt.call().callee().identity())));
+    }
+  }
+
+  /** Returns the instances of the attempts before this one, the latest last. */
+  public static List<Identity> formerInstances(
+      @Nullable Request<?> request, Function<ServiceInstance, Identity> identity) {
+    Map<String, Object> attributes = Requests.attributes(request);
+    ServiceInstance previous = previousInstance(request);
+    if (previous == null) {
+      return inGateway(attributes);
+    }
+    Attempts attempts = Attempts.of(attributes);
+    return with(attempts == null ? List.of() : attempts.beforeLast(), identity.apply(previous));
+  }
+
+  /** Returns the instance that Spring Cloud's retry names; {@code null} if it names none. */
+  public static @Nullable ServiceInstance previousInstance(@Nullable Request<?> request) {
+    return request != null && request.getContext() instanceof RetryableRequestContext retry
+        ? retry.getPreviousServiceInstance()
+        : null;
+  }
+
+  static List<Identity> with(List<Identity> earlier, Identity last) {
+    return Stream.concat(earlier.stream().filter(each -> !each.equals(last)), Stream.of(last))
+        .toList();
+  }
+
+  private static List<Identity> inGateway(Map<String, Object> attributes) {
+    return attributes.get(ATTRIBUTE) instanceof Tried tried ? tried.instances : List.of();
+  }
+}

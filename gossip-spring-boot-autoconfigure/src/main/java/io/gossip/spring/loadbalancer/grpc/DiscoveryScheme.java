@@ -1,0 +1,86 @@
+package io.gossip.spring.loadbalancer.grpc;
+
+import io.gossip.spring.service.ServiceRecord;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.NameResolver;
+import io.grpc.NameResolverProvider;
+import io.grpc.NameResolverRegistry;
+import java.net.URI;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InitializingBean;
+
+/**
+ * Makes the scheme {@code discovery} known to gRPC while the context lives. gRPC has one registry
+ * for the whole process, so each channel of Spring's factory is also told to which context it
+ * belongs.
+ */
+public final class DiscoveryScheme implements InitializingBean {
+
+  private static final String SCHEME = "discovery";
+  private static final NameResolver.Args.Key<GrpcServers> SERVERS =
+      NameResolver.Args.Key.create("gossip");
+
+  private final GrpcServers servers;
+  private final NameResolverProvider provider = new Provider();
+
+  /** Creates the scheme for these servers. */
+  public DiscoveryScheme(GrpcServers servers) {
+    this.servers = servers;
+  }
+
+  /** Lets a channel use the node of this context. A channel with another scheme is not changed. */
+  public void assign(ManagedChannelBuilder<?> channel) {
+    try {
+      channel.setNameResolverArg(SERVERS, servers);
+    } catch (UnsupportedOperationException e) {
+      // The builder of another transport: its channels use the context that started first.
+    }
+  }
+
+  @Override
+  public void afterPropertiesSet() {
+    NameResolverRegistry.getDefaultRegistry().register(provider);
+  }
+
+  /** Ends the scheme, and the updates of its channels. */
+  public void stop() throws Exception {
+    NameResolverRegistry.getDefaultRegistry().deregister(provider);
+    servers.close();
+  }
+
+  private final class Provider extends NameResolverProvider {
+
+    @Override
+    public String getDefaultScheme() {
+      return SCHEME;
+    }
+
+    @Override
+    protected boolean isAvailable() {
+      return true;
+    }
+
+    /** The lowest, so that the default scheme stays, and so does the application's own resolver. */
+    @Override
+    protected int priority() {
+      return 0;
+    }
+
+    @Override
+    public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
+      if (!SCHEME.equalsIgnoreCase(target.getScheme())) {
+        return null;
+      }
+      String service = target.getSchemeSpecificPart().replaceAll("^/+|/$", "");
+      if (!ServiceRecord.isServiceId(service)) {
+        throw new IllegalArgumentException(
+            "The target of a channel must be like discovery:///inventory, with the name of a service (a host name, so without underscores) and no port, but was '"
+                + target
+                + "'");
+      }
+      return new ServiceResolver(
+          service, Objects.requireNonNullElse(args.getArg(SERVERS), servers), args);
+    }
+  }
+}

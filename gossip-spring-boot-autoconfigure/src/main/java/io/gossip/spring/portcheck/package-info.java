@@ -1,5 +1,0 @@
-/** Connections to the web ports of instances, which show whether they are still there. */
-@NullMarked
-package io.gossip.spring.portcheck;
-
-import org.jspecify.annotations.NullMarked;

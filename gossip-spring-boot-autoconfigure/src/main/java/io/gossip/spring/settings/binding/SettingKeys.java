@@ -1,0 +1,142 @@
+package io.gossip.spring.settings.binding;
+
+import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.Environment;
+
+/**
+ * The properties that may be set from outside. Names are compared as Spring Boot binds them, so
+ * {@code shop.maxItems} is {@code shop.max-items}. Immutable.
+ */
+public final class SettingKeys {
+
+  private static final String PROPERTY = "gossip.settings.keys";
+  private static final String ALL_BELOW = ".*";
+  private static final int MAX_NAME_LENGTH = 256;
+
+  /** These control the process itself: its code, its endpoints and its cluster. */
+  private static final List<String> RESERVED = List.of("gossip", "spring", "management");
+
+  /** Narrower than Spring Boot, which skips the characters that it does not know. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "\\p{Alnum}[\\w-]*(\\.\\p{Alnum}[\\w-]*|\\[[^\\[\\]{}\\p{C}\\p{Zl}\\p{Zp}]+])*");
+
+  /** Spring would read another property, run an expression, or decrypt a secret. */
+  private static final List<String> EVALUATED = List.of("${", "#{", "{cipher}");
+
+  private final List<String> patterns;
+  private final List<ConfigurationPropertyName> names = new ArrayList<>();
+  private final List<ConfigurationPropertyName> prefixes = new ArrayList<>();
+
+  /**
+   * Reads the value of {@code gossip.settings.keys}.
+   *
+   * @throws InvalidGossipPropertyException if a pattern is malformed or names reserved properties
+   */
+  public SettingKeys(List<String> patterns) {
+    this.patterns = List.copyOf(patterns);
+    for (String pattern : patterns) {
+      boolean isPrefix = pattern.endsWith(ALL_BELOW);
+      String name =
+          isPrefix ? pattern.substring(0, pattern.length() - ALL_BELOW.length()) : pattern;
+      if (!isName(name)) {
+        throw new InvalidGossipPropertyException(
+            PROPERTY, pattern, "must list names such as shop.limit, or prefixes such as feature.*");
+      }
+      if (isReserved(name)) {
+        throw new InvalidGossipPropertyException(
+            PROPERTY,
+            pattern,
+            "must not name gossip.*, spring.* or management.*, which control the process");
+      }
+      (isPrefix ? prefixes : names).add(parse(name));
+    }
+  }
+
+  /**
+   * Returns why a property must not get a value. The sentence never contains the value.
+   *
+   * @return {@code null} if it may
+   */
+  public @Nullable String whyRefused(String key, @Nullable String value) {
+    if (!isName(key)) {
+      return "the name of the property is not valid: write it like shop.max-items or shop.prices[any text],"
+          + " without braces and with at most "
+          + MAX_NAME_LENGTH
+          + " characters";
+    }
+    if (isReserved(key)) {
+      return key
+          + " cannot be set from outside, like all of gossip.*, spring.* and management.*: change"
+          + " it in the configuration";
+    }
+    ConfigurationPropertyName name = parse(key);
+    if (!names.contains(name) && prefixes.stream().noneMatch(prefix -> prefix.isAncestorOf(name))) {
+      return key + " is not in " + PROPERTY + " " + patterns + ": add it there to allow it";
+    }
+    if (value == null) {
+      return key + " has no value: send one, which may be empty";
+    }
+    for (String mark : EVALUATED) {
+      if (value.contains(mark)) {
+        return "the value of "
+            + key
+            + " contains "
+            + mark
+            + ", which Spring would evaluate: send the plain value";
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether an application allows any key. */
+  public static boolean areIn(Environment environment) {
+    return !Binder.get(environment)
+        .bind(PROPERTY, Bindable.listOf(String.class))
+        .orElseGet(List::of)
+        .isEmpty();
+  }
+
+  public boolean isAllowed(String key) {
+    return whyRefused(key, "") == null;
+  }
+
+  /** Returns whether a name is allowed, or has allowed ones below it. */
+  public boolean concerns(ConfigurationPropertyName name) {
+    for (ConfigurationPropertyName prefix : prefixes) {
+      if (prefix.isAncestorOf(name) || prefix.equals(name) || name.isAncestorOf(prefix)) {
+        return true;
+      }
+    }
+    return names.stream().anyMatch(each -> each.equals(name) || name.isAncestorOf(each));
+  }
+
+  private static boolean isName(String name) {
+    return name.length() <= MAX_NAME_LENGTH && NAME.matcher(name).matches();
+  }
+
+  /**
+   * Returns whether a name controls the process. That includes names like {@code GOSSIP_KEY}, which
+   * placeholders in the configuration refer to.
+   */
+  public static boolean isReserved(String name) {
+    ConfigurationPropertyName parsed = parse(name);
+    String first =
+        parsed.isEmpty() ? "" : parsed.getElement(0, ConfigurationPropertyName.Form.UNIFORM);
+    String lower = name.toLowerCase(Locale.ROOT);
+    return RESERVED.stream().anyMatch(word -> first.equals(word) || lower.startsWith(word + "_"));
+  }
+
+  /** Returns a name that is equal for all spellings of a key. */
+  public static ConfigurationPropertyName parse(String name) {
+    return ConfigurationPropertyName.adapt(name, '.');
+  }
+}

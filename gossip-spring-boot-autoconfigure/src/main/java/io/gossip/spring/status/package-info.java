@@ -1,5 +1,0 @@
-/** Lets an operator at one member set the status of any instance. */
-@NullMarked
-package io.gossip.spring.status;
-
-import org.jspecify.annotations.NullMarked;

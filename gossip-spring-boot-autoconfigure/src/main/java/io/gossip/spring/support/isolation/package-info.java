@@ -1,0 +1,5 @@
+/** Keeps the tests of applications out of real clusters. */
+@NullMarked
+package io.gossip.spring.support.isolation;
+
+import org.jspecify.annotations.NullMarked;
