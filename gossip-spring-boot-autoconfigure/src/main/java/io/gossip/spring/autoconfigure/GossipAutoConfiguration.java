@@ -25,6 +25,7 @@ import io.gossip.spring.lifecycle.CheckpointListener;
 import io.gossip.spring.lifecycle.GossipLeaveLifecycle;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.lifecycle.GrpcServerListener;
+import io.gossip.spring.lifecycle.InstanceDefaults;
 import io.gossip.spring.lifecycle.KeyRefreshListener;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.lifecycle.LocalServiceSettings;
@@ -43,7 +44,6 @@ import io.gossip.spring.lifecycle.SiblingContexts;
 import io.gossip.spring.lifecycle.WebServerListener;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
-import io.gossip.spring.registry.RegistrySettings;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.swim.SwimConfig;
@@ -67,7 +67,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.restart.PauseHandler;
 import org.springframework.context.ApplicationContext;
@@ -75,8 +74,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 import org.springframework.web.context.WebApplicationContext;
@@ -99,6 +98,7 @@ import org.springframework.web.context.WebApplicationContext;
   GossipRegistryProperties.class,
   GossipSwimProperties.class
 })
+@Import(OtherRegistrySettingsConfiguration.class)
 public final class GossipAutoConfiguration {
 
   @Bean
@@ -131,11 +131,6 @@ public final class GossipAutoConfiguration {
   }
 
   @Bean
-  RegistrySettings gossipRegistrySettings(ApplicationContext context) {
-    return new RegistrySettings(context, context.getEnvironment());
-  }
-
-  @Bean
   GeneratedIdentity gossipGeneratedIdentity() {
     return new GeneratedIdentity();
   }
@@ -151,7 +146,7 @@ public final class GossipAutoConfiguration {
       AfterLastBean last,
       GossipProperties properties,
       GossipInstanceProperties instance,
-      RegistrySettings inherited,
+      ObjectProvider<InstanceDefaults> defaults,
       ApplicationContext context,
       SwimConfig swim,
       GossipConnectionDetails connection,
@@ -166,7 +161,8 @@ public final class GossipAutoConfiguration {
     SslBundles available = bundles.getIfAvailable();
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
-    NodeFactory factory = new NodeFactory(properties, inherited.applyTo(instance), environment);
+    NodeFactory factory =
+        new NodeFactory(properties, withDefaults(instance, defaults), environment);
     factory
         .withSources(context.getBeanProvider(SeedSource.class).orderedStream().toList())
         .askAgain(connection);
@@ -235,15 +231,20 @@ public final class GossipAutoConfiguration {
       Environment environment,
       GossipProperties properties,
       GossipInstanceProperties own,
-      RegistrySettings inherited,
+      ObjectProvider<InstanceDefaults> defaults,
       ObjectProvider<BuildProperties> build) {
-    GossipInstanceProperties instance = inherited.applyTo(own);
+    GossipInstanceProperties instance = withDefaults(own, defaults);
     return new LocalService(
         node,
         environment,
         definition(instance, environment, node, build),
         new LocalServiceSettings(
             instance.register(), properties.status().readiness(), instance.autoMetadata()));
+  }
+
+  private static GossipInstanceProperties withDefaults(
+      GossipInstanceProperties own, ObjectProvider<InstanceDefaults> defaults) {
+    return defaults.getIfAvailable(() -> InstanceDefaults.NONE).applyTo(own);
   }
 
   private static ServiceDefinition definition(
@@ -484,22 +485,6 @@ public final class GossipAutoConfiguration {
               service.instanceId(id.value());
             }
           });
-    }
-  }
-
-  /** For applications that may look for their Config Server by discovery. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(value = DiscoveryClient.class, name = ConfigServerBootstrapper.CONFIG_CLIENT)
-  static class ConfigClientConfiguration {
-
-    @Bean
-    @Lazy(false)
-    RunningApplication gossipRunningApplication(
-        GossipNode node,
-        GossipServices services,
-        ConfigurableEnvironment environment,
-        ObjectProvider<DiscoveryClient> discovery) {
-      return new RunningApplication(environment, node, services, discovery);
     }
   }
 

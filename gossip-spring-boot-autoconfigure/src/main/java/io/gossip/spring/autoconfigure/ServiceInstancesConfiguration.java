@@ -1,7 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.discovery.InstanceSource;
 import io.gossip.spring.discovery.ServiceInstances;
-import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.service.GossipServices;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
@@ -17,7 +17,7 @@ class ServiceInstancesConfiguration {
 
   @Bean
   ServiceInstances gossipServiceInstances(
-      GossipServices services, ObjectProvider<OtherInstances> others) {
+      GossipServices services, ObjectProvider<InstanceSource> others) {
     return new ServiceInstances(services, others.getIfAvailable());
   }
 }

@@ -4,8 +4,8 @@ import io.gossip.membership.Identity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
@@ -33,7 +33,7 @@ public final class CallableInstances {
   private final Set<Identity> unlisted = new HashSet<>();
   private final boolean hasSuspects;
 
-  CallableInstances(Inputs inputs, Predicate<String> asks) {
+  CallableInstances(Inputs inputs, @Nullable InstanceSource source) {
     this.inputs = inputs;
     if (inputs.ours.size() < inputs.members.size()) {
       inputs.members.forEach(each -> unlisted.add(ServiceInstances.identity(each)));
@@ -44,7 +44,7 @@ public final class CallableInstances {
         inputs.others.isEmpty()
             ? inputs.ours
             : Stream.concat(inputs.ours.stream(), inputs.others.stream()).toList();
-    all = ListedMembers.replace(both, inputs.listed, asks);
+    all = source == null ? both : source.asListed(both, inputs.listed);
   }
 
   /** Returns whether the member of an instance is under suspicion. */

@@ -46,11 +46,7 @@ final class GatewayPaths {
           LOCATOR + "lower-case-service-id");
     }
     return members.stream()
-        .<ServiceInstance>map(
-            each ->
-                each instanceof GossipServiceInstance member
-                    ? member.withServiceId(former)
-                    : new OutsideServiceInstance(((OutsideServiceInstance) each).instance, former))
+        .<ServiceInstance>map(each -> InstanceCopies.withServiceId(each, former))
         .toList();
   }
 

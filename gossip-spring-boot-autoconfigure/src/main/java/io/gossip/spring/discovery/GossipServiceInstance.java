@@ -1,6 +1,5 @@
 package io.gossip.spring.discovery;
 
-import io.gossip.membership.NodeId;
 import io.gossip.spring.service.CallerMetadata;
 import io.gossip.spring.service.GossipInstance;
 import java.net.URI;
@@ -72,10 +71,6 @@ public final class GossipServiceInstance implements ServiceInstance {
   GossipServiceInstance atRegisteredHost() {
     String registered = instance.service().registeredHost();
     return registered == null ? this : new GossipServiceInstance(instance, serviceId, registered);
-  }
-
-  NodeId memberId() {
-    return instance.member().id();
   }
 
   @Override

@@ -165,7 +165,7 @@ final class ListedMemberProxy implements InvocationHandler {
 
   /** Applications compare it with the id of their own registration, and sessions name it. */
   private String instanceId() {
-    boolean isChosen = !member.getInstanceId().equals(member.memberId().value());
+    boolean isChosen = !member.getInstanceId().equals(member.instance().member().id().value());
     String listed = entry.getInstanceId();
     return isChosen || listed == null ? member.getInstanceId() : listed;
   }

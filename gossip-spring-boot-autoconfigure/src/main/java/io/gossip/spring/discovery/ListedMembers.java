@@ -11,7 +11,7 @@ import org.springframework.cloud.client.ServiceInstance;
  * class, gateways and Spring Boot Admin read what only it has, such as Consul's tags, and the rules
  * of proxies name the host.
  */
-final class ListedMembers {
+public final class ListedMembers {
 
   private static final String EUREKA = "eureka";
   private static final String CONSUL = "consul";
@@ -26,7 +26,7 @@ final class ListedMembers {
    * @param asks whether the application looks services up in a registry. Eureka lists a new
    *     instance up to a minute later than the cluster, and any registry may be late or down.
    */
-  static List<ServiceInstance> replace(
+  public static List<ServiceInstance> replace(
       List<ServiceInstance> instances, List<ServiceInstance> listed, Predicate<String> asks) {
     if (listed.isEmpty() && !asks.test(EUREKA) && !asks.test(CONSUL)) {
       return instances;
@@ -51,14 +51,15 @@ final class ListedMembers {
       GossipServiceInstance member, ListedInstances entries, Predicate<String> asks) {
     ServiceInstance entry = entries.find(member);
     if (entry != null) {
-      return ListedMemberProxy.of(member.atRegisteredHost(), entry);
+      return ListedMemberProxy.of(InstanceCopies.atRegisteredHost(member), entry);
     }
     String registry = ListedInstances.registryOf(member);
     if (!(registry.equals(EUREKA) || registry.equals(CONSUL)) || !asks.test(registry)) {
       return member;
     }
     // If the registry lists nothing, it may be unused, and that host may not resolve.
-    GossipServiceInstance early = entries.isEmpty() ? member : member.atRegisteredHost();
+    GossipServiceInstance early =
+        entries.isEmpty() ? member : InstanceCopies.atRegisteredHost(member);
     entry = registry.equals(EUREKA) ? EarlyEurekaInstance.of(early) : EarlyConsulInstance.of(early);
     return entry == null ? early : ListedMemberProxy.of(early, entry);
   }

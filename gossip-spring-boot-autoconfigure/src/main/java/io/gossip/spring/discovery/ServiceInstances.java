@@ -2,7 +2,6 @@ package io.gossip.spring.discovery;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
-import io.gossip.spring.external.OtherInstances;
 import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
@@ -44,7 +43,7 @@ public final class ServiceInstances {
   private final LastOutsideInstances registered;
   private final Map<String, InstanceLists> made = new ConcurrentHashMap<>();
   private final Map<String, CallableInstances> callable = new ConcurrentHashMap<>();
-  private final @Nullable OtherInstances others;
+  private final @Nullable InstanceSource others;
 
   /** Creates the instances of these services, without other registries. */
   public ServiceInstances(GossipServices services) {
@@ -57,7 +56,7 @@ public final class ServiceInstances {
    * @param others instances that other registries know; {@code null} to use only those of the
    *     cluster
    */
-  public ServiceInstances(GossipServices services, @Nullable OtherInstances others) {
+  public ServiceInstances(GossipServices services, @Nullable InstanceSource others) {
     this.services = services;
     this.registered = new LastOutsideInstances(services, InstantSource.system());
     this.others = others;
@@ -179,7 +178,7 @@ public final class ServiceInstances {
             others == null ? List.of() : others.lastAnswer(serviceId));
     CallableInstances now = callable.get(serviceId);
     if (now == null || !now.isFor(inputs)) {
-      now = new CallableInstances(inputs, registry -> others != null && others.asks(registry));
+      now = new CallableInstances(inputs, others);
       if (now.all().isEmpty()) {
         callable.remove(serviceId);
       } else {

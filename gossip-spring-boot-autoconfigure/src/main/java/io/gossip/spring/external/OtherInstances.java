@@ -1,6 +1,8 @@
 package io.gossip.spring.external;
 
 import io.gossip.membership.Identity;
+import io.gossip.spring.discovery.InstanceSource;
+import io.gossip.spring.discovery.ListedMembers;
 import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.service.Avoidance;
 import java.util.HashSet;
@@ -18,7 +20,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  * at an address, or did so until it left or failed, the cluster's knowledge is used for that
  * address. Thread-safe.
  */
-public final class OtherInstances {
+public final class OtherInstances implements InstanceSource {
 
   /**
    * The result for one answer of the registries. Valid as long as all inputs are the same objects.
@@ -53,20 +55,17 @@ public final class OtherInstances {
     this.closed = closed;
   }
 
-  /**
-   * Returns the instances of a service that were found last. This is the same object as long as
-   * they do not change.
-   */
+  @Override
   public List<ServiceInstance> of(String serviceId) {
     return of(serviceId, registries.instances(serviceId));
   }
 
-  /** Returns the same as {@link #of(String)}, but the registries are not asked because of it. */
+  @Override
   public List<ServiceInstance> peek(String serviceId) {
     return of(serviceId, registries.answer(serviceId).instances());
   }
 
-  /** Returns those of the members that pass the {@link RegistryFilter}, by the last answers. */
+  @Override
   public List<ServiceInstance> selected(String serviceId, List<ServiceInstance> ours) {
     return filter.cached(serviceId, ours, registries.answer(serviceId));
   }
@@ -76,9 +75,15 @@ public final class OtherInstances {
     return filter.apply(ours, listing);
   }
 
-  /** Returns all instances of the last answer, members too; the same object until they change. */
+  @Override
   public List<ServiceInstance> lastAnswer(String serviceId) {
     return registries.answer(serviceId).instances();
+  }
+
+  @Override
+  public List<ServiceInstance> asListed(
+      List<ServiceInstance> instances, List<ServiceInstance> answer) {
+    return ListedMembers.replace(instances, answer, this::asks);
   }
 
   /** Returns whether the application looks services up in a registry such as "eureka". */
@@ -87,6 +92,7 @@ public final class OtherInstances {
   }
 
   /** Returns whether {@link OtherClients#answersInCallersThread} holds for all registries. */
+  @Override
   public boolean answerInCallersThread() {
     return registries.answerInCallersThread();
   }
@@ -96,17 +102,17 @@ public final class OtherInstances {
     registries.createClientsInStart();
   }
 
-  /** Returns the names of the services that are called. */
+  @Override
   public Set<String> calledServices() {
     return registries.answers().keySet();
   }
 
-  /** Returns whether a service is called, and the registries were asked for it. */
+  @Override
   public boolean wasAsked(String serviceId) {
     return registries.wasAsked(serviceId);
   }
 
-  /** Returns all that the registries list and no member offers, for each service that is called. */
+  @Override
   public Map<String, List<ServiceInstance>> listed() {
     Map<String, List<ServiceInstance>> listed = registries.answers();
     listed.replaceAll(
@@ -146,13 +152,13 @@ public final class OtherInstances {
     return ask(serviceId, false);
   }
 
-  /** Does the same, but waits only briefly if the caller has instances already. */
+  @Override
   public List<ServiceInstance> ask(String serviceId, boolean hasOthers) {
     registries.ask(serviceId, hasOthers);
     return of(serviceId);
   }
 
-  /** Returns whether there is no answer yet, or an older one than the application allows. */
+  @Override
   public boolean isOutdated(String serviceId) {
     return registries.isOutdated(serviceId);
   }
@@ -187,7 +193,7 @@ public final class OtherInstances {
         .toList();
   }
 
-  /** Returns why an instance that no member offers is never called; {@code null} if it may be. */
+  @Override
   public @Nullable Avoidance whyNotListed(ServiceInstance instance) {
     if (members.isRevoked(instance)) {
       return Avoidance.REVOKED;

@@ -26,7 +26,7 @@ public final class GossipAutoServiceRegistration
   private final LocalService service;
   private final RegistrationEvents events;
   private final List<RegistrationLifecycle<GossipRegistration>> lifecycles;
-  private final OtherRegistrations others;
+  private final List<RegistrationFollower> followers;
 
   /** Creates the registration without registering anything. */
   public GossipAutoServiceRegistration(
@@ -35,18 +35,18 @@ public final class GossipAutoServiceRegistration
       LocalService service,
       RegistrationEvents events,
       List<RegistrationLifecycle<GossipRegistration>> lifecycles,
-      OtherRegistrations others) {
+      List<RegistrationFollower> followers) {
     this.registry = registry;
     this.registration = registration;
     this.service = service;
     this.events = events;
     this.lifecycles = List.copyOf(lifecycles);
-    this.others = others;
+    this.followers = List.copyOf(followers);
   }
 
   @Override
   public void announce() {
-    others.announce();
+    followers.forEach(RegistrationFollower::announce);
     if (service.isOffered()) {
       events.beforeRegistration(this);
       lifecycles.forEach(lifecycle -> lifecycle.postProcessBeforeStartRegister(registration));
@@ -63,7 +63,7 @@ public final class GossipAutoServiceRegistration
       callLifecycles(lifecycle -> lifecycle.postProcessBeforeStopRegister(registration));
     }
     leave.run();
-    others.close();
+    followers.forEach(RegistrationFollower::close);
     if (announced) {
       callLifecycles(lifecycle -> lifecycle.postProcessAfterStopRegister(registration));
     }
@@ -71,7 +71,7 @@ public final class GossipAutoServiceRegistration
 
   @Override
   public void readiness(boolean accepting) {
-    others.readiness(accepting);
+    followers.forEach(each -> each.readiness(accepting));
   }
 
   private void callLifecycles(Consumer<RegistrationLifecycle<GossipRegistration>> call) {

@@ -29,7 +29,8 @@ import org.springframework.core.ResolvableType;
  * events tell them. The service in the cluster inherits their values. They are removed while the
  * application refuses calls, and before its web server stops.
  */
-public final class OtherRegistrations implements SmartApplicationListener, DisposableBean {
+public final class OtherRegistrations
+    implements RegistrationFollower, SmartApplicationListener, DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(OtherRegistrations.class);
 
@@ -94,7 +95,8 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   }
 
   /** Lets the service inherit the values of the registrations, because it is announced now. */
-  void announce() {
+  @Override
+  public void announce() {
     isAnnounced = true;
     inherit();
     override.start();
@@ -140,7 +142,8 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
   }
 
   /** Deregisters the application while it refuses calls, and then restores what was registered. */
-  synchronized void readiness(boolean accepting) {
+  @Override
+  public synchronized void readiness(boolean accepting) {
     runnerWait.end();
     if (accepting) {
       withdrawn.values().forEach(all -> all.forEach(each -> tryUpdate(each, each::restore)));
@@ -165,7 +168,8 @@ public final class OtherRegistrations implements SmartApplicationListener, Dispo
    * only when the web server has stopped. Registrations that do not extend it, such as Eureka's,
    * listen for the end themselves.
    */
-  void close() {
+  @Override
+  public void close() {
     isAnnounced = false;
     destroy();
     beans.getBeanProvider(AutoServiceRegistration.class).orderedStream().forEach(this::stop);

@@ -2,6 +2,7 @@ package io.gossip.spring.registry;
 
 import io.gossip.membership.Member;
 import io.gossip.spring.GossipInstanceProperties;
+import io.gossip.spring.lifecycle.InstanceDefaults;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.StatusCause;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ import org.springframework.util.StringUtils;
  * is registered, under which name, and in which zone. Properties below {@code gossip} have
  * priority. Needs no class of Spring Cloud.
  */
-public final class RegistrySettings implements InitializingBean {
+public final class RegistrySettings implements InstanceDefaults, InitializingBean {
 
   private static final Logger log = LoggerFactory.getLogger(RegistrySettings.class);
 
@@ -142,6 +143,7 @@ public final class RegistrySettings implements InitializingBean {
   }
 
   /** Returns these properties with the inherited values in place of those that are not set. */
+  @Override
   public GossipInstanceProperties applyTo(GossipInstanceProperties own) {
     String name = serviceId();
     String zone = zone();
