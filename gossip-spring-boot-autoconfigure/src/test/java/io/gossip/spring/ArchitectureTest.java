@@ -33,6 +33,12 @@ class ArchitectureTest {
           Map.entry("seeds", "GossipSeed"),
           Map.entry("settings|flag", "GossipSettings|GossipFlags|Settings"));
 
+  /** The bus checks values as settings do, and nodes without beans read the table of seeds. */
+  private static final Map<String, String> FURTHER_USERS =
+      Map.of(
+          "settings|flag", ".*\\.(BusRules|GossipBus.*Configuration.*)",
+          "seeds", ".*\\.(otherregistry\\.(config|seeds)\\..*|SettingsAfterFailedStart)");
+
   @ArchTest
   static void onlyItsOwnAutoConfigurationKnowsAnAddOn(JavaClasses all) {
     ADD_ONS.forEach(
@@ -43,12 +49,30 @@ class ArchitectureTest {
               .haveNameNotMatching(addOn)
               .and()
               .haveNameNotMatching(".*\\.autoconfigure\\.(PropertyRecords|" + setUp + ").*")
+              .and()
+              .haveNameNotMatching(FURTHER_USERS.getOrDefault(packages, ""))
               .should()
               .dependOnClassesThat()
-              .haveNameMatching("(?!.*\\.settings\\.binding\\.)" + addOn)
+              .haveNameMatching(addOn)
               .check(all);
         });
   }
+
+  @ArchTest
+  static final ArchRule onlyTheirOwnConfigurationsKnowOtherRegistries =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("..spring.otherregistry..")
+          .and()
+          .haveNameNotMatching(
+              ".*\\.autoconfigure\\.(OtherRegist|GossipSeedRegistry|PropertyRecords).*")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("..spring.otherregistry..");
+
+  @ArchTest
+  static final ArchRule wingsAreFreeOfCycles =
+      slices().matching("io.gossip.spring.(*)..").should().beFreeOfCycles();
 
   /** The revocation list is left out, because it is a part of the API of discovery. */
   @ArchTest

@@ -29,7 +29,7 @@ final class Movers implements AutoCloseable {
 
   /** For {@link #setAtEndpoint}. */
   static final String LOG_OVERRIDES =
-      "--logging.level.io.gossip.spring.registry.SharedOverride=debug";
+      "--logging.level.io.gossip.spring.otherregistry.registration.SharedOverride=debug";
 
   /** Creates the group, whose applications all get these arguments. */
   Movers(String... arguments) {

@@ -6,6 +6,7 @@ import io.gossip.netty.TransportType;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
+import io.gossip.spring.node.SwimConfigs;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;

@@ -13,6 +13,7 @@ import io.gossip.spring.bus.GossipBusProperties;
 import io.gossip.spring.bus.LocalBus;
 import io.gossip.spring.bus.RefreshWaves;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.binding.TrialBinding;
 import io.micrometer.core.instrument.FunctionCounter;

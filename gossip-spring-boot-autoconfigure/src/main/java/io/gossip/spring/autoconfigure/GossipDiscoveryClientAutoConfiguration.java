@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.admin.AdminWiring;
+import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.discovery.GossipDiscoveryClient;
 import io.gossip.spring.discovery.HeartbeatPublisher;
 import io.gossip.spring.discovery.ServiceInstances;

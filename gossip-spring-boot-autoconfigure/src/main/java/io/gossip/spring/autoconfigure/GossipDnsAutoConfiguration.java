@@ -1,6 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.fleet.dns.DnsMeters;
 import io.gossip.spring.fleet.dns.DnsServer;
 import io.gossip.spring.fleet.dns.GossipDnsProperties;

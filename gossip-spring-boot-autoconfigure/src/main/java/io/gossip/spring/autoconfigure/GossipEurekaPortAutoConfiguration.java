@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.fleet.eureka.ClusterInstances;
 import io.gossip.spring.fleet.eureka.EurekaMeters;
 import io.gossip.spring.fleet.eureka.EurekaPort;

@@ -5,6 +5,7 @@ import io.gossip.crypto.Authority;
 import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
+import io.gossip.spring.node.AuthorityFactory;
 import io.gossip.spring.revocation.ClusterRevocations;
 import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.revocation.GossipRevocationsEndpoint;

@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.DefinitionPlaceholders;
 import io.gossip.spring.settings.GossipSettingsEndpoint;

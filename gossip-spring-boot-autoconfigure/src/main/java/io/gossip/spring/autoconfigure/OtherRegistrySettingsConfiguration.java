@@ -1,7 +1,9 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.registry.RegistrySettings;
+import io.gossip.spring.otherregistry.config.ConfigServerBootstrapper;
+import io.gossip.spring.otherregistry.config.RunningApplication;
+import io.gossip.spring.otherregistry.registration.RegistrySettings;
 import io.gossip.spring.service.GossipServices;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

@@ -1,6 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipListsProperties;
 import io.gossip.spring.service.PhaseForOutsiders;

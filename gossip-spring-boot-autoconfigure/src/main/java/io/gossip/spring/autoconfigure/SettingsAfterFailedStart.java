@@ -8,6 +8,11 @@ import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.node.IdentityFactory;
+import io.gossip.spring.node.NodeFactory;
+import io.gossip.spring.node.StreamTlsFactory;
+import io.gossip.spring.node.SwimConfigs;
+import io.gossip.spring.seeds.SeedsWithoutBeans;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import io.gossip.spring.settings.store.FileSync;
 import io.gossip.spring.settings.store.SettingsFile;
@@ -100,7 +105,7 @@ final class SettingsAfterFailedStart implements Runnable {
             properties,
             binder.bindOrCreate("gossip.instance", GossipInstanceProperties.class),
             failed.getEnvironment())
-        .withSources(GossipSeedsWithoutBeans.of(binder))
+        .withSources(SeedsWithoutBeans.of(binder))
         .create(
             SwimConfigs.of(properties, binder),
             properties.seeds(),

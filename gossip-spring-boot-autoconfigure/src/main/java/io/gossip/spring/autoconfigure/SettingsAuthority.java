@@ -2,6 +2,7 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.crypto.Authority;
 import io.gossip.spring.GossipNodeCustomizer;
+import io.gossip.spring.node.AuthorityFactory;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,6 @@ package io.gossip.spring.discovery;
 
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
-import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.service.Avoidance;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;

@@ -2,8 +2,8 @@ package io.gossip.spring.loadbalancer;
 
 import io.gossip.membership.Identity;
 import io.gossip.spring.discovery.GossipServiceInstance;
+import io.gossip.spring.discovery.WebAddress;
 import io.gossip.spring.loadbalancer.calls.Callee;
-import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.ServiceRecord;

@@ -3,7 +3,7 @@ package io.gossip.spring.loadbalancer;
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.spring.discovery.GossipServiceInstance;
-import io.gossip.spring.external.MemberAddresses;
+import io.gossip.spring.discovery.MemberAddresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

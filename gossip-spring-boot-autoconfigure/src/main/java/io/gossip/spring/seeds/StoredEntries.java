@@ -10,14 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads entries that other processes have stored. One bad entry does not spoil the list. */
-final class StoredEntries {
+public final class StoredEntries {
 
   private static final Logger log = LoggerFactory.getLogger(StoredEntries.class);
 
   private StoredEntries() {}
 
   /** Returns those that are valid and name a process. */
-  static List<SeedEntry> parse(Collection<String> texts, SeedSource source) {
+  public static List<SeedEntry> parse(Collection<String> texts, SeedSource source) {
     List<SeedEntry> entries = new ArrayList<>();
     for (String text : texts) {
       try {

@@ -1,4 +1,4 @@
-/** The sources of seeds that come with the starter: a table, and another registry. */
+/** A table in the application's database as a source of seeds. */
 @NullMarked
 package io.gossip.spring.seeds;
 

@@ -1,6 +1,7 @@
 package io.gossip.spring.loadbalancer.calls;
 
 import io.gossip.membership.Identity;
+import io.gossip.spring.discovery.WebAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

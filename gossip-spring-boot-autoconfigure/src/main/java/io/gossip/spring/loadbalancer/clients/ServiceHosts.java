@@ -1,7 +1,7 @@
 package io.gossip.spring.loadbalancer.clients;
 
 import io.gossip.spring.discovery.GossipDiscoveryClient;
-import io.gossip.spring.external.ReactiveRegistry;
+import io.gossip.spring.discovery.ReactiveRegistry;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;

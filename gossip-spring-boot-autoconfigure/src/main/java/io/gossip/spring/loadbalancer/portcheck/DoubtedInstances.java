@@ -1,10 +1,10 @@
 package io.gossip.spring.loadbalancer.portcheck;
 
 import io.gossip.membership.NodeId;
+import io.gossip.spring.discovery.WebAddress;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.Callee;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
-import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.loadbalancer.portcheck.PortProbe.Result;
 import java.util.HashSet;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.gossip.spring.loadbalancer.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.discovery.WebAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.diagnostics.InstanceLostException;
+import io.gossip.spring.discovery.WebAddress;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.Callee;
 import io.gossip.spring.loadbalancer.calls.Rules;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
-import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.loadbalancer.portcheck.VanishedHost;
 import java.io.BufferedReader;
 import java.io.IOException;

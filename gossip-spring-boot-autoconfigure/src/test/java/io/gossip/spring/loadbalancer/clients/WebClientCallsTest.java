@@ -2,12 +2,12 @@ package io.gossip.spring.loadbalancer.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.discovery.WebAddress;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.Callee;
 import io.gossip.spring.loadbalancer.calls.Rules;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
-import io.gossip.spring.loadbalancer.calls.WebAddress;
 import io.gossip.spring.loadbalancer.portcheck.VanishedHost;
 import java.io.IOException;
 import java.net.ConnectException;

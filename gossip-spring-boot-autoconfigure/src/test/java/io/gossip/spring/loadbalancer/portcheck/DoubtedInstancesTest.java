@@ -3,13 +3,13 @@ package io.gossip.spring.loadbalancer.portcheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.NodeId;
+import io.gossip.spring.discovery.WebAddress;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.Callee;
 import io.gossip.spring.loadbalancer.calls.Rules;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.calls.Standing;
-import io.gossip.spring.loadbalancer.calls.WebAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
