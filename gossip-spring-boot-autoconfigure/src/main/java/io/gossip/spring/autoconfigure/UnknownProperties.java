@@ -2,6 +2,7 @@ package io.gossip.spring.autoconfigure;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -24,9 +25,11 @@ final class UnknownProperties implements SmartInitializingSingleton {
 
   private static final ConfigurationPropertyName GOSSIP = ConfigurationPropertyName.of("gossip");
 
-  /** Read by the test support only. */
-  private static final ConfigurationPropertyName OF_TESTS =
-      ConfigurationPropertyName.of("gossip.test.isolated");
+  /** They are read before the application has beans. */
+  private static final Set<ConfigurationPropertyName> WITHOUT_RECORD =
+      Set.of(
+          ConfigurationPropertyName.of("gossip.guest.enabled"),
+          ConfigurationPropertyName.of("gossip.test.isolated"));
 
   private static final ConfigurationPropertyName NUMBERS =
       ConfigurationPropertyName.of(PropertyRecords.NUMBERS);
@@ -60,7 +63,7 @@ final class UnknownProperties implements SmartInitializingSingleton {
         for (ConfigurationPropertyName name : names) {
           ConfigurationProperty property =
               GOSSIP.isAncestorOf(name)
-                      && !OF_TESTS.equals(name)
+                      && !WITHOUT_RECORD.contains(name)
                       && !NUMBERS.isAncestorOf(name)
                       && !known.contains(name)
                   ? source.getConfigurationProperty(name)

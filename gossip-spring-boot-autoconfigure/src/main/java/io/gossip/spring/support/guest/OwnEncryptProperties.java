@@ -41,6 +41,7 @@ final class OwnEncryptProperties
   public void postProcessEnvironment(
       ConfigurableEnvironment environment, SpringApplication application) {
     if (CloudEncryption.isPresent()
+        && GuestRules.areOn(Binder.get(environment))
         && Keys.areUnusable(Binder.get(environment))
         && !CloudEncryption.isMeant(environment)) {
       DefaultPropertiesPropertySource.addOrMerge(
@@ -66,7 +67,9 @@ final class OwnEncryptProperties
           type,
           context -> {
             Binder binder = Objects.requireNonNull(context.get(Binder.class));
-            if (areUnusable(binder) && !CloudEncryption.hasOtherProject()) {
+            if (GuestRules.areOn(binder)
+                && areUnusable(binder)
+                && !CloudEncryption.hasOtherProject()) {
               return BeanUtils.instantiateClass(type);
             }
             return earlier == null ? binder.bindOrCreate(prefix, type) : earlier.get(context);
