@@ -72,6 +72,7 @@ class ClientsConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "feign.Client")
+  @ImportRuntimeHints(FeignCalls.Hints.class)
   static class FeignConfiguration {
 
     @Bean

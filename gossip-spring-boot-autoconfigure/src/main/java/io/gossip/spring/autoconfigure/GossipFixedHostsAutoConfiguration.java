@@ -54,6 +54,7 @@ public final class GossipFixedHostsAutoConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "feign.Client")
   @ConditionalOnMissingBean(FeignCalls.class)
+  @ImportRuntimeHints(FeignCalls.Hints.class)
   static class FeignConfiguration {
 
     @Bean

@@ -28,6 +28,7 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.PlaceholderConfigurerSupport;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -52,6 +53,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
+import org.springframework.context.event.AbstractApplicationEventMulticaster;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -198,7 +201,7 @@ public final class GossipSettingsAutoConfiguration {
     }
   }
 
-  /** The classes that are looked up by name. */
+  /** The classes and members that are looked up by name. */
   static final class Hints implements RuntimeHintsRegistrar {
 
     @Override
@@ -213,7 +216,22 @@ public final class GossipSettingsAutoConfiguration {
               loader, "org.springframework.transaction.support.TransactionSynchronizationManager")
           .registerTypeIfPresent(loader, "tools.jackson.core.JsonParser")
           .registerTypeIfPresent(
-              loader, "org.springframework.cloud.context.environment.EnvironmentChangeEvent");
+              loader, "org.springframework.cloud.context.environment.EnvironmentChangeEvent")
+          .registerType(
+              SimpleApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS)
+          .registerType(
+              AbstractApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS)
+          .registerType(PlaceholderConfigurerSupport.class, MemberCategory.ACCESS_DECLARED_FIELDS)
+          .registerTypeIfPresent(
+              loader,
+              "org.springframework.cloud.openfeign.FeignClientFactoryBean",
+              MemberCategory.INVOKE_PUBLIC_METHODS)
+          .registerTypeIfPresent(
+              loader, "com.zaxxer.hikari.HikariDataSource", MemberCategory.ACCESS_DECLARED_FIELDS)
+          .registerTypeIfPresent(
+              loader,
+              "org.apache.commons.dbcp2.BasicDataSource",
+              MemberCategory.ACCESS_DECLARED_FIELDS);
     }
   }
 

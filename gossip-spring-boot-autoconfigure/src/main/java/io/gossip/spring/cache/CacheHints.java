@@ -15,6 +15,12 @@ public final class CacheHints implements RuntimeHintsRegistrar {
     if (KeyText.PARTS != null) {
       hints.reflection().registerField(KeyText.PARTS);
     }
+    hints
+        .reflection()
+        .registerTypeIfPresent(
+            loader,
+            "javax.cache.configuration.MutableConfiguration",
+            MemberCategory.INVOKE_PUBLIC_METHODS);
     hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(CacheManager.class));
     hints.reflection().registerType(CacheManager.class, MemberCategory.INVOKE_PUBLIC_METHODS);
   }

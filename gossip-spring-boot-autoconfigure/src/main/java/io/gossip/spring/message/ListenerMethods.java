@@ -2,8 +2,10 @@ package io.gossip.spring.message;
 
 import java.lang.reflect.Method;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.util.ReflectionUtils;
 
@@ -28,7 +30,12 @@ final class ListenerMethods {
     return (Method) Objects.requireNonNull(ReflectionUtils.invokeMethod(ACCESSOR, listener));
   }
 
-  static void registerHints(RuntimeHints hints) {
-    hints.reflection().registerMethod(ACCESSOR, ExecutableMode.INVOKE);
+  /** Keeps that accessor in a native image. */
+  static final class Hints implements RuntimeHintsRegistrar {
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+      hints.reflection().registerMethod(ACCESSOR, ExecutableMode.INVOKE);
+    }
   }
 }

@@ -25,7 +25,7 @@ final class MessageHints implements BeanFactoryInitializationAotProcessor {
   }
 
   static void register(ConfigurableListableBeanFactory beans, RuntimeHints hints) {
-    ListenerMethods.registerHints(hints);
+    new ListenerMethods.Hints().registerHints(hints, null);
     TypeSearch search = new TypeSearch(beans);
     for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
       Class<?> bean = Objects.requireNonNullElse(beans.getType(name, false), Object.class);

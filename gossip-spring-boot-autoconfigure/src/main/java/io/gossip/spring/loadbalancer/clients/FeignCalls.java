@@ -2,8 +2,13 @@ package io.gossip.spring.loadbalancer.clients;
 
 import feign.Client;
 import io.gossip.spring.support.beans.Declarations;
+import java.util.List;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.PriorityOrdered;
 
@@ -40,5 +45,19 @@ public final class FeignCalls extends SpringCloudProxies implements PriorityOrde
   MethodInterceptor around(Object bean) {
     return hosts.around(
         bean, repeatsOrEnds ? new FeignSender((Client) bean, beans) : MethodInvocation::proceed);
+  }
+
+  /** Keeps the getter for the client behind the load balancer in a native image. */
+  public static final class Hints implements RuntimeHintsRegistrar {
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+      for (String type :
+          List.of("FeignBlockingLoadBalancerClient", "RetryableFeignBlockingLoadBalancerClient")) {
+        hints
+            .reflection()
+            .registerTypeIfPresent(loader, PACKAGE + type, MemberCategory.INVOKE_PUBLIC_METHODS);
+      }
+    }
   }
 }

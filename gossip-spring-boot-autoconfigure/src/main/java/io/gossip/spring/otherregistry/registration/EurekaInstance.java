@@ -240,7 +240,11 @@ public final class EurekaInstance {
           .registerTypeIfPresent(
               loader,
               "com.netflix.discovery.DiscoveryClient",
-              MemberCategory.ACCESS_DECLARED_FIELDS);
+              MemberCategory.ACCESS_DECLARED_FIELDS)
+          .registerTypeIfPresent(
+              loader,
+              "org.springframework.cloud.context.scope.GenericScope",
+              MemberCategory.INVOKE_DECLARED_METHODS);
     }
   }
 }
