@@ -23,7 +23,7 @@
       <distribution>repo</distribution>
     </license>
   </licenses>
-  <!-- These are parameters of a release, see docs/RELEASING.md. -->
+  <!-- These are parameters of a release, see docs/contributing/RELEASING.md. -->
   <url>${release.url}</url>
   <scm child.scm.connection.inherit.append.path="false"
        child.scm.developerConnection.inherit.append.path="false"
@@ -389,7 +389,7 @@
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
                 <bannedDependencies>
-                  <message>See docs/SECURITY-TESTS.md, "What the build refuses".</message>
+                  <message>See docs/contributing/SECURITY-TESTS.md, "What the build refuses".</message>
                   <excludes>
                     <!-- The shell is written for Netty 4.2; before 4.2.15 are CVE-2026-45416 and CVE-2026-42577. -->
                     <exclude>io.netty:*:(,4.2.15.Final)</exclude>
@@ -512,10 +512,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- docs/BENCHMARKS.md: mvn -Pbench -pl gossip-core test-compile exec:exec@jmh -Dbench="Codec -prof gc" -->
+      <!-- docs/contributing/BENCHMARKS.md: mvn -Pbench -pl gossip-core test-compile exec:exec@jmh -Dbench="Codec -prof gc" -->
       <id>bench</id>
       <properties>
-        <!-- What JMH is started with, see docs/BENCHMARKS.md. -->
+        <!-- What JMH is started with, see docs/contributing/BENCHMARKS.md. -->
         <bench>.* -prof gc</bench>
         <!-- What JMH generates is not held to our lints. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
@@ -649,7 +649,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Builds the bundle for Maven Central in target/release, and uploads nothing: docs/RELEASING.md -->
+      <!-- Builds the bundle for Maven Central in target/release, and uploads nothing: docs/contributing/RELEASING.md -->
       <id>release</id>
       <properties>
         <release.git>${release.url}.git</release.git>

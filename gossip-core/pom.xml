@@ -171,7 +171,7 @@
               <rules>
                 <!-- What every application gets with the node: four things asked for, three sources of all. -->
                 <bannedDependencies>
-                  <message>gossip-core depends on little: see docs/SECURITY-TESTS.md, "What the build refuses".</message>
+                  <message>gossip-core depends on little: see docs/contributing/SECURITY-TESTS.md, "What the build refuses".</message>
                   <searchTransitive>false</searchTransitive>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
@@ -187,7 +187,7 @@
                   </includes>
                 </bannedDependencies>
                 <bannedDependencies>
-                  <message>gossip-core depends on little: see docs/SECURITY-TESTS.md, "What the build refuses".</message>
+                  <message>gossip-core depends on little: see docs/contributing/SECURITY-TESTS.md, "What the build refuses".</message>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
                     <exclude>*:*:*:*:runtime</exclude>
@@ -310,7 +310,7 @@
       </build>
     </profile>
     <profile>
-      <!-- docs/SECURITY-TESTS.md, "Fuzzing": mvn -Pfuzz -pl gossip-core test-compile exec:exec@seeds exec:exec@fuzz -->
+      <!-- docs/contributing/SECURITY-TESTS.md, "Fuzzing": mvn -Pfuzz -pl gossip-core test-compile exec:exec@seeds exec:exec@fuzz -->
       <id>fuzz</id>
       <dependencies>
         <dependency>
@@ -349,7 +349,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What docs/BENCHMARKS.md says how to run. -->
+      <!-- What docs/contributing/BENCHMARKS.md says how to run. -->
       <id>bench</id>
       <build>
         <plugins>

@@ -568,7 +568,7 @@
       </build>
     </profile>
     <profile>
-      <!-- What docs/BENCHMARKS.md says how to run. -->
+      <!-- What docs/contributing/BENCHMARKS.md says how to run. -->
       <id>bench</id>
       <build>
         <plugins>

@@ -16,10 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the lines of docs/CONFORMANCE.md with the tests that name them. */
+/** Compares the lines of docs/contributing/CONFORMANCE.md with the tests that name them. */
 class ConformanceCoverTest {
   private static final Path TESTS = Path.of("src", "test", "java");
-  private static final Path LINES = Path.of("..", "docs", "CONFORMANCE.md");
+  private static final Path LINES = Path.of("..", "docs", "contributing", "CONFORMANCE.md");
   private static final int LAST = 143;
   private static final Pattern LINE = Pattern.compile("^\\| (\\d+) \\| ([^|]+)\\|([^|]*)\\|$");
   private static final Pattern NAMED = Pattern.compile("T-[A-K] (\\d+(?:, \\d+)*)");
@@ -33,7 +33,8 @@ class ConformanceCoverTest {
       readLines();
       readTests();
     } catch (IOException e) {
-      throw new IllegalStateException("docs/CONFORMANCE.md or a test cannot be read", e);
+      throw new IllegalStateException(
+          "docs/contributing/CONFORMANCE.md or a test cannot be read", e);
     }
   }
 

@@ -21,7 +21,7 @@ final class Packets {
   private Packets() {}
 
   /**
-   * Returns a packet as docs/PROTOCOL.md describes it, with a valid checksum.
+   * Returns a packet as docs/contributing/PROTOCOL.md describes it, with a valid checksum.
    *
    * @param rest the bytes after the view hash: the incarnation and the messages
    */

@@ -1,6 +1,6 @@
 package io.gossip.crypto;
 
-/** The layout of a sealed datagram (docs/PROTOCOL.md, "Sealed datagrams"). */
+/** The layout of a sealed datagram (docs/contributing/PROTOCOL.md, "Sealed datagrams"). */
 final class SealedLayout {
   static final int MAGIC_AT = 0;
   static final int VERSION_AT = 2;

@@ -1,9 +1,10 @@
 /**
- * Keys, sealed datagrams and sealed streams, as docs/PROTOCOL.md describes them. The package does
- * no I/O: it reads and returns {@code ByteBuffer}s. It uses the cryptography of the JDK and, for
- * Ed25519, Bouncy Castle if it is present.
+ * Keys, sealed datagrams and sealed streams, as docs/contributing/PROTOCOL.md describes them. The
+ * package does no I/O: it reads and returns {@code ByteBuffer}s. It uses the cryptography of the
+ * JDK and, for Ed25519, Bouncy Castle if it is present.
  *
- * <p>Applications may use only the types that docs/PUBLIC-API.md lists. The others may change.
+ * <p>Applications may use only the types that docs/reference/PUBLIC-API.md lists. The others may
+ * change.
  */
 @NullMarked
 package io.gossip.crypto;

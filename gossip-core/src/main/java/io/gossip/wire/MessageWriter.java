@@ -4,7 +4,9 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the bodies of all messages, field by field as docs/PROTOCOL.md lists them. */
+/**
+ * Writes the bodies of all messages, field by field as docs/contributing/PROTOCOL.md lists them.
+ */
 final class MessageWriter {
 
   /**

@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 /**
- * The vectors of docs/PROTOCOL.md, which another implementation computed: the key is the bytes 00
- * to 1f, the cluster "orders", and sessions count up from a0, b0, c0 and d0.
+ * The vectors of docs/contributing/PROTOCOL.md, which another implementation computed: the key is
+ * the bytes 00 to 1f, the cluster "orders", and sessions count up from a0, b0, c0 and d0.
  */
 class SealedVectorsTest {
 

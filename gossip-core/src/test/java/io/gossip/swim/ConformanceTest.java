@@ -18,7 +18,9 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Tests the lines of docs/CONFORMANCE.md that concern the state machine as a whole. */
+/**
+ * Tests the lines of docs/contributing/CONFORMANCE.md that concern the state machine as a whole.
+ */
 class ConformanceTest {
   private static final Duration REST = Duration.ofSeconds(20);
 

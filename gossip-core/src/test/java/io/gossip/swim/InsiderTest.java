@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
  */
 class InsiderTest {
 
-  /** The number of members, two of which lie; the goal is 100 (docs/SECURITY-TESTS.md). */
+  /**
+   * The number of members, two of which lie; the goal is 100 (docs/contributing/SECURITY-TESTS.md).
+   */
   private static final int MEMBERS = Integer.getInteger("insider.members", 24);
 
   private static final long HASH = Header.clusterHash("default");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Packets have exactly the bytes that are in docs/protocol-vectors.txt. */
+/** Packets have exactly the bytes that are in docs/contributing/protocol-vectors.txt. */
 class GoldenVectorsTest {
 
   private static final List<String> STATEMENTS =
@@ -129,7 +129,7 @@ class GoldenVectorsTest {
   /** Finds the document from any folder of the repository, and reads it. */
   private static List<String> document() {
     for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
-      Path document = at.resolve("docs").resolve("protocol-vectors.txt");
+      Path document = at.resolve("docs/contributing/protocol-vectors.txt");
       if (Files.exists(document)) {
         try {
           return Files.readAllLines(document);
@@ -139,6 +139,6 @@ class GoldenVectorsTest {
       }
     }
     throw new AssertionError(
-        "docs/protocol-vectors.txt is nowhere above " + Path.of("").toAbsolutePath());
+        "docs/contributing/protocol-vectors.txt is nowhere above " + Path.of("").toAbsolutePath());
   }
 }

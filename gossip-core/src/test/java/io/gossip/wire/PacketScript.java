@@ -56,7 +56,9 @@ public final class PacketScript {
     return withChecksum(packet.toByteArray());
   }
 
-  /** Returns the same bytes with a correct checksum, as docs/PROTOCOL.md defines it. */
+  /**
+   * Returns the same bytes with a correct checksum, as docs/contributing/PROTOCOL.md defines it.
+   */
   public static byte[] withChecksum(byte[] packet) {
     byte[] summed = packet.clone();
     CRC32C crc = new CRC32C();

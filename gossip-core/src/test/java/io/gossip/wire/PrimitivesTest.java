@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Numbers, text and hashes as docs/PROTOCOL.md defines them. */
+/** Numbers, text and hashes as docs/contributing/PROTOCOL.md defines them. */
 class PrimitivesTest {
 
   @ParameterizedTest

@@ -47,7 +47,9 @@ final class RawPacket {
     return withTail(bytes(tail.flip()));
   }
 
-  /** Returns the same bytes with a correct checksum, as docs/PROTOCOL.md defines it. */
+  /**
+   * Returns the same bytes with a correct checksum, as docs/contributing/PROTOCOL.md defines it.
+   */
   static byte[] sealed(byte[] packet) {
     byte[] sealed = packet.clone();
     if (sealed.length >= 8) {

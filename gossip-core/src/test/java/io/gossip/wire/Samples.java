@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One message of each type, as the golden vectors of docs/PROTOCOL.md have them, and more. */
+/**
+ * One message of each type, as the golden vectors of docs/contributing/PROTOCOL.md have them, and
+ * more.
+ */
 final class Samples {
 
   static final long CLUSTER = Header.clusterHash("default");

@@ -10,8 +10,8 @@ import org.springframework.util.unit.DataSize;
  * Settings of the protocol in {@code gossip.swim.*}. A setting that is absent has the value of the
  * profile. {@link io.gossip.swim.SwimConfig} has the formulas and the sources of the defaults.
  *
- * <p>docs/CONFIGURATION.md describes the properties with the same texts as the parameters here. A
- * test compares them, so change both.
+ * <p>docs/reference/CONFIGURATION.md describes the properties with the same texts as the parameters
+ * here. A test compares them, so change both.
  *
  * @param probeInterval Length of a protocol period. The node probes one member in each period.
  * @param probeTimeout Longest wait for the answer to a ping before relays and TCP are tried.

@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Compares the configuration page with the metadata that editors show. */
 class ConfigurationPageTest {
 
-  private static final Path PAGE = Path.of("..", "docs", "CONFIGURATION.md");
+  private static final Path PAGE = Path.of("..", "docs", "reference", "CONFIGURATION.md");
 
   @Test
   void everyPropertyIsOnThePageAsEditorsShowIt() throws IOException {

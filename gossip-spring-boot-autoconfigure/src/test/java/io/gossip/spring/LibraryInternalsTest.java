@@ -24,7 +24,7 @@ import org.springframework.beans.BeanUtils;
 /** Compares the page about the internals of libraries with these libraries, and with the code. */
 class LibraryInternalsTest {
 
-  private static final Path PAGE = Path.of("..", "docs", "INTERNALS.md");
+  private static final Path PAGE = Path.of("..", "docs", "contributing", "INTERNALS.md");
 
   private static final Pattern READS_INTERNALS =
       Pattern.compile(

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("once")
 class EurekaClientsTest {
 
-  private static final ManualPage PAGE = ManualPage.read("docs/EUREKA-CLIENTS.md");
+  private static final ManualPage PAGE = ManualPage.read("docs/how-to/EUREKA-CLIENTS.md");
   private static final String PASSWORD = "for-this-test";
   private static final String SET_PASSWORD = "--EUREKA_PASSWORD=" + PASSWORD;
   private static final String INSTANCES = "/actuator/gossipinstances";
@@ -197,7 +197,7 @@ class EurekaClientsTest {
   @Test
   void commandsOfTheManualSetAMemberOutOfServiceAndBack() throws IOException {
     Commands.assumeInstalled("curl");
-    ManualPage page = ManualPage.read("docs/OUT-OF-SERVICE.md");
+    ManualPage page = ManualPage.read("docs/how-to/OUT-OF-SERVICE.md");
     Path settings =
         Files.writeString(
             Build.newFolder("settings").resolve("ops.yml"), page.firstExample("yaml"));

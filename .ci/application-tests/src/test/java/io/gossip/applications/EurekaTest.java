@@ -67,7 +67,7 @@ class EurekaTest {
         Application.compile("configserver.ConfigServer", Movers.pom(CLIENT, Movers.CONFIG_SERVER));
     eureka.awaitStarted();
     Path example = folder.resolve("example.yml");
-    Files.writeString(example, ManualPage.read("docs/EUREKA.md").firstExample("yaml"));
+    Files.writeString(example, ManualPage.read("docs/how-to/EUREKA.md").firstExample("yaml"));
     desk =
         movers.start(
             trusting,

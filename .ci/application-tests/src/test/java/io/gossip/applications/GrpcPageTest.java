@@ -25,7 +25,7 @@ class GrpcPageTest {
   void rollingRestartFailsNoCall() throws IOException {
     String source =
         Files.readString(Build.MODULE.resolve("src/test/resources/grpc-application.txt"))
-            .formatted(ManualPage.read("docs/GRPC.md").firstExample("java"));
+            .formatted(ManualPage.read("docs/how-to/GRPC.md").firstExample("java"));
     Pom pom = Pom.of(Pom.STARTER, SpringGrpc.starter("server"), SpringGrpc.starter("client"));
     Application server = Application.compile("grpcserver.Echo", pom);
     Application caller = Application.compileText("grpccaller.Shop", source, pom.classPath());

@@ -50,7 +50,8 @@ class GuidePagesTest {
 
   @Test
   void healthHasTheFieldsOfThePage() {
-    shop.awaitThat(() -> assertThat(run("HEALTH")).contains(page("HEALTH").jsonFields()));
+    shop.awaitThat(
+        () -> assertThat(run("reference/HEALTH")).contains(page("reference/HEALTH").jsonFields()));
   }
 
   @Test
@@ -93,7 +94,7 @@ class GuidePagesTest {
 
   @Test
   void busRefreshesAndSetsAProperty() {
-    assertThat(run("BUS")).isEqualTo("<204><204><204>");
+    assertThat(run("add-ons/BUS")).isEqualTo("<204><204><204>");
 
     stock.awaitLine("The configuration was read again");
     awaitAtBoth("/limit", "7");
@@ -102,7 +103,7 @@ class GuidePagesTest {
   @Test
   void aSpringBootTestStaysOutOfTheClusterOfItsApplication() throws IOException {
     Pom pom = Pom.of(Pom.STARTER, Pom.boot("test"), "org.junit.platform:junit-platform-launcher");
-    String source = template("testing").formatted(page("TESTING").firstExample("java"));
+    String source = template("testing").formatted(page("guide/TESTING").firstExample("java"));
     Application test =
         Application.compileText("testing.Shop", source, pom.classPath())
             .withJvmOptions(
@@ -123,18 +124,22 @@ class GuidePagesTest {
 
     shop.awaitLine("Instances of stock: 0");
     shop.awaitThat(
-        () -> assertThat(run("HOW-IT-WORKS")).containsSubsequence("\"FAILED\"", "\"reason\""));
+        () ->
+            assertThat(run("reference/HOW-IT-WORKS"))
+                .containsSubsequence("\"FAILED\"", "\"reason\""));
     shop.awaitThat(
         () ->
-            assertThat(run("TROUBLESHOOTING"))
+            assertThat(run("guide/TROUBLESHOOTING"))
                 .contains("\"problems\"")
                 .containsSubsequence("\"notCalled\"", "<200>", "\"FAILED\"", "stock-1", "<200>"));
   }
 
   private static Application application() throws IOException {
     String members =
-        firstExamples("java", "MEMBER-EVENTS", "MESSAGES", "NUMBERS").collect(joining());
-    String source = template("guide").formatted(members, page("CACHES").firstExample("java"));
+        firstExamples("java", "reference/MEMBER-EVENTS", "add-ons/MESSAGES", "add-ons/NUMBERS")
+            .collect(joining());
+    String source =
+        template("guide").formatted(members, page("add-ons/CACHES").firstExample("java"));
     Pom pom =
         Pom.of(
             Pom.STARTER,
@@ -143,7 +148,14 @@ class GuidePagesTest {
             "org.springframework.cloud:spring-cloud-bus");
     Application application = Application.compileText("guide.Shop", source, pom.classPath());
     String yaml =
-        firstExamples("yaml", "HEALTH", "DEPLOYING", "SECURITY", "TROUBLESHOOTING", "CACHES", "BUS")
+        firstExamples(
+                "yaml",
+                "reference/HEALTH",
+                "guide/DEPLOYING",
+                "guide/SECURITY",
+                "guide/TROUBLESHOOTING",
+                "add-ons/CACHES",
+                "add-ons/BUS")
             .collect(joining("---\n"));
     Files.writeString(application.classes().resolve("application.yml"), yaml);
     return application.withJvmOptions(

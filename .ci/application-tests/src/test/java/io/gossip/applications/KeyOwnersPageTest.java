@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class KeyOwnersPageTest {
 
-  private static final ManualPage PAGE = ManualPage.read("docs/KEY-OWNERS.md");
+  private static final ManualPage PAGE = ManualPage.read("docs/how-to/KEY-OWNERS.md");
   private static final int CUSTOMERS = 40;
 
   @Test

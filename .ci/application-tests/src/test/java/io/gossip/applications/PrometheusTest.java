@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class PrometheusTest {
 
-  private static final ManualPage PAGE = ManualPage.read("docs/PROMETHEUS.md");
+  private static final ManualPage PAGE = ManualPage.read("docs/how-to/PROMETHEUS.md");
 
   @Test
   void prometheusScrapesEachInstanceKeepsAKilledOneAndDropsOneThatLeft() throws IOException {

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ReadmeTest {
 
   private static final ManualPage README = ManualPage.read("README.md");
-  private static final ManualPage GETTING_STARTED = ManualPage.read("docs/GETTING-STARTED.md");
+  private static final ManualPage GETTING_STARTED =
+      ManualPage.read("docs/guide/GETTING-STARTED.md");
   private static final String POM = GETTING_STARTED.firstExample("xml");
 
   private static final String WEB_CLIENT =
@@ -71,7 +72,7 @@ class ReadmeTest {
 
   @Test
   void eachClientOfThePageCallServicesCalls() throws IOException {
-    ManualPage page = ManualPage.read("docs/CALL-SERVICES.md");
+    ManualPage page = ManualPage.read("docs/guide/CALL-SERVICES.md");
     String source =
         Files.readString(Build.MODULE.resolve("src/test/resources/call-services-application.txt"))
             .formatted(String.join("\n", page.examples("java").subList(0, 7))); // clients, cookie
@@ -117,7 +118,7 @@ class ReadmeTest {
     """;
     String source =
         GETTING_STARTED.firstExample("java").replaceFirst("import ", imports + "import ")
-            + ManualPage.read("docs/CALL-SERVICES.md")
+            + ManualPage.read("docs/guide/CALL-SERVICES.md")
                 .from("## Your own beans")
                 .firstExample("java");
     try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();

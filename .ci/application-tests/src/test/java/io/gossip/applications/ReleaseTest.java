@@ -30,7 +30,7 @@ class ReleaseTest {
 
   private static final String VERSION = "99.0.0";
   private static final String URL = "https://example.org/gossip";
-  private static final ManualPage PAGE = ManualPage.read("docs/RELEASING.md");
+  private static final ManualPage PAGE = ManualPage.read("docs/contributing/RELEASING.md");
 
   private static final List<String> PUBLISHED =
       List.of(
@@ -128,7 +128,7 @@ class ReleaseTest {
 
   @Test
   void applicationForGettingStartedBuildsFromTheBundleAndCallsAService() throws Exception {
-    ManualPage page = ManualPage.read("docs/GETTING-STARTED.md");
+    ManualPage page = ManualPage.read("docs/guide/GETTING-STARTED.md");
     String repositories =
         PAGE.firstExample("xml").replaceFirst("file:[^<]*", repository.toUri().toString());
     Path sources = Files.createDirectories(folder.resolve("shop/src/main/java/shop"));

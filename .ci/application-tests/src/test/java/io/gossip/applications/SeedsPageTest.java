@@ -17,7 +17,8 @@ class SeedsPageTest {
   void applicationsWithOneDatabaseFindEachOther(@TempDir Path folder) throws IOException {
     Path example =
         Files.writeString(
-            folder.resolve("example.yml"), ManualPage.read("docs/SEEDS.md").firstExample("yaml"));
+            folder.resolve("example.yml"),
+            ManualPage.read("docs/how-to/SEEDS.md").firstExample("yaml"));
     Files.writeString(folder.resolve("V1__books.sql"), "CREATE TABLE books (id INTEGER)");
     Application application =
         Application.compile(

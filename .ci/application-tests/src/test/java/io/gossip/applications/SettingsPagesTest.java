@@ -18,9 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("once")
 class SettingsPagesTest {
 
-  private static final ManualPage SETTINGS = ManualPage.read("docs/SETTINGS.md");
-  private static final ManualPage FLAGS = ManualPage.read("docs/FLAGS.md");
-  private static final ManualPage REVOCATION = ManualPage.read("docs/REVOCATION.md");
+  private static final ManualPage SETTINGS = ManualPage.read("docs/add-ons/SETTINGS.md");
+  private static final ManualPage FLAGS = ManualPage.read("docs/add-ons/FLAGS.md");
+  private static final ManualPage REVOCATION = ManualPage.read("docs/add-ons/REVOCATION.md");
   private static final ManualPage SECURITY = SETTINGS.from("## Beside Spring Security");
 
   private static final Pom POM =

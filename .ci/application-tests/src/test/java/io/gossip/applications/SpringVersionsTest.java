@@ -30,7 +30,7 @@ class SpringVersionsTest {
   private record Spring(String boot, String cloud) {}
 
   static List<Spring> oldestOfEachRow() {
-    return ROW.matcher(ManualPage.read("docs/GETTING-STARTED.md").text())
+    return ROW.matcher(ManualPage.read("docs/guide/GETTING-STARTED.md").text())
         .results()
         .map(row -> new Spring(row.group(1), row.group(2)))
         .toList();
@@ -93,9 +93,9 @@ class SpringVersionsTest {
   void propertyOnThePageForSecurityGivesTheOldestSpringBootTheNettyThatTheBuildDemands() {
     Matcher property =
         Pattern.compile("<netty.version>((.+)\\.Final)</netty.version>")
-            .matcher(ManualPage.read("docs/SECURITY.md").text());
+            .matcher(ManualPage.read("docs/guide/SECURITY.md").text());
     assertThat(property.find()).isTrue();
-    assertThat(ManualPage.read("docs/SECURITY-TESTS.md").text())
+    assertThat(ManualPage.read("docs/contributing/SECURITY-TESTS.md").text())
         .contains("Netty must be " + property.group(2) + " or newer");
 
     Pom pom =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("once")
 class PublicApiPageTest {
 
-  private static final Path PAGE = Path.of("..", "..", "docs", "PUBLIC-API.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "reference", "PUBLIC-API.md");
 
   @Test
   void pageListsEachPublicTypeAndNoOther() throws IOException {

@@ -13,7 +13,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command line of the attacks; docs/SECURITY-TESTS.md says what is measured. */
+/** The command line of the attacks; docs/contributing/SECURITY-TESTS.md says what is measured. */
 @Command(
     name = "attack",
     mixinStandardHelpOptions = true,

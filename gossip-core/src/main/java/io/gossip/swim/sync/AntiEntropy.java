@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Repairs views that differ: two members compare their views and exchange only the differences
- * (docs/PROTOCOL.md, "Repairs"). If their view hashes differ, they compare the hashes of buckets,
- * then digests of the buckets that differ. Then they exchange the records that either side lacks.
+ * (docs/contributing/PROTOCOL.md, "Repairs"). If their view hashes differ, they compare the hashes
+ * of buckets, then digests of the buckets that differ. Then they exchange the records that either
+ * side lacks.
  *
  * <p>A node keeps nothing about a repair except the position where its digests stopped for lack of
  * room. Each message is answered from its own content. If a message is lost, only its part of the

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads scenarios. Each line has one statement, and {@code #} begins a comment. A statement after
  * {@code big} counts only in the big version, one after {@code small} only in the small one.
- * docs/SIMULATION.md lists the statements.
+ * docs/contributing/SIMULATION.md lists the statements.
  */
 final class ScenarioParser {
   private static final int MOST_SEEDS = 10_000;

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command line of the simulator; docs/SIMULATION.md describes it. */
+/** The command line of the simulator; docs/contributing/SIMULATION.md describes it. */
 @Command(
     name = "simulate",
     mixinStandardHelpOptions = true,

@@ -13,8 +13,8 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Meters for what the node counts and measures; docs/observability/METERS.md lists them. No meter
- * has the id of a member as a tag.
+ * Meters for what the node counts and measures; docs/reference/METERS.md lists them. No meter has
+ * the id of a member as a tag.
  */
 public final class GossipMeterBinder implements MeterBinder {
 

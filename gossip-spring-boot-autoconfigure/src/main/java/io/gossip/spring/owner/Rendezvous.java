@@ -14,7 +14,7 @@ import java.util.function.Function;
  * from its name and the key, and the shortest wins. An instance that comes or goes does not change
  * the order of the others. Immutable.
  *
- * <p>All releases must give the same order. docs/KEY-OWNERS.md specifies it.
+ * <p>All releases must give the same order. docs/how-to/KEY-OWNERS.md specifies it.
  */
 final class Rendezvous<T> {
 

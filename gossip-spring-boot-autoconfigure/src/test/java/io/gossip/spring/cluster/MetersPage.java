@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /** Reads the documentation page on meters, and computes the rows that it should have. */
 final class MetersPage {
 
-  static final Path PAGE = Path.of("..", "docs", "observability", "METERS.md");
+  static final Path PAGE = Path.of("..", "docs", "reference", "METERS.md");
 
   private static final Pattern NAME = Pattern.compile("`(gossip\\.[a-z.]+)`");
 

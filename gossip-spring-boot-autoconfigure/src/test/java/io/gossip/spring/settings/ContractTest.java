@@ -25,7 +25,7 @@ import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.core.env.Environment;
 
-/** The contract at the top of docs/SETTINGS.md, with and without the inspection of code. */
+/** The contract at the top of docs/add-ons/SETTINGS.md, with and without the inspection of code. */
 @ParameterizedClass
 @ValueSource(booleans = {true, false})
 class ContractTest {

@@ -22,9 +22,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import tools.jackson.core.JsonToken;
 
 /**
- * The content of a settings file, as docs/SETTINGS.md specifies it. People edit {@code settings},
- * and members record in {@code writes} what the cluster holds. So an edit is a difference between
- * the two, and any process can find it at any time.
+ * The content of a settings file, as docs/add-ons/SETTINGS.md specifies it. People edit {@code
+ * settings}, and members record in {@code writes} what the cluster holds. So an edit is a
+ * difference between the two, and any process can find it at any time.
  */
 final class SettingsDocument {
 

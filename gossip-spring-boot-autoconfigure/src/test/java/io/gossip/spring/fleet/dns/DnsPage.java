@@ -12,7 +12,7 @@ final class DnsPage {
 
   static String example(String language, int index) throws IOException {
     return Pattern.compile("```" + language + "\\R(.*?)```", Pattern.DOTALL)
-        .matcher(Files.readString(Path.of("..", "docs", "DNS.md")))
+        .matcher(Files.readString(Path.of("..", "docs", "how-to", "DNS.md")))
         .results()
         .toList()
         .get(index)

@@ -1,8 +1,8 @@
 package io.gossip.samples.chaos;
 
+import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.Standing;
-import io.gossip.spring.discovery.ServiceInstances;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
