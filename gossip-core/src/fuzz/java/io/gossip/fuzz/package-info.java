@@ -3,7 +3,7 @@
  * calls a method of this class with bytes of its choice, and the method throws an exception if they
  * have caused a fault. {@link io.gossip.fuzz.Seeds} creates the first inputs with the real writers.
  * The ordinary tests run each target with these inputs and with damaged copies of them.
- * docs/guide/SECURITY.md describes how to run the targets.
+ * docs/contributing/SECURITY-TESTS.md describes how to run the targets.
  */
 @NullMarked
 package io.gossip.fuzz;

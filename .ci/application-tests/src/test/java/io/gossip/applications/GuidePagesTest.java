@@ -51,7 +51,9 @@ class GuidePagesTest {
   @Test
   void healthHasTheFieldsOfThePage() {
     shop.awaitThat(
-        () -> assertThat(run("reference/HEALTH")).contains(page("reference/HEALTH").jsonFields()));
+        () ->
+            assertThat(run("guide/EVENTS-AND-HEALTH"))
+                .contains(page("guide/EVENTS-AND-HEALTH").jsonFields()));
   }
 
   @Test
@@ -136,7 +138,7 @@ class GuidePagesTest {
 
   private static Application application() throws IOException {
     String members =
-        firstExamples("java", "reference/MEMBER-EVENTS", "add-ons/MESSAGES", "add-ons/NUMBERS")
+        firstExamples("java", "guide/EVENTS-AND-HEALTH", "add-ons/MESSAGES", "add-ons/NUMBERS")
             .collect(joining());
     String source =
         template("guide").formatted(members, page("add-ons/CACHES").firstExample("java"));
@@ -150,7 +152,7 @@ class GuidePagesTest {
     String yaml =
         firstExamples(
                 "yaml",
-                "reference/HEALTH",
+                "guide/EVENTS-AND-HEALTH",
                 "guide/DEPLOYING",
                 "guide/SECURITY",
                 "guide/TROUBLESHOOTING",

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,11 +72,16 @@ class ReadmeTest {
   }
 
   @Test
-  void eachClientOfThePageCallServicesCalls() throws IOException {
-    ManualPage page = ManualPage.read("docs/guide/CALL-SERVICES.md");
+  void eachClientOfTheManualCalls() throws IOException {
+    ManualPage others = ManualPage.read("docs/how-to/OTHER-CLIENTS.md");
+    List<String> cookies = ManualPage.read("docs/how-to/SESSIONS-AND-ZONES.md").examples("java");
+    List<String> members =
+        new ArrayList<>(ManualPage.read("docs/guide/CALL-SERVICES.md").examples("java"));
+    members.addAll(others.examples("java"));
+    members.add(cookies.get(0));
     String source =
         Files.readString(Build.MODULE.resolve("src/test/resources/call-services-application.txt"))
-            .formatted(String.join("\n", page.examples("java").subList(0, 7))); // clients, cookie
+            .formatted(String.join("\n", members));
     Pom pom =
         Pom.of(
             Pom.STARTER,
@@ -87,9 +93,9 @@ class ReadmeTest {
         Application.compileText(
             "calls.Edge",
             Files.readString(Build.MODULE.resolve("src/test/resources/call-services-gateway.txt"))
-                .formatted(page.examples("java").get(7)),
+                .formatted(cookies.get(1)),
             Pom.of(Pom.STARTER, Pom.cloud("gateway-server-webflux")).classPath());
-    Files.writeString(gateway.classes().resolve("application.yml"), page.firstExample("yaml"));
+    Files.writeString(gateway.classes().resolve("application.yml"), others.firstExample("yaml"));
     try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
         ApplicationProcess shop =
             Application.compileText("calls.Shop", source, pom.classPath())
@@ -108,7 +114,7 @@ class ReadmeTest {
   }
 
   @Test
-  void ownListOfThePageCallServicesFindsTheInstances() throws IOException {
+  void ownListOfTheManualFindsTheInstances() throws IOException {
     String imports =
         """
     import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
@@ -118,9 +124,7 @@ class ReadmeTest {
     """;
     String source =
         GETTING_STARTED.firstExample("java").replaceFirst("import ", imports + "import ")
-            + ManualPage.read("docs/guide/CALL-SERVICES.md")
-                .from("## Your own beans")
-                .firstExample("java");
+            + ManualPage.read("docs/how-to/LOAD-BALANCER-BEANS.md").firstExample("java");
     try (ApplicationProcess stock = gettingStarted().start("stock").awaitStarted();
         ApplicationProcess shop =
             Application.compileText("shop.Application", source, ClassPath.of(POM))
