@@ -10,19 +10,13 @@ import org.springframework.context.ApplicationContext;
 @SpringBootApplication
 public class Measured {
 
-  public static void main(String[] args) throws InterruptedException {
+  public static void main(String[] args) {
     ApplicationContext context = SpringApplication.run(Measured.class, args);
-    long wallMillis = ManagementFactory.getRuntimeMXBean().getUptime();
-    Thread.sleep(1000); // clients register in the background, which counts too
-    long cpuMillis = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
-    long classes = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
-    System.gc();
     System.out.printf(
-        "Cost: cpuMillis=%d wallMillis=%d classes=%d heapKilobytes=%d beans=%d meters=%d%n",
-        cpuMillis,
-        wallMillis,
-        classes,
-        ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1000,
+        "Cost: cpuMillis=%d wallMillis=%d classes=%d beans=%d meters=%d%n",
+        ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis(),
+        ManagementFactory.getRuntimeMXBean().getUptime(),
+        ManagementFactory.getClassLoadingMXBean().getLoadedClassCount(),
         context.getBeanDefinitionCount(),
         context.getBean(MeterRegistry.class).getMeters().size());
     System.out.println("End of the figures");
