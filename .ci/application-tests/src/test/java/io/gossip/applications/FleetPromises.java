@@ -234,11 +234,11 @@ record FleetPromises(Ledger ledger) {
   }
 
   /**
-   * Jetty's reactive client 4.1.5 may read twice at once if a slow consumer asks for more. That is
-   * so rare that a control does not show it (jetty-reactive-httpclient, issue 999).
+   * Jetty's reactive client 4.1.5 may read twice at once if a consumer that lags asks for more.
+   * That is so rare that a control does not show it (jetty-reactive-httpclient, issue 999).
    */
   private static boolean hasLostRaceInJetty(Request request) {
-    return request.work == Work.LARGE
+    return (request.work == Work.LARGE || request.work == Work.STREAM)
         && String.valueOf(request.failure).contains("ReadPendingException");
   }
 
