@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 record FleetPromises(Ledger ledger) {
 
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
-  private static final long HEALING_MILLIS = 15_000;
 
   /** News reaches each member of a small fleet within this time. */
   private static final long NEWS_MILLIS = 2_000;
@@ -113,9 +112,12 @@ record FleetPromises(Ledger ledger) {
                             .anyMatch(other -> couldKnowOfDeparture(other.host, each))));
   }
 
-  /** It heals: returns the new processes that got no calls in their first 15 s without a fault. */
-  List<Life> newButNotCalled() {
-    return read(() -> instances().filter(life -> !ledger.hasDamping && hasWaitedInVain(life)));
+  /** It heals: returns the new processes that got no calls for this time, without a fault. */
+  List<Life> newButNotCalled(Duration time) {
+    return read(
+        () ->
+            instances()
+                .filter(life -> !ledger.hasDamping && hasWaitedInVain(life, time.toMillis())));
   }
 
   /** It heals: returns the running instances that have got no calls since this moment. */
@@ -163,16 +165,16 @@ record FleetPromises(Ledger ledger) {
   }
 
   /** The time of a process that has started beside the old one begins when that has ended. */
-  private boolean hasWaitedInVain(Life life) {
+  private boolean hasWaitedInVain(Life life, long millis) {
     long from =
         ledger.faults.stream()
             .filter(fault -> fault.kind == Kind.OVERLAP && fault.from < life.readyAt)
             .mapToLong(fault -> fault.to)
             .reduce(life.readyAt, Math::max);
-    if (from > System.currentTimeMillis() - HEALING_MILLIS) {
+    if (from > System.currentTimeMillis() - millis) {
       return false;
     }
-    long to = from + HEALING_MILLIS;
+    long to = from + millis;
     return ledger.faults.stream().anyMatch(fault -> fault.from < life.readyAt)
         && life.stoppedAt > to
         && hadCaller(from, to)

@@ -51,6 +51,15 @@ class FleetTest {
   /** The longest quarantine, a long call as its trial, and the time for a few more. */
   private static final Duration HEALING = Duration.ofSeconds(32 + 25 + 15);
 
+  /** The time that is promised for the first calls to a new process. */
+  private static final Duration FIRST_CALLS = Duration.ofSeconds(15);
+
+  /**
+   * With a static list, a new process is called at once unless the client is stuck. That ends at a
+   * time-out, so a control whose process starts more slowly shows less of it.
+   */
+  private static final Duration FIRST_PLAIN_CALLS = Duration.ofSeconds(5);
+
   /** The time for the calls that the last event has met. */
   private static final Duration LAST_CALLS = Duration.ofSeconds(35);
 
@@ -67,7 +76,7 @@ class FleetTest {
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void aRandomFleetKeepsThePromises(long seed, Lab lab) {
     FleetPlan plan = FleetPlan.draw(seed);
-    Outcome outcome = play(plan, fleet(lab, "host", plan, plan.setup()), List.of());
+    Outcome outcome = play(plan, fleet(lab, "host", plan, plan.setup()), List.of(), FIRST_CALLS);
     Outcome anyway = outcome.needsControl() ? playPlain(plan, lab) : outcome;
 
     List<String> broken = new ArrayList<>();
@@ -100,14 +109,15 @@ class FleetTest {
           "--spring.cloud.discovery.client.simple.instances.stock[%d].uri=http://%s:8080"
               .formatted(i, plain.hosts.get(i + 1).address()));
     }
-    return play(plan, plain, arguments);
+    return play(plan, plain, arguments, FIRST_PLAIN_CALLS);
   }
 
   private static Fleet fleet(Lab lab, String name, FleetPlan plan, FleetSetup setup) {
     return new Fleet(lab, name, setup, plan.instances() + 1, plan.spareHosts());
   }
 
-  private static Outcome play(FleetPlan plan, Fleet fleet, List<String> arguments) {
+  private static Outcome play(
+      FleetPlan plan, Fleet fleet, List<String> arguments, Duration firstCalls) {
     try (fleet) {
       FleetPromises promises = new FleetPromises(fleet.ledger);
       start(plan, fleet, arguments);
@@ -120,7 +130,7 @@ class FleetTest {
       after(LAST_CALLS, () -> promises.underWaySince(calmSince));
       List<Life> notCalled =
           new ArrayList<>(after(HEALING, () -> promises.notCalledSince(calmSince)));
-      notCalled.addAll(promises.newButNotCalled());
+      notCalled.addAll(promises.newButNotCalled(firstCalls));
       fleet.ledger.close();
       return new Outcome(promises, promises.brokenOff(plan.readTimeout()), notCalled, wrongLists);
     }
