@@ -3,7 +3,6 @@ package io.gossip.spring.loadbalancer;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipLoadBalancerAutoConfiguration;
-import io.gossip.spring.autoconfigure.GossipRevocationAutoConfiguration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -21,12 +20,12 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 
 /** An application with a node and Spring Cloud's load balancer, which calls the service stock. */
-final class Caller {
+public final class Caller {
 
   private Caller() {}
 
   /** Returns the application, with these configurations for the load balancer of stock. */
-  static ApplicationContextRunner with(Class<?>... configurations) {
+  public static ApplicationContextRunner with(Class<?>... configurations) {
     return with("stock", configurations);
   }
 
@@ -37,7 +36,6 @@ final class Caller {
                 GossipAutoConfiguration.class,
                 GossipDiscoveryClientAutoConfiguration.class,
                 GossipLoadBalancerAutoConfiguration.class,
-                GossipRevocationAutoConfiguration.class,
                 CompositeDiscoveryClientAutoConfiguration.class,
                 LoadBalancerAutoConfiguration.class,
                 LoadBalancerCacheAutoConfiguration.class,
@@ -54,14 +52,14 @@ final class Caller {
   }
 
   /** Returns a bean of the load balancer's context for stock. */
-  static <T> T bean(ApplicationContext context, Class<T> type) {
+  public static <T> T bean(ApplicationContext context, Class<T> type) {
     return Objects.requireNonNull(
         context.getBean(LoadBalancerClientFactory.class).getInstance("stock", type),
         type.getName());
   }
 
   /** Returns the instances among which the load balancer chooses. */
-  static List<ServiceInstance> listed(ApplicationContext context) {
+  public static List<ServiceInstance> listed(ApplicationContext context) {
     return Objects.requireNonNull(
         bean(context, ServiceInstanceListSupplier.class).get().blockFirst());
   }

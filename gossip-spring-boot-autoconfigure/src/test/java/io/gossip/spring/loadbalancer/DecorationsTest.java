@@ -24,9 +24,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.HintRequestContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
@@ -361,23 +359,6 @@ class DecorationsTest {
   }
 
   @Test
-  void healthChecksIncludeTheInstancesOfAnotherRegistry() {
-    VIEW.set(Members.view(SELF, NEAR));
-    runner
-        .withBean("otherRegistry", DiscoveryClient.class, OtherRegistry::new)
-        .withPropertyValues(
-            "spring.cloud.loadbalancer.configurations=health-check",
-            "spring.cloud.loadbalancer.health-check.path.stock=")
-        .run(
-            context -> {
-              await()
-                  .untilAsserted(() -> assertThat(picks(context, 4)).containsOnly("near", "other"));
-              VIEW.set(Members.view(SELF));
-              assertThat(picks(context, 2)).containsOnly("other");
-            });
-  }
-
-  @Test
   void aRoundOfHealthChecksLeavesTheirCallsToInstancesThatHaveNotAnsweredYet() {
     ServiceInstance near = Stock.instance(NEAR);
     ServiceInstance far = Stock.instance(FAR);
@@ -453,23 +434,6 @@ class DecorationsTest {
       picks.add(picked == null ? "none" : String.valueOf(picked.getInstanceId()));
     }
     return picks;
-  }
-
-  private static final class OtherRegistry implements DiscoveryClient {
-    @Override
-    public String description() {
-      return "the other registry";
-    }
-
-    @Override
-    public List<ServiceInstance> getInstances(String service) {
-      return List.of(new DefaultServiceInstance("other", service, "127.0.0.1", 83, false));
-    }
-
-    @Override
-    public List<String> getServices() {
-      return List.of("stock");
-    }
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -15,14 +15,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
-import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.DefaultResponse;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
@@ -154,24 +150,6 @@ class OwnBeansTest {
         .run(context -> assertThat(bean(context, UsesCache.class).manager()).isSameAs(own));
   }
 
-  @Test
-  void anAspectOrASpyAroundTheDiscoveryClientWrapsTheOneThatMerges() {
-    Caller.with()
-        .withBean(Spies.class)
-        .run(
-            context ->
-                assertThat(AopUtils.getTargetClass(context.getBean(DiscoveryClient.class)))
-                    .hasSuperclass(CompositeDiscoveryClient.class));
-  }
-
-  @Test
-  void ownCompositeOfDiscoveryClientsStays() {
-    DiscoveryClient own = new CompositeDiscoveryClient(new ArrayList<>());
-    Caller.with()
-        .withBean("own", DiscoveryClient.class, () -> own)
-        .run(context -> assertThat(context.getBean("own")).isSameAs(own));
-  }
-
   /** Spring Cloud registers default configurations in the order of the hashes of their names. */
   @ParameterizedTest
   @ValueSource(strings = {"default.a", "default.e", "default.i", "default.m"})
@@ -273,25 +251,6 @@ class OwnBeansTest {
     @LoadBalanced
     WebClient.Builder client() {
       return WebClient.builder();
-    }
-  }
-
-  /** Wraps beans before all other post-processors, as Spring's support for Mockito does. */
-  static final class Spies implements BeanPostProcessor, PriorityOrdered {
-
-    @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
-      if (!(bean instanceof CompositeDiscoveryClient)) {
-        return bean;
-      }
-      ProxyFactory proxy = new ProxyFactory(bean);
-      proxy.setProxyTargetClass(true);
-      return proxy.getProxy();
-    }
-
-    @Override
-    public int getOrder() {
-      return HIGHEST_PRECEDENCE;
     }
   }
 

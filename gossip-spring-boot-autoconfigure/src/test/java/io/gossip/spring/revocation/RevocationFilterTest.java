@@ -1,10 +1,12 @@
-package io.gossip.spring.loadbalancer;
+package io.gossip.spring.revocation;
 
 import static io.gossip.spring.loadbalancer.Caller.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationSource;
+import io.gossip.spring.autoconfigure.GossipRevocationAutoConfiguration;
+import io.gossip.spring.loadbalancer.Caller;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +87,7 @@ class RevocationFilterTest {
 
   @Test
   void withoutRevocationAListHasNoProxy() {
-    Caller.with(OwnList.class)
+    caller(OwnList.class)
         .withBean(Callbacks.class, () -> callbacks)
         .run(
             context ->
@@ -108,8 +110,13 @@ class RevocationFilterTest {
             });
   }
 
-  private ApplicationContextRunner revoking(Class<?>... configurations) {
+  private static ApplicationContextRunner caller(Class<?>... configurations) {
     return Caller.with(configurations)
+        .withConfiguration(AutoConfigurations.of(GossipRevocationAutoConfiguration.class));
+  }
+
+  private ApplicationContextRunner revoking(Class<?>... configurations) {
+    return caller(configurations)
         .withBean(Callbacks.class, () -> callbacks)
         .withBean(
             RevocationSource.class, () -> () -> List.of(Revocation.member("bad", Instant.MAX)));
