@@ -71,6 +71,15 @@ class ArchitectureTest {
           .resideInAPackage("..spring.otherregistry..");
 
   @ArchTest
+  static final ArchRule theBusKnowsOnlyTheCheckOfSettings =
+      noClasses()
+          .that()
+          .resideInAPackage("..spring.bus")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(".*\\.spring\\.settings\\.(?!SettingCheck$).*");
+
+  @ArchTest
   static final ArchRule wingsAreFreeOfCycles =
       slices().matching("io.gossip.spring.(*)..").should().beFreeOfCycles();
 

@@ -14,8 +14,7 @@ import io.gossip.spring.bus.LocalBus;
 import io.gossip.spring.bus.RefreshWaves;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.diagnostics.PropertyRules;
-import io.gossip.spring.settings.binding.SettingKeys;
-import io.gossip.spring.settings.binding.TrialBinding;
+import io.gossip.spring.settings.SettingCheck;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.List;
@@ -98,13 +97,13 @@ public final class GossipBusAutoConfiguration {
       @Nullable GossipNode node,
       GossipBusProperties properties,
       ConfigurableApplicationContext context) {
+    List<String> keys =
+        Binder.get(context.getEnvironment())
+            .bind("gossip.settings.keys", Bindable.listOf(String.class))
+            .orElseGet(List::of);
     return new BusRules(
         node,
-        new SettingKeys(
-            Binder.get(context.getEnvironment())
-                .bind("gossip.settings.keys", Bindable.listOf(String.class))
-                .orElseGet(List::of)),
-        new TrialBinding(context, SettingsInspection.of(context)),
+        SettingCheck.of(keys, context, SettingsInspection.of(context)),
         properties.allowShutdown());
   }
 

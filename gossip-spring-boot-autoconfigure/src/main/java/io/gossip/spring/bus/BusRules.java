@@ -1,8 +1,7 @@
 package io.gossip.spring.bus;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.settings.binding.SettingKeys;
-import io.gossip.spring.settings.binding.TrialBinding;
+import io.gossip.spring.settings.SettingCheck;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;
@@ -25,18 +24,15 @@ public final class BusRules {
   private static final long REPORT_SECONDS = 10;
 
   private final @Nullable GossipNode node;
-  private final SettingKeys keys;
-  private final TrialBinding trial;
+  private final SettingCheck check;
   private final boolean allowShutdown;
   private final Set<String> keysSet = ConcurrentHashMap.newKeySet();
   private volatile @Nullable InetAddress bound;
 
   /** Creates the rules of one application. */
-  public BusRules(
-      @Nullable GossipNode node, SettingKeys keys, TrialBinding trial, boolean allowShutdown) {
+  public BusRules(@Nullable GossipNode node, SettingCheck check, boolean allowShutdown) {
     this.node = node;
-    this.keys = keys;
-    this.trial = trial;
+    this.check = check;
     this.allowShutdown = allowShutdown;
   }
 
@@ -81,10 +77,7 @@ public final class BusRules {
       return "it names no property";
     }
     for (Map.Entry<String, String> entry : values.entrySet()) {
-      String reason = keys.whyRefused(entry.getKey(), entry.getValue());
-      if (reason == null) {
-        reason = trial.whyRefused(entry.getKey(), entry.getValue());
-      }
+      String reason = check.whyRefused(entry.getKey(), entry.getValue());
       if (reason == null) {
         reason = whyMisspelled(entry.getKey());
       }

@@ -3,8 +3,7 @@ package io.gossip.spring.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.settings.binding.SettingKeys;
-import io.gossip.spring.settings.binding.TrialBinding;
+import io.gossip.spring.settings.SettingCheck;
 import io.gossip.spring.settings.inspection.CodeInspection;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,7 @@ class BusRulesTest {
               BusRules rules =
                   new BusRules(
                       GossipNode.builder().build(),
-                      new SettingKeys(List.of("shop.*")),
-                      new TrialBinding(context, CodeInspection.create(context)),
+                      SettingCheck.of(List.of("shop.*"), context, CodeInspection.create(context)),
                       false);
               rules.recordSet(Set.of("shop.max-items"));
               assertThat(whyRefused(rules, "shop.max-items")).isNull();
