@@ -3,7 +3,6 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.otherregistry.registration.ClientHints;
-import io.gossip.spring.otherregistry.registration.EurekaInstance;
 import io.gossip.spring.otherregistry.registration.EurekaServerView;
 import io.gossip.spring.otherregistry.registration.EurekaStatus;
 import io.gossip.spring.otherregistry.registration.EveryRegistryEndpoints;
@@ -23,7 +22,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 
 /** Keeps the application's registrations in other registries in step with that in the cluster. */
 @Configuration(proxyBeanMethods = false)
-@ImportRuntimeHints({ClientHints.class, EurekaInstance.Hints.class})
+@ImportRuntimeHints(ClientHints.class)
 class OtherRegistrationsConfiguration {
 
   @Bean

@@ -6,18 +6,52 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Keeps the getters in a native image with which the clients of other registries are read. */
+/** Keeps the members in a native image through which the clients of other registries are used. */
 public final class ClientHints implements RuntimeHintsRegistrar {
+
+  private static final String CLOUD = "org.springframework.cloud.";
+
+  private static final List<String> TYPES =
+      List.of(
+          "com.alibaba.cloud.nacos.NacosDiscoveryProperties",
+          "com.netflix.appinfo.ApplicationInfoManager",
+          "com.netflix.appinfo.HealthCheckHandler",
+          "com.netflix.appinfo.InstanceInfo",
+          "com.netflix.appinfo.InstanceInfo$Builder",
+          "com.netflix.appinfo.InstanceInfo$PortType",
+          "com.netflix.discovery.DiscoveryClient",
+          "com.netflix.discovery.EurekaClientConfig",
+          "com.netflix.discovery.shared.Application",
+          CLOUD + "consul.discovery.ConsulDiscoveryProperties",
+          CLOUD + "consul.discovery.ConsulServiceInstance",
+          CLOUD + "consul.model.http.agent.NewService",
+          CLOUD + "consul.model.http.health.HealthService",
+          CLOUD + "consul.model.http.health.HealthService$Node",
+          CLOUD + "consul.model.http.health.HealthService$Service",
+          CLOUD + "consul.serviceregistry.ConsulRegistration",
+          CLOUD + "netflix.eureka.CloudEurekaClient",
+          CLOUD + "netflix.eureka.EurekaClientConfigBean",
+          CLOUD + "netflix.eureka.EurekaInstanceConfigBean",
+          CLOUD + "netflix.eureka.EurekaServiceInstance",
+          EurekaInstance.REGISTRATION,
+          CLOUD + "zookeeper.discovery.ZookeeperDiscoveryProperties");
 
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-    for (String type :
-        List.of(
-            "com.alibaba.cloud.nacos.NacosDiscoveryProperties",
-            "org.springframework.cloud.consul.discovery.ConsulDiscoveryProperties",
-            "org.springframework.cloud.consul.serviceregistry.ConsulRegistration",
-            "org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties")) {
-      hints.reflection().registerTypeIfPresent(loader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
+    for (String type : TYPES) {
+      hints
+          .reflection()
+          .registerTypeIfPresent(
+              loader,
+              type,
+              MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS,
+              MemberCategory.INVOKE_PUBLIC_METHODS);
     }
+    hints
+        .reflection()
+        .registerTypeIfPresent(
+            loader, "com.netflix.discovery.DiscoveryClient", MemberCategory.ACCESS_DECLARED_FIELDS)
+        .registerTypeIfPresent(
+            loader, CLOUD + "context.scope.GenericScope", MemberCategory.INVOKE_DECLARED_METHODS);
   }
 }

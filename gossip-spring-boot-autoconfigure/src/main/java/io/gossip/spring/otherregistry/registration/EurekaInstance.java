@@ -9,9 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aot.hint.MemberCategory;
-import org.springframework.aot.hint.RuntimeHints;
-import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.util.ClassUtils;
@@ -212,39 +209,5 @@ public final class EurekaInstance {
         ClassUtils.getPubliclyAccessibleMethodIfPossible(method, type),
         target,
         status == null ? new Object[0] : new Object[] {status});
-  }
-
-  /** Keeps these methods in a native image. */
-  public static final class Hints implements RuntimeHintsRegistrar {
-
-    @Override
-    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-      String[] types = {
-        REGISTRATION,
-        HANDLER,
-        "com.netflix.appinfo.ApplicationInfoManager",
-        "com.netflix.appinfo.InstanceInfo",
-        "com.netflix.discovery.EurekaClientConfig",
-        "com.netflix.discovery.shared.Application",
-        "org.springframework.cloud.netflix.eureka.CloudEurekaClient",
-        "org.springframework.cloud.netflix.eureka.EurekaClientConfigBean",
-        "org.springframework.cloud.netflix.eureka.EurekaInstanceConfigBean"
-      };
-      for (String type : types) {
-        hints
-            .reflection()
-            .registerTypeIfPresent(loader, type, MemberCategory.INVOKE_PUBLIC_METHODS);
-      }
-      hints
-          .reflection()
-          .registerTypeIfPresent(
-              loader,
-              "com.netflix.discovery.DiscoveryClient",
-              MemberCategory.ACCESS_DECLARED_FIELDS)
-          .registerTypeIfPresent(
-              loader,
-              "org.springframework.cloud.context.scope.GenericScope",
-              MemberCategory.INVOKE_DECLARED_METHODS);
-    }
   }
 }
