@@ -8,6 +8,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerInterceptor;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
 import org.springframework.http.client.ClientHttpRequestExecution;
@@ -25,9 +26,18 @@ public final class RestClientCalls extends SpringCloudProxies {
     super(declarations, isNeeded);
   }
 
+  /** Nearly every application has this class, and a generated subclass would delay its start. */
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    return bean.getClass() == LoadBalancerInterceptor.class && watches(name)
+        ? new WatchedLoadBalancerInterceptor(watched((LoadBalancerInterceptor) bean))
+        : bean;
+  }
+
   @Override
   protected boolean isCandidate(Class<?> type) {
-    return BlockingLoadBalancerInterceptor.class.isAssignableFrom(type);
+    return BlockingLoadBalancerInterceptor.class.isAssignableFrom(type)
+        && !WatchedLoadBalancerInterceptor.class.isAssignableFrom(type);
   }
 
   @Override
