@@ -3,15 +3,8 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.internal.run.ClassPreloading;
 import io.gossip.netty.NettyVersion;
 import io.gossip.netty.TransportType;
-import io.gossip.spring.GossipInstanceProperties;
-import io.gossip.spring.GossipProperties;
-import io.gossip.spring.GossipSwimProperties;
-import io.gossip.spring.node.SwimConfigs;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.NativeDetector;
 
@@ -53,9 +46,5 @@ final class EarlyClassLoading implements ApplicationListener<ApplicationEnvironm
       return; // creating the node reports it
     }
     ClassPreloading.load(transport);
-    Binder defaults = new Binder(new MapConfigurationPropertySource(Map.of()));
-    SwimConfigs.of(defaults.bindOrCreate("gossip", GossipProperties.class), defaults);
-    defaults.bindOrCreate("gossip.swim", GossipSwimProperties.class);
-    defaults.bindOrCreate("gossip.instance", GossipInstanceProperties.class);
   }
 }
