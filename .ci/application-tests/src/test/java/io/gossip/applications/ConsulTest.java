@@ -4,13 +4,9 @@ import static io.gossip.applications.Movers.awaitCalls;
 import static io.gossip.applications.Movers.awaitNoInstance;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,12 +20,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 class ConsulTest {
 
   private static final String DISCOVERY = "--spring.cloud.consul.discovery.";
-
-  private static final Optional<Path> PROGRAM =
-      Stream.of(System.getenv("PATH").split(File.pathSeparator))
-          .map(folder -> Path.of(folder, "consul"))
-          .filter(Files::isExecutable)
-          .findFirst();
 
   private static final Ports AGENT = Ports.free();
   private static final Movers movers =
@@ -45,23 +35,12 @@ class ConsulTest {
   private static ApplicationProcess desk;
 
   static boolean isInstalled() {
-    return PROGRAM.isPresent();
+    return RealConsul.PROGRAM.isPresent();
   }
 
   @BeforeAll
   static void start() {
-    String program = PROGRAM.orElseThrow().toString();
-    String settings =
-        """
-        bind_addr = "%1$s"
-        client_addr = "%1$s"
-        disable_update_check = true
-        log_level = "info"
-        ports { http = %2$d, serf_lan = %3$d, server = %4$d, serf_wan = -1, dns = -1, grpc = -1 }
-        """
-            .formatted(Ports.HOST, AGENT.http(), AGENT.gossip(), Ports.next());
-    List<String> command = List.of(program, "agent", "-dev", "-hcl", settings);
-    agent = movers.add(ApplicationProcess.start("consul", AGENT, command));
+    agent = movers.add(RealConsul.start(AGENT));
     mover = Application.compile("mover.Mover", Movers.pom(Pom.cloud("consul-discovery")));
     agent.awaitThat(() -> assertThat(agent.get("/v1/catalog/services")).contains("consul"));
     desk = movers.start(mover, "desk", movers.seed);

@@ -3,45 +3,97 @@ package io.gossip.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.lab.Lab;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prints what a node with encryption adds to the start of an empty web application. It runs only
- * when it is named.
+ * Prints what the start of an empty web application costs with the starter, and with the clients of
+ * Eureka and Consul. It runs only when it is named, and needs the program consul.
  */
 class StartBenchmark {
 
-  private static final int RUNS = 9;
+  private static final int ROUNDS = Integer.getInteger("start.rounds", 30);
   private static final Pattern FIGURE = Pattern.compile("(\\w+)=(\\d+)");
 
-  @Test
-  void startsWithAndWithoutTheNodeInTurn() {
-    Application compiled =
-        Application.compile("measured.Measured", Pom.of(Pom.STARTER, Pom.boot("webmvc")));
-    Application withJvmDefaults =
-        new Application(compiled.mainClass(), compiled.classes(), compiled.classPath(), List.of());
-    Map<String, Long> with = new LinkedHashMap<>();
-    Map<String, Long> without = new LinkedHashMap<>();
-    for (int run = 0; run < RUNS; run++) {
-      keepLeast(with, withJvmDefaults.start("with", "--gossip.encryption.keys=" + Lab.KEY));
-      keepLeast(without, withJvmDefaults.start("without", "--gossip.enabled=false"));
+  /** One way to find services, with the figures of its rounds. */
+  private record Variant(
+      String name, Application application, List<String> arguments, Map<String, List<Long>> cost) {
+
+    static Variant of(String name, String starter, String... arguments) {
+      Application compiled =
+          Application.compile(
+              "measured.Measured", Pom.of(starter, Pom.boot("webmvc"), Pom.boot("actuator")));
+      Application withJvmDefaults =
+          new Application(
+              compiled.mainClass(), compiled.classes(), compiled.classPath(), List.of());
+      return new Variant(name, withJvmDefaults, List.of(arguments), new LinkedHashMap<>());
     }
-    assertThat(with).isNotEmpty().containsOnlyKeys(without.keySet());
-    System.out.println("With the node:    " + with);
-    System.out.println("Without the node: " + without);
+
+    void measure() {
+      try (ApplicationProcess process = application.start(name, arguments.toArray(String[]::new))) {
+        process.awaitLine("End of the figures");
+        FIGURE
+            .matcher(process.awaitLine("Cost:"))
+            .results()
+            .forEach(each -> figures(each.group(1)).add(Long.valueOf(each.group(2))));
+      }
+    }
+
+    List<Long> figures(String figure) {
+      return cost.computeIfAbsent(figure, any -> new ArrayList<>());
+    }
   }
 
-  private static void keepLeast(Map<String, Long> least, ApplicationProcess process) {
-    try (process) {
-      process.awaitLine("End of the figures");
-      FIGURE
-          .matcher(process.awaitLine("Cost:"))
-          .results()
-          .forEach(each -> least.merge(each.group(1), Long.valueOf(each.group(2)), Math::min));
+  @Test
+  void startsWithEachClientInTurn() {
+    try (ApplicationProcess eureka = RealEureka.start(RealEureka.server(), false).awaitStarted();
+        ApplicationProcess consul = RealConsul.start(Ports.free())) {
+      consul.awaitThat(() -> assertThat(consul.get("/v1/catalog/services")).contains("consul"));
+      Variant ours = Variant.of("starter", Pom.STARTER, "--gossip.encryption.keys=" + Lab.KEY);
+      List<Variant> variants =
+          List.of(
+              ours,
+              Variant.of(
+                  "eureka",
+                  Pom.cloud("netflix-eureka-client"),
+                  "--eureka.instance.hostname=" + Ports.HOST,
+                  "--eureka.client.service-url.defaultZone=" + eureka.url("/eureka/")),
+              Variant.of(
+                  "consul",
+                  Pom.cloud("consul-discovery"),
+                  "--spring.cloud.consul.host=" + Ports.HOST,
+                  "--spring.cloud.consul.port=" + consul.ports().http(),
+                  "--spring.cloud.consul.discovery.hostname=" + Ports.HOST),
+              Variant.of("disabled", Pom.STARTER, "--gossip.enabled=false"));
+
+      for (int round = 0; round < ROUNDS; round++) {
+        variants.forEach(Variant::measure);
+      }
+
+      assertThat(ours.cost).isNotEmpty();
+      variants.forEach(each -> print(each, ours));
     }
+  }
+
+  /** The speed of a machine varies, so each ratio is taken within one round. */
+  private static void print(Variant variant, Variant ours) {
+    variant.cost.forEach(
+        (figure, values) ->
+            System.out.printf(
+                "%s: %s %.0f; the starter has %.1f %% of it%n",
+                variant.name,
+                figure,
+                median(values::get),
+                median(round -> 100.0 * ours.figures(figure).get(round) / values.get(round))));
+  }
+
+  private static double median(IntToDoubleFunction ofRound) {
+    return IntStream.range(0, ROUNDS).mapToDouble(ofRound).sorted().toArray()[ROUNDS / 2];
   }
 }
