@@ -193,7 +193,7 @@ public final class GossipSettingsEndpoint {
   }
 
   private List<SettingsDescriptor.Entry> entries() {
-    SettingsBinding binding = service.binding;
+    SettingsBinding binding = service.binding();
     List<Setting> held = service.table.entries();
     Map<String, String> allowed = AllowedValues.of(binding.keys, held);
     Map<String, String> values = binding.source.values();

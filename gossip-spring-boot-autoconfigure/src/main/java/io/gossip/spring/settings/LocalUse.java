@@ -63,7 +63,7 @@ final class LocalUse {
 
   LocalUse(SettingsService service, Set<String> keys) {
     this.service = service;
-    this.binding = service.binding;
+    this.binding = service.binding();
     Set<String> allowed = keys.stream().filter(binding.keys::isAllowed).collect(Collectors.toSet());
     if (!allowed.isEmpty()) {
       KeyReads.ignoring(() -> binding.contexts.forEach(context -> inspect(context, allowed)));
@@ -72,7 +72,7 @@ final class LocalUse {
 
   /** Returns the answer for the writer of a setting. */
   static SettingUse answer(SettingsService service, Setting write) {
-    return service.binding.keys.isAllowed(write.key()) && !service.binding.hasHandled(write)
+    return service.binding().keys.isAllowed(write.key()) && !service.binding().hasHandled(write)
         ? SettingUse.of(State.UNDECIDED)
         : new LocalUse(service, Set.of(write.key())).of(write.key());
   }

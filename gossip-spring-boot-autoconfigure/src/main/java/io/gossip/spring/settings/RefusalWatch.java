@@ -57,7 +57,11 @@ final class RefusalWatch {
     Watched watched = byKey.get(write.key());
     if (watched != null && watched.write.equals(write) && byKey.remove(write.key(), watched)) {
       refusers.put(write, members);
-      service.binding.accepted.lastGood.keepForOthers(service.table, write.key(), watched.previous);
+      service
+          .binding()
+          .accepted
+          .lastGood
+          .keepForOthers(service.table, write.key(), watched.previous);
     }
   }
 
@@ -80,7 +84,7 @@ final class RefusalWatch {
 
   /** A write may have allowed a value that was refused before it, and may need that value. */
   private void askAboutRefused() {
-    LastGoodValues records = service.binding.accepted.lastGood;
+    LastGoodValues records = service.binding().accepted.lastGood;
     refusers.keySet().retainAll(Set.copyOf(service.table.entries()));
     records.withOtherRecords().stream()
         .filter(refusers::containsKey)

@@ -24,13 +24,13 @@ public final class SettingsMeters implements MeterBinder {
 
   private void register(MeterRegistry registry) {
     keys(registry, "held", () -> service.table.values().size());
-    keys(registry, "accepted", () -> service.binding.source.values().size());
-    keys(registry, "refused", () -> service.binding.accepted.refusals().size());
-    writes(registry, "accepted", service.writer.accepted);
-    writes(registry, "refused", service.writer.refused);
+    keys(registry, "accepted", () -> service.binding().source.values().size());
+    keys(registry, "refused", () -> service.binding().accepted.refusals().size());
+    writes(registry, "accepted", service.writer().accepted);
+    writes(registry, "refused", service.writer().refused);
     writes(registry, "lost", service.lostWrites);
     FunctionCounter.builder(
-            "gossip.settings.failures", service.binding.failures, LongAdder::doubleValue)
+            "gossip.settings.failures", service.binding().failures, LongAdder::doubleValue)
         .description("Beans and listeners that failed after a change of the settings")
         .register(registry);
     FileKeeper keeper = service.keeper;

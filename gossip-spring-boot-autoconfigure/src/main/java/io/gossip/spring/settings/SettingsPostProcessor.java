@@ -15,7 +15,7 @@ public final class SettingsPostProcessor implements InstantiationAwareBeanPostPr
   /** Creates the post-processor. It does nothing in a build ahead of time that gets no keys. */
   public SettingsPostProcessor(SettingsStart start) {
     this.start = start;
-    this.context = start.context;
+    this.context = start.context();
   }
 
   /**
@@ -38,7 +38,7 @@ public final class SettingsPostProcessor implements InstantiationAwareBeanPostPr
   @Override
   public boolean postProcessAfterInstantiation(Object bean, String name) {
     if (start.hasKeys()) {
-      context.beans.created(name, bean, start.binding.source.values().keySet());
+      context.beans.created(name, bean, start.binding().source.values().keySet());
       context.trial.undefined().note(name, bean); // one that is only autowired ends here
     }
     return true;

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Connects the settings of a node with the beans and the file of its application. Can be started
@@ -46,15 +47,14 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
 
   final GossipSettingsProperties properties;
   final Settings table;
-  final SettingsBinding binding;
-  final SettingsWriter writer;
   final RefusalWatch refusalWatch = new RefusalWatch(this);
   final @Nullable FileKeeper keeper;
   final Deque<SettingConflict> conflicts = new ConcurrentLinkedDeque<>();
   final LongAdder lostWrites = new LongAdder();
   final @Nullable GossipNode node;
 
-  private final BoundContext context;
+  private final SettingsStart start;
+  private final SingletonSupplier<SettingsWriter> writer;
   private final Background changes = new Background("gossip-settings");
   private final Background refresh = new Background("gossip-settings-refresh");
   private final Background records = new Background("gossip-settings-last-good");
@@ -73,10 +73,9 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     this.node = node;
 
     this.properties = start.properties;
-    this.binding = start.binding;
-    this.context = start.context;
+    this.start = start;
     this.table = node == null ? new LocalSettings() : node.settings();
-    this.writer = new SettingsWriter(table, binding, refusalWatch);
+    this.writer = SingletonSupplier.of(() -> new SettingsWriter(table, binding(), refusalWatch));
     String whyClosed = table.whyClosed().orElse(null);
     if (whyClosed != null && start.file != null) {
       throw new InvalidGossipPropertyException(
@@ -93,12 +92,12 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     this.keeper =
         start.file == null
             ? null
-            : new FileKeeper(new FileSync(start.file, table, writer::write, writer::fill));
+            : new FileKeeper(new FileSync(start.file, table, writer()::write, writer()::fill));
     this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
     if (subscription != null) {
       firstUse.note();
       table.answerWith(write -> LocalUse.answer(this, write));
-      binding.onUnplannedChange =
+      binding().onUnplannedChange =
           () -> {
             isScopeStale.set(properties.refreshScope());
             changes.once(this::apply, Duration.ZERO);
@@ -118,13 +117,13 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     return new ClusterSettings() {
       @Override
       public Map<String, String> values() {
-        binding.noteRead(ConfigurationPropertyName.EMPTY);
-        return binding.source.values();
+        binding().noteRead(ConfigurationPropertyName.EMPTY);
+        return binding().source.values();
       }
 
       @Override
       public <T> SettingsHandle<T> bind(String prefix, Class<T> type) {
-        return binding.handle(context, ConfigurationPropertyName.of(prefix), type);
+        return binding().handle(start.context(), ConfigurationPropertyName.of(prefix), type);
       }
 
       @Override
@@ -155,7 +154,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
       }
       apply();
       refreshScope(true);
-      binding.contexts.forEach(BoundContext::launch);
+      binding().contexts.forEach(BoundContext::launch);
       refresh.start();
       records.start();
       changes.start();
@@ -198,14 +197,22 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   public void refreshNow() {
     if (properties.refreshScope()) {
       isScopeStale.set(false);
-      binding.contexts.forEach(context -> context.refreshScope(false));
+      binding().contexts.forEach(context -> context.refreshScope(false));
       apply(); // a bean may have refused a value
     }
   }
 
+  SettingsBinding binding() {
+    return start.binding();
+  }
+
+  SettingsWriter writer() {
+    return writer.obtain();
+  }
+
   private CompletionStage<ClusterSettings.Receipt> write(Map<String, @Nullable String> values) {
     boolean hadOthers = hasOthers();
-    SettingsWriter.Written written = writer.write(values);
+    SettingsWriter.Written written = writer().write(values);
     CompletionStage<Boolean> held =
         written.held().handle((done, failure) -> failure == null && hadOthers && hasOthers());
     CompletionStage<Boolean> stored =
@@ -225,7 +232,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
 
   private void apply() {
     try {
-      if (binding.apply(table) && properties.refreshScope()) {
+      if (binding().apply(table) && properties.refreshScope()) {
         isScopeStale.set(true);
       }
       if (isScopeStale.get()) {
@@ -234,8 +241,8 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
             properties.waveInterval().multipliedBy(node == null ? 0 : Waves.of(node.members())));
       }
       boolean needsRecords =
-          !binding.accepted.refusals().isEmpty()
-              || !binding.accepted.lastGood.withOutdatedRecords().isEmpty();
+          !binding().accepted.refusals().isEmpty()
+              || !binding().accepted.lastGood.withOutdatedRecords().isEmpty();
       if (node != null && needsRecords) { // at random times, so that usually one member writes
         records.once(
             this::keepLastGood,
@@ -244,28 +251,28 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
                     .nextLong(RECORD_MILLIS_PER_MEMBER * (1 + node.members().members().size()))));
       }
     } catch (RuntimeException e) {
-      binding.failures.increment();
+      binding().failures.increment();
       log.error("The settings could not be bound; the next change tries again", OneLine.trace(e));
     }
   }
 
   private void refreshScope(boolean isStarting) {
     if (isScopeStale.getAndSet(false)) {
-      binding.contexts.forEach(context -> context.refreshScope(isStarting));
+      binding().contexts.forEach(context -> context.refreshScope(isStarting));
       apply(); // a bean may have refused a value
     }
   }
 
   private void keepLastGood() {
-    for (Setting write : binding.accepted.lastGood.withOutdatedRecords()) {
+    for (Setting write : binding().accepted.lastGood.withOutdatedRecords()) {
       SettingUse.State state = LocalUse.answer(this, write).state();
       if (state == SettingUse.State.APPLIED || state == SettingUse.State.NEEDS_RESTART) {
-        binding.accepted.lastGood.noteGood(table, write);
+        binding().accepted.lastGood.noteGood(table, write);
       }
     }
     for (Setting write : table.entries()) {
-      if (binding.hasHandled(write) && binding.accepted.refusals().containsKey(write.key())) {
-        binding.accepted.lastGood.keep(table, write, binding.source.valueOf(write.key()));
+      if (binding().hasHandled(write) && binding().accepted.refusals().containsKey(write.key())) {
+        binding().accepted.lastGood.keep(table, write, binding().source.valueOf(write.key()));
       }
     }
   }
@@ -294,8 +301,10 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
         if (running) {
           apply();
         }
-        binding.contexts.forEach(
-            context -> context.publish(new SettingLostEvent(conflict.lost(), conflict.won())));
+        binding()
+            .contexts
+            .forEach(
+                context -> context.publish(new SettingLostEvent(conflict.lost(), conflict.won())));
       }
     }
   }

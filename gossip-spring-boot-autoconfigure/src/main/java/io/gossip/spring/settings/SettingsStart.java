@@ -6,6 +6,7 @@ import io.gossip.spring.settings.store.SettingsFile;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,19 +14,22 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Puts the settings into the environment of a context before its beans are created: those of the
- * file, or those of the parent context.
+ * file, or those of the parent context. Without keys, what binds them is created at the first use.
  */
 public final class SettingsStart implements SmartInitializingSingleton, DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(SettingsStart.class);
 
   final GossipSettingsProperties properties;
-  final SettingsBinding binding;
   final @Nullable SettingsFile file;
-  final BoundContext context;
+  private final ConfigurableApplicationContext application;
+  private final Supplier<SettingsBinding> binding;
+  private final Inspection inspection;
+  private volatile @Nullable BoundContext context;
   private volatile boolean isDue;
   private volatile boolean hasBeans;
   private volatile Runnable onFailure = () -> {};
@@ -43,7 +47,8 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
     this(
         context,
         properties,
-        new SettingsBinding(new SettingKeys(properties.keys()), inspection),
+        SingletonSupplier.of(
+            () -> new SettingsBinding(new SettingKeys(properties.keys()), inspection)),
         file,
         inspection);
   }
@@ -57,13 +62,14 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
   private SettingsStart(
       ConfigurableApplicationContext context,
       GossipSettingsProperties properties,
-      SettingsBinding binding,
+      Supplier<SettingsBinding> binding,
       @Nullable SettingsFile file,
       Inspection inspection) {
     this.properties = properties;
     this.binding = binding;
     this.file = file;
-    this.context = new BoundContext(context, binding, inspection);
+    this.application = context;
+    this.inspection = inspection;
     this.isDue = hasKeys();
   }
 
@@ -75,21 +81,31 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
   /** Puts the settings above the property sources that a refresh has added. */
   public void keepPlace() {
     if (hasKeys()) {
-      binding.source.placeIn(context.context.getEnvironment());
+      binding().source.placeIn(application.getEnvironment());
     }
   }
 
   /** Lets handles follow the keys that something else than a setting has changed. */
   public void refreshHandles(Set<String> keys) {
-    context.refreshHandles(keys);
+    BoundContext existing = context;
+    if (existing != null) {
+      existing.refreshHandles(keys);
+    }
   }
 
   @Override
   public void afterSingletonsInstantiated() {
     addSettings();
-    hasBeans = true;
-    binding.start(context);
-    RefreshedBeans scope = context.refreshed;
+    BoundContext existing;
+    synchronized (this) {
+      hasBeans = true;
+      existing = context;
+    }
+    if (existing == null) {
+      return;
+    }
+    binding().start(existing);
+    RefreshedBeans scope = existing.refreshed;
     if (scope != null && !properties.refreshScope()) {
       scope.watchRefreshes();
     }
@@ -97,18 +113,38 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
 
   @Override
   public void destroy() {
-    binding.contexts.remove(context);
-    RefreshedBeans scope = context.refreshed;
+    BoundContext existing = context;
+    if (existing == null) {
+      return;
+    }
+    binding().contexts.remove(existing);
+    RefreshedBeans scope = existing.refreshed;
     if (scope != null) {
       scope.close();
     }
     if (!hasBeans && file != null && hasKeys()) {
       log.warn(
           "The start has failed with the settings {} of {}. If a wrong or missing setting is the cause, set it at a running member or in the file, or override it on the command line",
-          binding.source.values().keySet(),
+          binding().source.values().keySet(),
           properties.file());
       onFailure.run();
     }
+  }
+
+  SettingsBinding binding() {
+    return binding.get();
+  }
+
+  synchronized BoundContext context() {
+    BoundContext existing = context;
+    if (existing == null) {
+      existing = new BoundContext(application, binding(), inspection);
+      if (hasBeans) { // so there are no keys, and no code of the application runs
+        binding().start(existing);
+      }
+      context = existing;
+    }
+    return existing;
   }
 
   boolean hasKeys() {
@@ -122,7 +158,7 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
   void addSettings() {
     if (isDue) {
       isDue = false;
-      binding.add(context, this::storedValues);
+      binding().add(context(), this::storedValues);
     }
   }
 
@@ -130,13 +166,14 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
     if (file == null) {
       return null;
     }
+    SettingsBinding binding = binding();
     binding.accepted.lastGood.read(file.writes());
     Map<String, String> written =
         AllowedValues.of(
             binding.keys,
             binding.accepted.lastGood.withoutRefused(
                 file.writes(),
-                key -> context.targets().isOnlyInImmutableBeans(SettingKeys.parse(key))));
+                key -> context().targets().isOnlyInImmutableBeans(SettingKeys.parse(key))));
     if (file.edits().isEmpty() || StringUtils.hasText(properties.authority())) {
       return written; // with an authority, an edit counts when it is signed
     }

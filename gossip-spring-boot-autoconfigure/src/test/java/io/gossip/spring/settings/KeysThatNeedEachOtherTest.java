@@ -86,7 +86,8 @@ class KeysThatNeedEachOtherTest {
         application(isScoped).withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     stored.run(
         context -> {
-          LastGoodValues records = context.getBean(SettingsService.class).binding.accepted.lastGood;
+          LastGoodValues records =
+              context.getBean(SettingsService.class).binding().accepted.lastGood;
           set(context, "shop.min", "1");
           await().atMost(Cluster.PATIENCE).until(() -> records.refusedKeys().contains("shop.min"));
           set(context, "shop.max", "10");

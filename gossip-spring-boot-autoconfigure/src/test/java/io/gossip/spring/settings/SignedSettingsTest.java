@@ -105,7 +105,7 @@ class SignedSettingsTest {
               shops.run(
                   shop -> {
                     LastGoodValues records =
-                        shop.getBean(SettingsService.class).binding.accepted.lastGood;
+                        shop.getBean(SettingsService.class).binding().accepted.lastGood;
                     settings(admin).set("shop.min", "1");
                     await()
                         .atMost(Cluster.PATIENCE)
