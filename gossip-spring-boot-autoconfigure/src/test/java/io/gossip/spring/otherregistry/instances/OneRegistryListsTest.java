@@ -1,8 +1,10 @@
-package io.gossip.spring.loadbalancer;
+package io.gossip.spring.otherregistry.instances;
 
 import static io.gossip.spring.loadbalancer.Caller.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.spring.loadbalancer.Caller;
+import io.gossip.spring.loadbalancer.GossipServiceInstanceListSupplier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.ServiceInstance;
