@@ -5,6 +5,7 @@ import io.gossip.spring.loadbalancer.clients.BlockingAttempts.Delivery;
 import io.gossip.spring.support.beans.Declarations;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
@@ -21,23 +22,34 @@ public final class RestClientCalls extends SpringCloudProxies {
   private static final Logger log = LoggerFactory.getLogger(RestClientCalls.class);
   private static final AtomicBoolean hasAdvised = new AtomicBoolean();
 
+  /** Spring Cloud's usual interceptor, before an aspect or a test's spy can take its place. */
+  private volatile @Nullable Object original;
+
   /** Creates the post-processor, which does nothing unless it is needed. */
   public RestClientCalls(Declarations declarations, boolean isNeeded) {
     super(declarations, isNeeded);
   }
 
-  /** Nearly every application has this class, and a generated subclass would delay its start. */
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
-    return bean.getClass() == LoadBalancerInterceptor.class && watches(name)
+    if (bean.getClass() == LoadBalancerInterceptor.class) {
+      original = bean;
+    }
+    return bean;
+  }
+
+  /** Nearly every application has this bean, and a generated class would delay its start. */
+  @Override
+  @SuppressWarnings("ReferenceEquality") // a spy is a copy with the same class
+  protected @Nullable Object writtenProxy(Object bean) {
+    return bean == original
         ? new WatchedLoadBalancerInterceptor(watched((LoadBalancerInterceptor) bean))
-        : bean;
+        : null;
   }
 
   @Override
   protected boolean isCandidate(Class<?> type) {
-    return BlockingLoadBalancerInterceptor.class.isAssignableFrom(type)
-        && !WatchedLoadBalancerInterceptor.class.isAssignableFrom(type);
+    return BlockingLoadBalancerInterceptor.class.isAssignableFrom(type);
   }
 
   @Override

@@ -20,14 +20,9 @@ abstract class SpringCloudProxies extends ProxyingPostProcessor {
   /** Returns what the proxy of a bean does. */
   abstract MethodInterceptor around(Object bean);
 
-  /** Returns whether the calls of this candidate are repeated and ended. */
-  final boolean watches(String name) {
-    return isNeeded && declarations.isSpringClouds(name);
-  }
-
   @Override
   protected final @Nullable MethodInterceptor interceptor(Object bean, String name) {
-    if (!watches(name)) {
+    if (!isNeeded || !declarations.isSpringClouds(name)) {
       return null;
     }
     MethodInterceptor around = around(bean);

@@ -9,7 +9,7 @@ import org.springframework.http.client.ClientHttpResponse;
 
 /**
  * Stands for Spring Cloud's interceptor, so that it can be injected by its class as before. The
- * class is not final, because an aspect may extend it.
+ * class is not final, because a later post-processor may extend it.
  */
 class WatchedLoadBalancerInterceptor extends LoadBalancerInterceptor {
 

@@ -38,6 +38,11 @@ public abstract class ProxyingPostProcessor implements SmartInstantiationAwareBe
   protected abstract Object withoutSubclass(
       Object bean, String name, MethodInterceptor interceptor);
 
+  /** Returns a proxy for which no class has to be generated; {@code null} if there is none. */
+  protected @Nullable Object writtenProxy(Object bean) {
+    return null;
+  }
+
   /** Generates the class of the proxy when the application is built ahead of time. */
   @Override
   public final Class<?> determineBeanType(Class<?> type, String name) {
@@ -67,6 +72,10 @@ public abstract class ProxyingPostProcessor implements SmartInstantiationAwareBe
         isCandidate(type) && !(bean instanceof ScopedObject) ? interceptor(bean, name) : null;
     if (interceptor == null) {
       return bean;
+    }
+    Object written = writtenProxy(bean);
+    if (written != null) {
+      return written;
     }
     if (canBeExtended(type)) {
       try {

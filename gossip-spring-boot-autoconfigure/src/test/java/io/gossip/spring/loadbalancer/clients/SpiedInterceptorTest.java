@@ -3,18 +3,13 @@ package io.gossip.spring.loadbalancer.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doReturn;
-import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
-import io.gossip.spring.support.beans.Declarations;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerAutoConfiguration;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerInterceptor;
-import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpStatus;
 import org.springframework.mock.http.client.MockClientHttpResponse;
 import org.springframework.test.context.TestPropertySource;
@@ -22,7 +17,8 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.web.client.RestClient;
 
-@SpringJUnitConfig(SpiedInterceptorTest.Application.class)
+@SpringJUnitConfig(AdvisedInterceptorTest.Application.class)
+@ImportAutoConfiguration(LoadBalancerAutoConfiguration.class)
 @TestPropertySource(properties = "spring.cloud.loadbalancer.retry.enabled=false")
 class SpiedInterceptorTest {
 
@@ -38,20 +34,5 @@ class SpiedInterceptorTest {
     assertThat(client.get().uri("http://stock/").retrieve().toBodilessEntity().getStatusCode())
         .isEqualTo(HttpStatus.ACCEPTED);
     verify(interceptor).intercept(any(), any(), any());
-    assertThat(interceptor).isInstanceOf(WatchedLoadBalancerInterceptor.class);
-  }
-
-  @ImportAutoConfiguration(LoadBalancerAutoConfiguration.class)
-  static class Application {
-
-    @Bean
-    static RestClientCalls calls(ConfigurableListableBeanFactory beans) {
-      return new RestClientCalls(new Declarations(beans), true);
-    }
-
-    @Bean
-    LoadBalancerClient balancer() {
-      return mock(LoadBalancerClient.class);
-    }
   }
 }
