@@ -159,6 +159,8 @@ class EurekaTest {
         movers.start(
             Application.compile("gatewaydocs.GatewayDocs", pom),
             "docs",
+            // A fetch during the start creates beans in Eureka's thread, on which Spring may hang.
+            "--eureka.client.registry-fetch-interval-seconds=3600",
             "--spring.cloud.gateway.server.webflux.discovery.locator.enabled=true")) {
       assertThat(gateway.awaitLine("Documented: ")).containsIgnoringCase("_desk");
       assertThat(gateway.awaitStarted().output()).doesNotContain("in thread \"gossip-");
