@@ -15,8 +15,9 @@ class WatchedLoadBalancerInterceptor extends LoadBalancerInterceptor {
 
   private final ClientHttpRequestInterceptor watched;
 
+  @SuppressWarnings("NullAway") // only the method that is replaced here uses these arguments
   WatchedLoadBalancerInterceptor(ClientHttpRequestInterceptor watched) {
-    super(null, null); // only the method that is replaced here uses them
+    super(null, null);
     this.watched = watched;
   }
 
