@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Prints what the start of an empty web application costs with the starter, and with the clients of
@@ -51,6 +53,7 @@ class StartBenchmark {
   }
 
   @Test
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
   void startsWithEachClientInTurn() {
     try (ApplicationProcess eureka = RealEureka.start(RealEureka.server(), false).awaitStarted();
         ApplicationProcess consul = RealConsul.start(Ports.free())) {
