@@ -344,6 +344,7 @@ public final class Components {
         new ExtensionHost(
             context,
             self,
+            joining::expectsMembers,
             tombstones,
             signatures,
             source,

@@ -18,10 +18,18 @@ import io.gossip.swim.transmit.Signatures;
 public record ExtensionHost(
     EngineContext context,
     LocalMember self,
+    Joins joins,
     Tombstones tombstones,
     Signatures signatures,
     PacketOrigin origin,
     Channels channels) {
+
+  /** The attempts of this node to join. A member may become known before any of them has ended. */
+  public interface Joins {
+
+    /** Returns whether a node that has been asked may soon name further members. */
+    boolean expectMembers(long now);
+  }
 
   /**
    * The ways to send: to all members with {@link Broadcasts#begin}, on a stream, and in one

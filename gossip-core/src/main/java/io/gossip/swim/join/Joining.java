@@ -90,6 +90,10 @@ public final class Joining implements Streams.Owner {
       this.since = since;
       this.merge = merge;
     }
+
+    boolean mayBeAnsweredSoon(long now) {
+      return isConnected || now - since < SLOW_NANOS;
+    }
   }
 
   /** A refusal because another process has the id of this node. */
@@ -145,6 +149,12 @@ public final class Joining implements Streams.Owner {
   /** Returns whether any attempt has a connection. */
   public boolean isConnected() {
     return attempts.values().stream().anyMatch(attempt -> attempt.isConnected);
+  }
+
+  /** Returns whether an attempt may soon bring members. Knocks do not count: they never end. */
+  public boolean expectsMembers(long now) {
+    return attempts.values().stream()
+        .anyMatch(attempt -> !attempt.isKnock && attempt.mayBeAnsweredSoon(now));
   }
 
   /** Returns whether this node takes part, knows no member at this address and does not ask it. */
@@ -231,7 +241,7 @@ public final class Joining implements Streams.Owner {
   private boolean hasRoom(long now) {
     int busy = 0;
     for (Attempt attempt : attempts.values()) {
-      busy += attempt.isConnected || now - attempt.since < SLOW_NANOS ? 1 : 0;
+      busy += attempt.mayBeAnsweredSoon(now) ? 1 : 0;
     }
     return busy < MAX_AT_ONCE && attempts.size() < MAX_ATTEMPTS;
   }

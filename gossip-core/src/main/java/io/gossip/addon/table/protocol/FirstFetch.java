@@ -1,6 +1,7 @@
 package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
 import io.gossip.swim.spread.Broadcasts;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gets the table for a node that has just started. It asks until a member has answered that is not
- * new itself, or until several others have. A node that is alone asks when a member appears.
+ * new itself, or until several others have. If it knows fewer, it waits for the members that its
+ * seeds are about to name. A node that is alone asks when a member appears.
  */
 final class FirstFetch {
   private static final int MOST_ANSWERS = 8;
@@ -21,6 +23,7 @@ final class FirstFetch {
 
   private final PeerSelector selector;
   private final Broadcasts broadcasts;
+  private final ExtensionHost.Joins joins;
   private final TableRepair repair;
   private final TableOutput output;
   private final Set<Peer> answered = new LinkedHashSet<>();
@@ -29,9 +32,10 @@ final class FirstFetch {
   private boolean isAwaited;
   private long wholeFrom = Long.MAX_VALUE;
 
-  FirstFetch(PeerSelector selector, Broadcasts broadcasts, TableRepair repair, TableOutput output) {
-    this.broadcasts = broadcasts;
-    this.selector = selector;
+  FirstFetch(ExtensionHost host, TableRepair repair, TableOutput output) {
+    this.selector = new PeerSelector(host.context());
+    this.broadcasts = host.channels().broadcasts();
+    this.joins = host.joins();
     this.repair = repair;
     this.output = output;
   }
@@ -87,7 +91,9 @@ final class FirstFetch {
     if (asked != null) {
       repair.begin(now, asked);
     } else if (repair.isIdle() && !answered.isEmpty()) {
-      end(now);
+      if (!joins.expectMembers(now)) {
+        end(now);
+      }
     } else if (repair.isIdle() && isAwaited) {
       isAwaited = false;
       output.fetched(false);

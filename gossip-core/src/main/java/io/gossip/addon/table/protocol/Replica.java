@@ -6,10 +6,7 @@ import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
@@ -35,23 +32,18 @@ final class Replica implements TableInput {
   final SuccessorSearch successor;
   private Message.@Nullable TableRoot announcedRoot;
 
-  Replica(
-      EngineContext context,
-      TableName name,
-      TableOutput output,
-      LocalMember self,
-      PacketOrigin source,
-      ExtensionHost.Channels channels) {
+  Replica(ExtensionHost host, TableName name, TableOutput output) {
+    EngineContext context = host.context();
+    ExtensionHost.Channels channels = host.channels();
     this.list = context.list();
     this.output = output;
     Outbox outbox = channels.outbox();
     this.table = new Table(name, () -> context.stats().drop(Drop.LIMIT));
     this.pages = new TablePages(context, table, outbox);
-    this.publisher = new TablePublisher(context, self, table, output, channels.broadcasts());
+    this.publisher = new TablePublisher(context, host.self(), table, output, channels.broadcasts());
     this.repair = new TableRepair(context, table, outbox);
-    this.checks = new EntryChecks(context, output, source);
-    this.firstFetch =
-        new FirstFetch(new PeerSelector(context), channels.broadcasts(), repair, output);
+    this.checks = new EntryChecks(context, output, host.origin());
+    this.firstFetch = new FirstFetch(host, repair, output);
     this.download = new TableDownload(context, name, channels.streams(), outbox);
     this.surveys = new Surveys(context, table, output, outbox);
     this.successor = new SuccessorSearch(context, table, output, outbox);

@@ -4,7 +4,6 @@ import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.extension.LastingData;
 import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.suspicion.LocalMember;
@@ -27,10 +26,9 @@ import org.jspecify.annotations.Nullable;
 /** The tables that this node holds. Other ones look empty to members that ask. */
 public final class Tables implements LastingData {
 
+  private final ExtensionHost host;
   private final EngineContext context;
   private final LocalMember self;
-  private final PacketOrigin source;
-  private final ExtensionHost.Channels channels;
   private final Function<TableName, @Nullable TableOutput> outputs;
   private final Outbox outbox;
   private final Map<TableName, Replica> replicas = new EnumMap<>(TableName.class);
@@ -44,11 +42,10 @@ public final class Tables implements LastingData {
    *     not hold
    */
   public Tables(ExtensionHost host, Function<TableName, @Nullable TableOutput> outputs) {
+    this.host = host;
     this.context = host.context();
     this.self = host.self();
-    this.source = host.origin();
-    this.channels = host.channels();
-    this.outbox = channels.outbox();
+    this.outbox = host.channels().outbox();
     this.outputs = outputs;
   }
 
@@ -67,7 +64,7 @@ public final class Tables implements LastingData {
     for (TableName name : TableName.values()) {
       TableOutput output = outputs.apply(name);
       if (output != null) {
-        replicas.put(name, new Replica(context, name, output, self, source, channels));
+        replicas.put(name, new Replica(host, name, output));
       }
     }
   }

@@ -123,6 +123,36 @@ class TablesTest {
   }
 
   @Test
+  void newcomersThatFindEachOtherFirstWaitForTheTableOfTheirSlowerSeed() {
+    Seeds.each(
+        5,
+        seed -> {
+          Simulation sim = new Simulation(seed).seeds(3);
+          sim.add().settings().write("limit", "5");
+          sim.run(ofSeconds(10)).pause(sim.node(0), ofMillis(500));
+          List<SimNode> newcomers = List.of(sim.add(), sim.add());
+          newcomers.forEach(node -> node.settings().fetch());
+
+          for (SimNode node : newcomers) {
+            sim.runUntil("fetched", node.settings()::isFetched, ofSeconds(2));
+            assertThat(node.settings().values()).containsOnlyKeys("limit");
+          }
+        });
+  }
+
+  @Test
+  void aNewClusterWaitsOnlyASecondForTheTableOfASeedWhoseHostIsSilent() {
+    Simulation sim = new Simulation(1).seeds(3);
+    sim.silence(sim.add());
+    List<SimNode> newcomers = List.of(sim.add(), sim.add());
+    newcomers.forEach(node -> node.settings().fetch());
+
+    sim.run(ofMillis(1_500));
+
+    assertThat(newcomers).allMatch(node -> node.settings().isFetched());
+  }
+
+  @Test
   void aMemberThatNobodyPingsLearnsThatItsEmptyTableLacksSomething() {
     Simulation sim = new Simulation(1);
     SwimConfig slow = sim.spec(0).config().toBuilder().probeInterval(ofMinutes(10)).build();
