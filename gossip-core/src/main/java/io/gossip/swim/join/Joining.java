@@ -151,7 +151,10 @@ public final class Joining implements Streams.Owner {
     return attempts.values().stream().anyMatch(attempt -> attempt.isConnected);
   }
 
-  /** Returns whether an attempt may soon bring members. Knocks do not count: they never end. */
+  /**
+   * Returns whether an attempt may soon bring members. Those of the {@link SeedSearch} do not
+   * count, because it repeats them without a gap while a seed is away.
+   */
   public boolean expectsMembers(long now) {
     return attempts.values().stream()
         .anyMatch(attempt -> !attempt.isKnock && attempt.mayBeAnsweredSoon(now));
