@@ -67,6 +67,9 @@ final class SeedText {
    * ones.
    */
   private static String plain(String text) {
+    if (isAscii(text)) {
+      return text; // saves each start the tables of Unicode
+    }
     StringBuilder plain = new StringBuilder(text.length());
     Normalizer.normalize(text, Normalizer.Form.NFKC)
         .codePoints()
@@ -136,7 +139,7 @@ final class SeedText {
   }
 
   private String ascii(String name) {
-    if (name.chars().allMatch(c -> c < 0x80)) {
+    if (isAscii(name)) {
       return name;
     }
     try {
@@ -146,6 +149,10 @@ final class SeedText {
       malformed.initCause(e);
       throw malformed;
     }
+  }
+
+  private static boolean isAscii(String text) {
+    return text.chars().allMatch(c -> c < 0x80);
   }
 
   /** Returns whether a text with a colon is an IPv6 address, with or without a zone. */
