@@ -212,11 +212,21 @@ final class SeedContact {
   /** Returns whether the seed leads to this node and to no other, as far as this is known. */
   boolean isOnlyThisNode(InetSocketAddress own) {
     for (InetSocketAddress address : addresses) {
-      if (!address.equals(own) && selfAnswers.getOrDefault(address, 0) < SELF_ANSWERS_NEEDED) {
+      if (!address.equals(own)
+          && selfAnswers.getOrDefault(address, 0) < answersNeeded(address, own)) {
         return false;
       }
     }
     return !addresses.isEmpty();
+  }
+
+  /** The node's own port at the other address of localhost is no virtual address. */
+  private static int answersNeeded(InetSocketAddress address, InetSocketAddress own) {
+    boolean isOwnPort =
+        own.getAddress().isLoopbackAddress()
+            && address.getAddress().isLoopbackAddress()
+            && address.getPort() == own.getPort();
+    return isOwnPort ? 1 : SELF_ANSWERS_NEEDED;
   }
 
   SeedReport report(long now, MembershipList list) {
