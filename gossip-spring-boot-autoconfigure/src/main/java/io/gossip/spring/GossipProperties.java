@@ -223,8 +223,8 @@ public record GossipProperties(
    *     startup-timeout.
    * @param startupTimeout How long the start of the application waits for the cluster. 0 does not
    *     wait, or with fail-fast waits for the time of one attempt. 1s without a web server unless
-   *     set, because runners may call services. Unless it is set, a node that is alone at a fixed
-   *     port waits 500ms to be found.
+   *     set, because runners may call services. Unless it is set, a node that is alone waits 500ms
+   *     to be found, except with the seed localhost and no port.
    * @param minMembers Number of members, this one included, for which the start of the application
    *     waits. Above 1, it waits for up to 10s, unless startup-timeout or fail-fast is set.
    */

@@ -29,9 +29,11 @@ import org.slf4j.LoggerFactory;
  * @param timeout longest time to wait; zero to not wait
  * @param minMembers number of members to wait for, including this one
  * @param failFast whether the start fails if they are not found
- * @param toBeFound how long a node that is alone listens before its application is ready
+ * @param toBeFound how long a node that is alone listens for members that search for it
+ * @param asksAllPorts whether the seeds stand for all ports that the nodes of this machine share
  */
-public record JoinWait(Duration timeout, int minMembers, boolean failFast, Duration toBeFound) {
+public record JoinWait(
+    Duration timeout, int minMembers, boolean failFast, Duration toBeFound, boolean asksAllPorts) {
 
   private static final Logger log = LoggerFactory.getLogger(JoinWait.class);
 
@@ -86,6 +88,23 @@ public record JoinWait(Duration timeout, int minMembers, boolean failFast, Durat
   boolean isEnough(GossipNode node, Membership view) {
     int members = view.members().size();
     return members >= minMembers && (members > 1 || node.phase() == SwimReport.Phase.ALONE);
+  }
+
+  /** Returns whether members that search for their seed may be about to find this node. */
+  boolean mayBeFound(GossipNode node, long startedAt) {
+    return node.isRunning()
+        && node.members().members().size() == 1
+        && System.nanoTime() - startedAt < toBeFound.toNanos();
+  }
+
+  /**
+   * Returns whether the node has seen for itself that there is no member: no other machine reaches
+   * it, and no other process listens on the ports that the nodes of this one share.
+   */
+  boolean hasSeenThatItIsFirst(GossipNode node) {
+    return asksAllPorts
+        && node.phase() == SwimReport.Phase.ALONE
+        && node.members().self().address().getAddress().isLoopbackAddress();
   }
 
   private void warnOrFail(GossipNode node) {

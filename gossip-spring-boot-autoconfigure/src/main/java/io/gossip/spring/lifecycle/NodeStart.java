@@ -155,7 +155,9 @@ public final class NodeStart implements DisposableBean {
   private boolean isWorthWaiting() {
     return node.isRunning()
         && node.phase() != Phase.CONFLICT
-        && (!joinWait.isEnough(node, node.members()) || node.leases().isAwaited())
+        && (!joinWait.isEnough(node, node.members())
+            || joinWait.mayBeFound(node, startedAt)
+            || node.leases().isAwaited())
         && System.nanoTime() - startedAt < timeout.toNanos();
   }
 
@@ -211,15 +213,10 @@ public final class NodeStart implements DisposableBean {
         node, waitsAgain ? System.nanoTime() + SourceContact.LONGEST_ALONE_PAUSE_NANOS : startedAt);
   }
 
-  /**
-   * Gives members that search for their seed the time to find this node, if it is alone. The start
-   * of the web server has used up most of it.
-   */
+  /** Gives members that search for their seed the time to find this node, if it is alone. */
   void awaitSearch() {
     try {
-      while (node.members().members().size() == 1
-          && node.isRunning()
-          && System.nanoTime() - startedAt < joinWait.toBeFound().toNanos()) {
+      while (joinWait.mayBeFound(node, startedAt) && !joinWait.hasSeenThatItIsFirst(node)) {
         Thread.sleep(CHECK_MILLIS);
       }
     } catch (InterruptedException e) {

@@ -42,7 +42,8 @@ public final class JoinWaits {
     }
     boolean mayBeSeed = properties.bind().port() != 0;
     Duration toBeFound = mayBeSeed && !isSet(context) ? TO_BE_FOUND : Duration.ZERO;
-    return new JoinWait(timeout, join.minMembers(), join.failFast(), toBeFound);
+    boolean asksAllPorts = SharedPorts.areAllAsked(properties, context.getEnvironment());
+    return new JoinWait(timeout, join.minMembers(), join.failFast(), toBeFound, asksAllPorts);
   }
 
   private static boolean isSet(ApplicationContext context) {

@@ -24,10 +24,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** Creates the node that the properties describe. */
@@ -36,8 +34,6 @@ public final class NodeFactory {
   private static final String BASE32 = "abcdefghijklmnopqrstuvwxyz234567";
   private static final int RANDOM_LENGTH = 8;
   private static final int MAX_NAME_LENGTH = 100;
-  private static final int LOCAL_PORT_ATTEMPTS = 20;
-  private static final Set<String> THIS_MACHINE = Set.of("localhost", "127.0.0.1", "::1");
 
   private final GossipProperties properties;
   private final GossipInstanceProperties instance;
@@ -130,19 +126,11 @@ public final class NodeFactory {
    * contexts of one.
    */
   private int portAttempts(List<Seed> seeds) {
-    Binder binder = Binder.get(environment);
-    boolean isSet =
-        binder.bind("gossip.bind.port", String.class).isBound()
-            || binder.bind("gossip.bind.port-attempts", String.class).isBound();
     boolean needsNoFixedPort =
-        seeds.isEmpty() ? !sources.isEmpty() : seeds.stream().allMatch(NodeFactory::isThisMachine);
-    return !isSet && (needsNoFixedPort || hasSibling)
-        ? LOCAL_PORT_ATTEMPTS
+        seeds.isEmpty() ? !sources.isEmpty() : SharedPorts.areTheOnlySeeds(seeds);
+    return SharedPorts.areAllowed(environment) && (needsNoFixedPort || hasSibling)
+        ? SharedPorts.COUNT
         : properties.bind().portAttempts();
-  }
-
-  private static boolean isThisMachine(Seed seed) {
-    return THIS_MACHINE.contains(seed.host()) && seed.port() == GossipNode.DEFAULT_PORT;
   }
 
   private @Nullable Encryption encryption(SwimConfig swim, boolean signs) {

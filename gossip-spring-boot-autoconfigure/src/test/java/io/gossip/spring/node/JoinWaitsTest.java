@@ -42,6 +42,25 @@ class JoinWaitsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "gossip.seeds=localhost, true",
+    "gossip.seeds=127.0.0.1:7946, true",
+    "gossip.seeds=, false",
+    "gossip.seeds=localhost:unused, false",
+    "gossip.seeds=localhost:9000, false",
+    "gossip.seeds[0]=localhost gossip.seeds[1]=stock.test, false",
+    "gossip.seeds=localhost gossip.bind.port=7946, false",
+    "gossip.seeds=localhost gossip.bind.port-attempts=1, false"
+  })
+  void nodeAsksAllPortsIfItsOnlySeedIsThisMachineAndItSetsNoPort(String properties, boolean asks) {
+    try (ServletWebServerApplicationContext context = new ServletWebServerApplicationContext()) {
+      TestPropertyValues.of(properties.split(" ", -1)).applyTo(context);
+
+      assertThat(waitOf(context).asksAllPorts()).isEqualTo(asks);
+    }
+  }
+
   private static JoinWait waitOf(ServletWebServerApplicationContext context) {
     GossipProperties properties =
         Binder.get(context.getEnvironment()).bindOrCreate("gossip", GossipProperties.class);
