@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ports that the nodes of one machine share; each node takes the first free one. A seed on this
@@ -33,12 +34,14 @@ public record LocalPorts(int first, int count) {
 
   /**
    * Returns the ports of this address on which a process listens; the first port if there are none.
+   *
+   * @param own the address of this node, which needs no check; {@code null} if it is not known
    */
-  List<InetSocketAddress> inUse(InetAddress address) {
+  List<InetSocketAddress> inUse(InetAddress address, @Nullable InetSocketAddress own) {
     List<InetSocketAddress> found = new ArrayList<>();
     for (int i = 0; i < Math.min(count, MAX_CHECKED) && first + i <= 65_535; i++) {
       InetSocketAddress each = new InetSocketAddress(address, first + i);
-      if (listens(each)) {
+      if (each.equals(own) || listens(each)) {
         found.add(each);
       }
     }

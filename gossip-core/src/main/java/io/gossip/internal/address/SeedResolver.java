@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +64,7 @@ public final class SeedResolver {
   private final ThreadPoolExecutor executor;
   private final ThreadPoolExecutor overflow;
   private final ShellStats stats;
+  private volatile @Nullable InetSocketAddress own;
 
   public SeedResolver(String threadName, ShellStats stats, LocalPorts local) {
     this(threadName, stats, local, new ServiceRecords(), SeedResolver::lookUpNow);
@@ -92,6 +94,11 @@ public final class SeedResolver {
             new SynchronousQueue<>(),
             threads,
             (task, full) -> overflow.execute(task));
+  }
+
+  /** Notes where this node is reached, so that it does not connect to itself to find that out. */
+  public void ownAddress(InetSocketAddress address) {
+    own = address;
   }
 
   /**
@@ -218,7 +225,7 @@ public final class SeedResolver {
     List<InetSocketAddress> addresses = new ArrayList<>(hosts.size());
     for (InetAddress host : hosts) {
       if (host.isLoopbackAddress() && local.mayStandFor(seed)) {
-        addresses.addAll(local.inUse(host));
+        addresses.addAll(local.inUse(host, own));
       } else {
         addresses.add(new InetSocketAddress(host, seed.port()));
       }

@@ -83,6 +83,7 @@ public final class Shell {
     Integer port = settings.address().port();
     this.address =
         new AddressMonitor(settings.id(), chooser, chosen, port != null ? port : bound.getPort());
+    io.resolver().ownAddress(address.address());
     this.driver = new NodeDriver(settings, address, io, sockets, parts, recovery.before());
   }
 
