@@ -94,14 +94,15 @@ public record JoinWait(
   boolean mayBeFound(GossipNode node, long startedAt) {
     return node.isRunning()
         && node.members().members().size() == 1
-        && System.nanoTime() - startedAt < toBeFound.toNanos();
+        && System.nanoTime() - startedAt < toBeFound.toNanos()
+        && !hasSeenThatItIsFirst(node);
   }
 
   /**
    * Returns whether the node has seen for itself that there is no member: no other machine reaches
    * it, and no other process listens on the ports that the nodes of this one share.
    */
-  boolean hasSeenThatItIsFirst(GossipNode node) {
+  private boolean hasSeenThatItIsFirst(GossipNode node) {
     return asksAllPorts
         && node.phase() == SwimReport.Phase.ALONE
         && node.members().self().address().getAddress().isLoopbackAddress();

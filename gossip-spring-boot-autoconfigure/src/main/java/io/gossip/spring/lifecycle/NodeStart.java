@@ -216,7 +216,7 @@ public final class NodeStart implements DisposableBean {
   /** Gives members that search for their seed the time to find this node, if it is alone. */
   void awaitSearch() {
     try {
-      while (joinWait.mayBeFound(node, startedAt) && !joinWait.hasSeenThatItIsFirst(node)) {
+      while (joinWait.mayBeFound(node, startedAt)) {
         Thread.sleep(CHECK_MILLIS);
       }
     } catch (InterruptedException e) {

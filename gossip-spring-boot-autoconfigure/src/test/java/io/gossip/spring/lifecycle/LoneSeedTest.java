@@ -63,14 +63,14 @@ class LoneSeedTest {
         new AddressPreference(
             "192.0.2.1", null, List.of(), List.of(), AddressPreference.Family.AUTO);
     seed = node().address(outside).build();
-    start(true);
+    seed.start();
 
-    assertThat(waitOf(true).hasSeenThatItIsFirst(seed)).isFalse();
+    assertThat(waitOf(true).mayBeFound(seed, System.nanoTime())).isTrue();
   }
 
   @Test
   void lookUpOfABeanThatIsCreatedWaitsUntilTheSeedIsFound() {
-    NodeStart start = new NodeStart(seed, waitOf(true), null);
+    NodeStart start = new NodeStart(seed, waitOf(false), null);
     CompletableFuture<Void> lookUp = start.lookUp();
     await().until(seed::isRunning);
 
