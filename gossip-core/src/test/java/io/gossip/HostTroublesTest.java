@@ -51,6 +51,7 @@ class HostTroublesTest {
         new HostApplication(folder, transport, ":", "-Xmx32m", "-XX:MaxDirectMemorySize=256m")) {
       ids.forEach(id -> host.run("start " + id + " 0 " + seedText(address(seed).getPort())));
       await().atMost(PATIENCE).until(() -> names(seed).containsAll(ids));
+      ids.forEach(id -> host.awaitOutput(id + " hears Connected " + id));
 
       host.run("fill-heap");
       host.run("fill-heap");
