@@ -2,18 +2,21 @@ package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
 import io.gossip.swim.spread.Broadcasts;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gets the table for a node that has just started. It asks until a member has answered that is not
- * new itself, or until several others have. If it knows fewer, it waits for the members that its
- * seeds are about to name. A node that is alone asks when a member appears.
+ * new itself. If several new ones have answered, it waits for the members that its seeds are about
+ * to name, and asks the oldest of all last. A node that is alone asks when a member appears.
  */
 final class FirstFetch {
   private static final int MOST_ANSWERS = 8;
@@ -21,6 +24,7 @@ final class FirstFetch {
   /** A node that has been a member for so long has got the table by repair. */
   private static final long NEW_NANOS = 5_000_000_000L;
 
+  private final MembershipList list;
   private final PeerSelector selector;
   private final Broadcasts broadcasts;
   private final ExtensionHost.Joins joins;
@@ -28,11 +32,13 @@ final class FirstFetch {
   private final TableOutput output;
   private final Set<Peer> answered = new LinkedHashSet<>();
   private @Nullable Peer asked;
+  private boolean hasAskedOldest;
   private boolean isWanted;
   private boolean isAwaited;
   private long wholeFrom = Long.MAX_VALUE;
 
   FirstFetch(ExtensionHost host, TableRepair repair, TableOutput output) {
+    this.list = host.context().list();
     this.selector = new PeerSelector(host.context());
     this.broadcasts = host.channels().broadcasts();
     this.joins = host.joins();
@@ -62,8 +68,7 @@ final class FirstFetch {
   void pageReceived(long now, Peer member, TableRepair.Result result) {
     if (isWanted && result != TableRepair.Result.NOT_DONE) {
       answered.add(member);
-      if (result == TableRepair.Result.DONE_WITH_WHOLE_TABLE
-          || (answered.size() >= MOST_ANSWERS && repair.mayBegin(now))) {
+      if (result == TableRepair.Result.DONE_WITH_WHOLE_TABLE) {
         end(now);
       }
     }
@@ -74,20 +79,9 @@ final class FirstFetch {
     return !isWanted && now >= wholeFrom;
   }
 
-  /** The first choice is the oldest of several members. */
   private void askNext(long now) {
     asked =
-        selector
-            .pickRare(
-                asked == null ? MOST_ANSWERS : 1,
-                peer ->
-                    peer.hasBroadcasts()
-                        && !answered.contains(peer)
-                        && !repair.isAsking(peer)
-                        && output.trusts(peer.member))
-            .stream()
-            .min(Comparator.comparingLong(peer -> peer.member.generation()))
-            .orElse(null);
+        choices(now).min(Comparator.comparingLong(peer -> peer.member.generation())).orElse(null);
     if (asked != null) {
       repair.begin(now, asked);
     } else if (repair.isIdle() && !answered.isEmpty()) {
@@ -100,11 +94,32 @@ final class FirstFetch {
     }
   }
 
+  /** Returns the members of which the oldest is asked next. */
+  private Stream<Peer> choices(long now) {
+    if (answered.size() < MOST_ANSWERS) {
+      return selector.pickRare(asked == null ? MOST_ANSWERS : 1, this::mayAsk).stream();
+    }
+    if (hasAskedOldest || joins.expectMembers(now)) {
+      return Stream.empty();
+    }
+    hasAskedOldest = true;
+    return IntStream.range(0, list.activeCount()).mapToObj(list::active).filter(this::mayAsk);
+  }
+
+  private boolean mayAsk(Peer peer) {
+    return peer != list.self()
+        && peer.hasBroadcasts()
+        && !answered.contains(peer)
+        && !repair.isAsking(peer)
+        && output.trusts(peer.member);
+  }
+
   private void end(long now) {
     isWanted = false;
     wholeFrom = now;
     asked = null;
     answered.clear();
+    hasAskedOldest = false;
     isAwaited = false;
     output.fetched(true);
   }

@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings and revocations in simulated clusters. */
 class TablesTest {
@@ -138,6 +141,44 @@ class TablesTest {
             assertThat(node.settings().values()).containsOnlyKeys("limit");
           }
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 500})
+  void manyNewcomersGetTheTableOfTheOnlyOlderMember(int pauseMillis) {
+    Seeds.each(
+        5,
+        seed -> {
+          Simulation sim = new Simulation(seed).seeds(3);
+          sim.add().settings().write("limit", "5");
+          sim.run(ofSeconds(10)).pause(sim.node(0), ofMillis(pauseMillis));
+          List<SimNode> newcomers = Stream.generate(sim::add).limit(40).toList();
+          newcomers.forEach(node -> node.settings().fetch());
+
+          sim.runUntil(
+              "fetched",
+              () -> {
+                assertThat(newcomers)
+                    .filteredOn(node -> node.settings().isFetched())
+                    .allMatch(node -> node.settings().values().containsKey("limit"));
+                return newcomers.stream().allMatch(node -> node.settings().isFetched());
+              },
+              ofSeconds(2));
+        });
+  }
+
+  @Test
+  void aMemberOfALargeNewClusterAsksOnlyAFewOthersWhileItWaitsForASeed() {
+    Simulation sim = new Simulation(1).seeds(3);
+    sim.silence(sim.add());
+    List<SimNode> newcomers = Stream.generate(sim::add).limit(100).toList();
+    newcomers.forEach(node -> node.settings().fetch());
+
+    sim.run(ofMillis(1_500));
+
+    assertThat(newcomers)
+        .allMatch(node -> node.settings().isFetched())
+        .allMatch(node -> node.stats().received(MessageType.TABLE_PAGE) <= 9);
   }
 
   @Test
