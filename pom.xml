@@ -48,35 +48,31 @@
   </modules>
 
   <properties>
-    <!-- The oldest line that the starter runs on, see the profile newest-spring. -->
-    <spring-boot.version>4.0.10</spring-boot.version>
-    <spring-cloud.version>2025.1.5</spring-cloud.version>
+    <!-- SpringVersionsTest proves that the jars also run on the older ones that the guide lists. -->
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-cloud.version>2026.0.1</spring-cloud.version>
     <!-- An argument of javac: its default here, and Error Prone in the profile lint. -->
     <source-checker>-Xdiags:compact</source-checker>
-    <spring-boot-admin.version>4.0.4</spring-boot-admin.version>
-    <spring-grpc.version>1.0.3</spring-grpc.version>
-    <!-- That of Spring gRPC. -->
-    <grpc.version>1.77.1</grpc.version>
-    <openfeature.version>1.22.0</openfeature.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <spring-boot-admin.version>4.2.0</spring-boot-admin.version>
+    <openfeature.version>1.23.0</openfeature.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <evictor.version>1.0.0</evictor.version>
-    <archunit.version>1.5.0</archunit.version>
-    <jgroups.version>5.5.7.Final</jgroups.version>
+    <archunit.version>1.5.1</archunit.version>
+    <jgroups.version>5.5.9.Final</jgroups.version>
     <jmh.version>1.37</jmh.version>
     <jol.version>0.17</jol.version>
     <picocli.version>4.7.7</picocli.version>
-    <xchart.version>4.0.3</xchart.version>
+    <xchart.version>4.0.4</xchart.version>
     <vectorgraphics2d.version>0.13</vectorgraphics2d.version>
 
-    <!-- Error Prone from 2.43.0 and google-java-format from 1.29.0 need a newer JVM than 17. -->
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <jacoco.version>0.8.15</jacoco.version>
-    <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
-    <exec-maven-plugin.version>3.6.2</exec-maven-plugin.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
+    <jacoco.version>0.8.16</jacoco.version>
+    <build-helper-maven-plugin.version>3.9.1</build-helper-maven-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
@@ -142,7 +138,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
@@ -237,7 +233,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Netty's epoll loads native code; from JDK 24 on that is announced or warned of. -->
             <argLine>@{argLine} -Xmx1g --enable-native-access=ALL-UNNAMED ${test-jvm} ${machine-jvm}</argLine>
@@ -258,7 +254,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -284,12 +280,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <!-- mvn verify artifact:compare, after an install, shows whether two builds give the same jars. -->
@@ -305,7 +301,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <version>2.21.0</version>
+          <version>2.26.1</version>
           <configuration>
             <generateBackupPoms>false</generateBackupPoms>
           </configuration>
@@ -370,7 +366,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>enforce</id>
@@ -380,10 +376,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requirePluginVersions/>
                 <dependencyConvergence/>
@@ -417,7 +413,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -479,37 +475,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- .ci/run tests with it what was compiled against the oldest. -->
-      <id>newest-spring</id>
-      <properties>
-        <spring-boot.version>4.2.0</spring-boot.version>
-        <spring-cloud.version>2026.0.0</spring-cloud.version>
-        <grpc.version>1.84.1</grpc.version>
-      </properties>
-    </profile>
-    <profile>
-      <!-- A compiler newer than the one we target knows lints that ours does not (this-escape, dangling
-           comments, …). They are shown there, and are no reason to fail. -->
-      <id>newer-javac</id>
-      <activation>
-        <jdk>[18,)</jdk>
-      </activation>
-      <properties>
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The google-java-format that runs on Java 17 cannot run on 25, and the ones that run on 25 format
-           differently. One formatter decides: the one on the Java release we target. -->
-      <id>formatted-elsewhere</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
     </profile>
     <profile>
       <!-- docs/contributing/BENCHMARKS.md: mvn -Pbench -pl gossip-core test-compile exec:exec@jmh -Dbench="Codec -prof gc" -->
@@ -711,7 +676,7 @@
             <!-- The published poms have the values of the parameters, no parent, and nothing about the build. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
+            <version>1.10.2</version>
             <executions>
               <execution>
                 <id>published-pom</id>

@@ -68,19 +68,22 @@
     <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
-      <version>3.6.5</version>
+      <version>3.7.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- With what it needs inside, so that none of that meets the libraries of the applications here. -->
+      <!-- Without what only its reports need, which would change the applications here. -->
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.26.2</version>
-      <classifier>jar-with-dependencies</classifier>
+      <version>1.1.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
-          <groupId>*</groupId>
+          <groupId>jakarta.xml.bind</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.glassfish.jaxb</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>

@@ -28,7 +28,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.41.0</version>
+        <version>2.54.0</version>
       </dependency>
       <dependency>
         <groupId>org.glassfish.hk2</groupId>
@@ -38,7 +38,7 @@
       <dependency>
         <groupId>com.fasterxml.woodstox</groupId>
         <artifactId>woodstox-core</artifactId>
-        <version>7.1.1</version>
+        <version>7.4.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
