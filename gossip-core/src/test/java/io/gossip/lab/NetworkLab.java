@@ -18,7 +18,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
-@Tag("once") // on the first of two JDKs
 @Timeout(420)
 @Execution(ExecutionMode.CONCURRENT)
 @ExtendWith(LabExtension.class)

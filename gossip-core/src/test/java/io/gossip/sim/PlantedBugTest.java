@@ -31,7 +31,6 @@ class PlantedBugTest {
     }
   }
 
-  @Tag("once")
   @Tag("slow")
   @Tag("planted-bugs")
   @ParameterizedTest

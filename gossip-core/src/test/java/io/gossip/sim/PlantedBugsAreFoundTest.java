@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
-@Tag("once")
 @Tag("planted-bugs")
 @Execution(ExecutionMode.CONCURRENT)
 class PlantedBugsAreFoundTest {

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
 
-@Tag("once") // on the first of two JDKs
 @Tag("slow")
 class FootprintTest {
   private static final int MEMBERS = 10_000;

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-@Tag("once") // on the first of two JDKs
 class MassRestartTest {
 
   private static void allSee(Simulation sim, int members) {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows the links within the repository. */
-@Tag("once")
 class ManualLinksTest {
 
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();

@@ -37,7 +37,6 @@ import org.springframework.context.event.EventListener;
  * find its records with equal names.
  */
 @NullMarked
-@Tag("once")
 class TwoVersionsTest {
 
   private static final List<String> CHANGED =

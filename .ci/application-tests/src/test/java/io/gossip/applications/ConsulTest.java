@@ -52,7 +52,6 @@ class ConsulTest {
   }
 
   @Test
-  @Tag("once")
   void registryGivesTheSeeds() {
     movers.assertThatRegistryGivesSeeds(mover);
   }

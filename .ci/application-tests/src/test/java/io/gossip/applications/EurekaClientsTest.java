@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Eureka's real clients at two members, set up as the manual says, and its real server beside them.
  */
 @Tag("slow")
-@Tag("once")
 class EurekaClientsTest {
 
   private static final ManualPage PAGE = ManualPage.read("docs/how-to/EUREKA-CLIENTS.md");

@@ -88,7 +88,6 @@ class EurekaTest {
   }
 
   @Test
-  @Tag("once")
   void registryGivesTheSeeds() {
     movers.assertThatRegistryGivesSeeds(mover);
   }

@@ -49,7 +49,6 @@ class GrpcPageTest {
   }
 
   @Test
-  @Tag("once")
   void serverInAServletContainerDoesNotAnnounceThePortThatItIgnores() {
     Pom pom =
         Pom.of(

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  * processes, because a start takes seconds.
  */
 @Tag("slow")
-@Tag("once")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GuidePagesTest {
 

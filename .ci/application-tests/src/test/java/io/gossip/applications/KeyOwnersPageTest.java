@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the examples of the page on owners of keys in two processes. */
 @Tag("slow")
-@Tag("once")
 class KeyOwnersPageTest {
 
   private static final ManualPage PAGE = ManualPage.read("docs/how-to/KEY-OWNERS.md");

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** A real Prometheus, set up as the manual says. */
 @Tag("slow")
-@Tag("once")
 class PrometheusTest {
 
   private static final ManualPage PAGE = ManualPage.read("docs/how-to/PROMETHEUS.md");

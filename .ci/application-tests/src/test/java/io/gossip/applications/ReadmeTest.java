@@ -15,7 +15,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Compiles and runs the examples of the README and of the page for getting started. */
 @Tag("slow")
 @Tag("gate")
-@Tag("once") // the pom of the page names its Spring Boot
 @Isolated("with default settings, a busy machine is a reason for a warning")
 class ReadmeTest {
 

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Starts that must fail: with a sentence that names the cause, and without a stack trace. */
 @Tag("slow")
-@Tag("once")
 @Execution(ExecutionMode.CONCURRENT)
 class RefusedStartsTest {
 

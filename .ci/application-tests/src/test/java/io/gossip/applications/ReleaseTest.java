@@ -24,7 +24,6 @@ import org.w3c.dom.Document;
 
 /** Builds a release as its page says, in a copy of the sources and with a throw-away key. */
 @Tag("slow")
-@Tag("once")
 @Tag("release")
 class ReleaseTest {
 

@@ -38,7 +38,6 @@ class SeedsPageTest {
   }
 
   @Test
-  @Tag("once")
   void configServerIsFoundThroughTheTable(@TempDir Path folder) {
     Pom pom = Pom.of(Pom.STARTER, Pom.boot("jdbc"), "com.h2database:h2");
     String[] table = {

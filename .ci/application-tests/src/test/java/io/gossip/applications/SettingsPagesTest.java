@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the first examples of the pages on settings, flags and revocation as they are written. */
 @Tag("slow")
-@Tag("once")
 class SettingsPagesTest {
 
   private static final ManualPage SETTINGS = ManualPage.read("docs/add-ons/SETTINGS.md");

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks the jars against the oldest Spring Boot and Spring Cloud of each row in the manual. */
 @Tag("slow")
 @Tag("gate")
-@Tag("once") // each pom names its Spring Boot
 class SpringVersionsTest {
 
   private static final Pattern ROW =

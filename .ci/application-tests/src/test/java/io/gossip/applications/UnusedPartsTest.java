@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The classes that a web application loads if it uses no add-on, and opens no further port. */
 @Tag("slow")
-@Tag("once")
 class UnusedPartsTest {
 
   private static final Pattern LOADED = Pattern.compile("\\[class,load *] (\\S+) source");

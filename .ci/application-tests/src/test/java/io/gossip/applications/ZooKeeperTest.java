@@ -48,7 +48,6 @@ class ZooKeeperTest {
   }
 
   @Test
-  @Tag("once")
   void registryGivesTheSeeds() {
     movers.assertThatRegistryGivesSeeds(mover);
   }

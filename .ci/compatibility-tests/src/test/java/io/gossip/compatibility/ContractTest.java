@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Tag("gate")
-@Tag("once")
 class ContractTest {
 
   /**

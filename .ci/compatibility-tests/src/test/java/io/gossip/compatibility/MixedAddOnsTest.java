@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 @Tag("gate")
-@Tag("once")
 class MixedAddOnsTest {
 
   @TempDir Path folder;

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes of a released version and of this one, each in a process of its own, on loopback. */
 @Tag("slow")
-@Tag("once")
 class MixedClusterTest {
 
   @TempDir static Path folder;

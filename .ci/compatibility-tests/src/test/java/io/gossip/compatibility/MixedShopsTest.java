@@ -18,7 +18,6 @@ import tools.jackson.databind.JsonNode;
 /** Two instances of one service, of the third release and of this version, on loopback. */
 @Tag("slow")
 @Tag("gate")
-@Tag("once")
 class MixedShopsTest {
 
   private static final String OUTCOME = "/actuator/gossipsettings/shop.colour";

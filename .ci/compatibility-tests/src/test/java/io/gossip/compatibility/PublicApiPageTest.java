@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** Compares the page of the public API with the types that this version gives to programs. */
 @Tag("slow") // it reads jars, which mvn test does not build
 @Tag("gate")
-@Tag("once")
 class PublicApiPageTest {
 
   private static final Path PAGE = Path.of("..", "..", "docs", "reference", "PUBLIC-API.md");

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that programs written for a released version still compile and run with this one. */
 @Tag("slow")
 @Tag("gate")
-@Tag("once")
 @ParameterizedClass
 @MethodSource(Version.RELEASES)
 class PublicApiTest {

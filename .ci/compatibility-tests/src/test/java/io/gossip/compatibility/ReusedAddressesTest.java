@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A process of one version starts at the address of a departed member of another version. */
 @Tag("slow")
-@Tag("once")
 class ReusedAddressesTest {
   private static final String ANY_PORT = "0";
 

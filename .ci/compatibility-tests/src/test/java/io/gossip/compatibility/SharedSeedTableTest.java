@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Members of the third release and of this version use a table of seeds that the release wrote. */
 @Tag("slow")
 @Tag("gate")
-@Tag("once")
 class SharedSeedTableTest {
 
   @AutoClose("stop")

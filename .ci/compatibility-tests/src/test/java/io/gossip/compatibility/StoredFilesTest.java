@@ -19,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 /** Opens files that applications of the third release have written. They must never be edited. */
 @Tag("slow")
 @Tag("gate")
-@Tag("once")
 class StoredFilesTest {
 
   static final Path STORED = Path.of("src/test/resources/stored-by-bf90d0f8").toAbsolutePath();

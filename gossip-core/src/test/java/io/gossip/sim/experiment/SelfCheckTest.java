@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the simulated world agrees with SWIM's formulas. */
 @Tag("slow")
-@Tag("once") // runs on the first of two JDKs only
 class SelfCheckTest {
 
   /** Each case has about 1,000 failed probes or more, so 15 % are over four standard deviations. */

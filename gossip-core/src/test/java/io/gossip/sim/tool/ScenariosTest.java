@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the scenarios that come with the simulator, in their small versions. */
-@Tag("once") // runs on the first of two JDKs only
 @Tag("slow")
 class ScenariosTest {
 

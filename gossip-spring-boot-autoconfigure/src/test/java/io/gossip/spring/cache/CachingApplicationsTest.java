@@ -35,7 +35,6 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-@Tag("once")
 @ExtendWith(OutputCaptureExtension.class)
 class CachingApplicationsTest {
 

@@ -36,7 +36,6 @@ import org.springframework.context.event.EventListener;
 import org.springframework.http.HttpMethod;
 
 /** Three applications with Spring Cloud Bus and without Spring Cloud Stream. */
-@Tag("once")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BusTest {
 

@@ -38,7 +38,6 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.context.ApplicationContext;
 
 /** What the service in the cluster takes over from the client of another registry. */
-@Tag("once")
 @ExtendWith(OutputCaptureExtension.class)
 class InheritedSettingsTest {
 

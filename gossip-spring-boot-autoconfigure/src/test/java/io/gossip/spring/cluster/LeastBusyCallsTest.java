@@ -34,7 +34,6 @@ import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.Disposable;
 
 /** Real clients that retry, with instances of another registry, and without the feedback. */
-@Tag("once")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class LeastBusyCallsTest {

@@ -47,7 +47,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 
 /** A shop that signs the list, a stock that obeys it, and a mailer whose node only holds it. */
-@Tag("once")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RevocationTest {
 

@@ -19,7 +19,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
 /** What other registries learn of a revocation. */
-@Tag("once")
 class RevokedElsewhereTest {
 
   @Test

@@ -13,7 +13,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpMethod;
 import tools.jackson.databind.JsonNode;
 
-@Tag("once")
 class SettingsEndpointTest {
 
   private static final String PATH = "/gossipsettings";

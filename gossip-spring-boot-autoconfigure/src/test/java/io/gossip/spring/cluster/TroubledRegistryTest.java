@@ -24,7 +24,6 @@ import org.springframework.context.annotation.Bean;
 import reactor.core.publisher.Flux;
 
 /** The application's discovery clients beside a registry that hangs or fails. */
-@Tag("once")
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 class TroubledRegistryTest {

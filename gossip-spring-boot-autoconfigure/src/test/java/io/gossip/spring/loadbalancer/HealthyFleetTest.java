@@ -77,7 +77,6 @@ class HealthyFleetTest {
   }
 
   @Tag("slow")
-  @Tag("once")
   @ParameterizedTest
   @ValueSource(ints = {3, 50})
   void norInTwoHoursOfAThousandCallsASecond(int instances, CapturedOutput output) {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-@Tag("once")
 class MessagesBetweenApplicationsTest {
 
   private static final Price APPLE = new Price("apple", 1);

@@ -70,7 +70,6 @@ class ClusterNumbersTest {
   }
 
   @Test
-  @Tag("once")
   void namesOfOtherMembersGetLimitedMetersAndDoNotDisplaceOwnOnes() {
     runner.run(
         context -> {

@@ -94,7 +94,6 @@ class RevocationSourceTest {
   }
 
   @Test
-  @Tag("once")
   void firstMemberThatSeesAChangeMakesTheOthersAsk() {
     runner.run(
         slow ->

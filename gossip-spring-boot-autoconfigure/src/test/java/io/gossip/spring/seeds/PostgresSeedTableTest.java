@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-@Tag("once")
 class PostgresSeedTableTest extends SeedTableContract {
 
   @AutoClose private static DatabaseServer server;

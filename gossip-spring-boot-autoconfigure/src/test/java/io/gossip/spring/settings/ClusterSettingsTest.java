@@ -327,7 +327,6 @@ class ClusterSettingsTest {
   }
 
   @Test
-  @Tag("once")
   void onlyTheHolderOfTheAuthoritysKeyWritesAndANewcomerStartsWithItsWrites(@TempDir Path folder)
       throws Exception {
     X509Bundle key =

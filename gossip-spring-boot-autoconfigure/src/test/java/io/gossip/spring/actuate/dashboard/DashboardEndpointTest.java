@@ -31,7 +31,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Checks the paths under which the dashboard is served, and that other files are not served. */
-@Tag("once") // on the first of two JDKs
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class DashboardEndpointTest {

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("slow")
-@Tag("once") // on the first of two JDKs
 @Timeout(120)
 @ExtendWith(InBrowser.Extension.class)
 @interface InBrowser {

@@ -45,7 +45,6 @@ import org.springframework.util.ClassUtils;
  * path, see the pom.
  */
 @Tag("slow")
-@Tag("once") // on the first of two JDKs
 class SecuredDashboardTest {
 
   private static final String HOME = "/actuator/gossipdashboard";

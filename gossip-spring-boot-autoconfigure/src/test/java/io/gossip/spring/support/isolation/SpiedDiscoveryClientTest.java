@@ -25,7 +25,6 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
       "spring.cloud.discovery.reactive.enabled=false"
     })
 @DirtiesContext
-@Tag("once")
 class SpiedDiscoveryClientTest {
 
   @MockitoSpyBean private DiscoveryClient discovery;

@@ -37,7 +37,6 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests Spring Boot Admin with a shop whose management server has its own port and path, and a
  * stock with default settings.
  */
-@Tag("once") // runs only on the first of two JDKs
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class AdminTest {
