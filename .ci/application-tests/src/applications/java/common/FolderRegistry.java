@@ -39,15 +39,14 @@ public class FolderRegistry implements DiscoveryClient {
     try {
       return Files.readAllLines(folder.resolve(service)).stream()
           .map(line -> line.split(" "))
-          .<ServiceInstance>map(
-              words ->
-                  new DefaultServiceInstance(
-                      words[0],
-                      service,
-                      "127.0.0.1",
-                      Integer.parseInt(words[1]),
-                      false,
-                      Map.of("zone", words[2])))
+          .<ServiceInstance>map(words ->
+              new DefaultServiceInstance(
+                  words[0],
+                  service,
+                  "127.0.0.1",
+                  Integer.parseInt(words[1]),
+                  false,
+                  Map.of("zone", words[2])))
           .toList();
     } catch (IOException e) {
       return List.of();

@@ -36,24 +36,21 @@ public class FluxGateway {
     int order = RouteToRequestUrlFilter.ROUTE_TO_URL_FILTER_ORDER + 1;
     return builder
         .routes()
-        .route(
-            route ->
-                route
-                    .path("/relay/gateway/{service}")
-                    .filters(all -> all.filter(toService, order))
-                    .uri("lb://any"))
-        .route(
-            route ->
-                route
-                    .path("/retried/{service}")
-                    .filters(all -> all.retry(1).filter(toService, order))
-                    .uri("lb://any"))
-        .route(
-            route ->
-                route
-                    .path("/with-own-status/{service}")
-                    .filters(all -> all.setStatus(299).filter(toService, order))
-                    .uri("lb://any"))
+        .route(route ->
+            route
+                .path("/relay/gateway/{service}")
+                .filters(all -> all.filter(toService, order))
+                .uri("lb://any"))
+        .route(route ->
+            route
+                .path("/retried/{service}")
+                .filters(all -> all.retry(1).filter(toService, order))
+                .uri("lb://any"))
+        .route(route ->
+            route
+                .path("/with-own-status/{service}")
+                .filters(all -> all.setStatus(299).filter(toService, order))
+                .uri("lb://any"))
         .build();
   }
 }

@@ -41,11 +41,10 @@ public class Echo {
         ServerServiceDefinition.builder("Echo")
             .addMethod(
                 SAY,
-                ServerCalls.asyncUnaryCall(
-                    (text, answer) -> {
-                      answer.onNext(text);
-                      answer.onCompleted();
-                    }))
+                ServerCalls.asyncUnaryCall((text, answer) -> {
+                  answer.onNext(text);
+                  answer.onCompleted();
+                }))
             .build();
   }
 

@@ -92,12 +92,11 @@ public class Mover {
   void watchRefreshes(ApplicationStartedEvent started) {
     started
         .getApplicationContext()
-        .addApplicationListener(
-            event -> {
-              if (event instanceof RefreshScopeRefreshedEvent) {
-                System.out.println("The refresh has ended");
-              }
-            });
+        .addApplicationListener(event -> {
+          if (event instanceof RefreshScopeRefreshedEvent) {
+            System.out.println("The refresh has ended");
+          }
+        });
   }
 
   @RestController

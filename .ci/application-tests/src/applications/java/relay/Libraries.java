@@ -95,21 +95,19 @@ class Libraries {
   @Bean
   RestClientHttpServiceGroupConfigurer factories() {
     return groups ->
-        BLOCKING.forEach(
-            library ->
-                groups
-                    .filterByName(library + "-interface")
-                    .forEachClient((group, client) -> client.requestFactory(factory(library))));
+        BLOCKING.forEach(library ->
+            groups
+                .filterByName(library + "-interface")
+                .forEachClient((group, client) -> client.requestFactory(factory(library))));
   }
 
   @Bean
   WebClientHttpServiceGroupConfigurer connectors() {
     return groups ->
-        REACTIVE.forEach(
-            library ->
-                groups
-                    .filterByName(library + "-reactive-interface")
-                    .forEachClient((group, client) -> client.clientConnector(connector(library))));
+        REACTIVE.forEach(library ->
+            groups
+                .filterByName(library + "-reactive-interface")
+                .forEachClient((group, client) -> client.clientConnector(connector(library))));
   }
 
   static class Groups extends AbstractHttpServiceRegistrar {

@@ -18,13 +18,12 @@ public class Secured {
 
   @Bean
   SecurityFilterChain filters(HttpSecurity http) {
-    return http.authorizeHttpRequests(
-            requests ->
-                requests
-                    .requestMatchers("/name", "/instances/*", "/call/*")
-                    .permitAll()
-                    .anyRequest()
-                    .authenticated())
+    return http.authorizeHttpRequests(requests ->
+            requests
+                .requestMatchers("/name", "/instances/*", "/call/*")
+                .permitAll()
+                .anyRequest()
+                .authenticated())
         .httpBasic(Customizer.withDefaults())
         .build();
   }

@@ -426,17 +426,16 @@ public final class GossipNode implements AutoCloseable {
     }
     return running
         .report()
-        .thenApply(
-            swim ->
-                new NodeReport(
-                    settings.swim().cluster(),
-                    members(),
-                    swim,
-                    running.bound(),
-                    running.advertised(),
-                    running.addressSource(),
-                    running.transport(),
-                    Protocol.VERSION));
+        .thenApply(swim ->
+            new NodeReport(
+                settings.swim().cluster(),
+                members(),
+                swim,
+                running.bound(),
+                running.advertised(),
+                running.addressSource(),
+                running.transport(),
+                Protocol.VERSION));
   }
 
   /**

@@ -29,14 +29,13 @@ final class OwnState {
   synchronized void change(Map<String, @Nullable String> changes) {
     Map<String, @Nullable String> copy = Collections.unmodifiableMap(new TreeMap<>(changes));
     Map<String, String> next = new TreeMap<>(current);
-    copy.forEach(
-        (key, value) -> {
-          if (value == null) {
-            next.remove(key);
-          } else {
-            next.put(key, value);
-          }
-        });
+    copy.forEach((key, value) -> {
+      if (value == null) {
+        next.remove(key);
+      } else {
+        next.put(key, value);
+      }
+    });
     Map<String, String> valid = checked(next);
     if (running != null) {
       running.update(copy); // first: on a full heap it throws, and nothing has changed

@@ -54,11 +54,10 @@ class AmplificationTest {
       await()
           .pollDelay(Duration.ZERO)
           .ignoreException(SocketTimeoutException.class)
-          .until(
-              () -> {
-                last.send(node, Stranger.ping());
-                return last.receive().hasRemaining();
-              });
+          .until(() -> {
+            last.send(node, Stranger.ping());
+            return last.receive().hasRemaining();
+          });
     }
   }
 

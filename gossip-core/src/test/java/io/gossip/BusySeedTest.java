@@ -59,17 +59,16 @@ class BusySeedTest {
   /** Handles each stream to the seed with this action, and closes it. */
   private void handleStreams(StreamAction action) {
     Thread thread =
-        new Thread(
-            () -> {
-              while (!seed.isClosed()) {
-                try (Socket stream = seed.accept()) {
-                  action.with(stream);
-                } catch (IOException e) {
-                  continue; // the other end closed it first, or the test is over
-                }
-                closed.incrementAndGet();
-              }
-            });
+        new Thread(() -> {
+          while (!seed.isClosed()) {
+            try (Socket stream = seed.accept()) {
+              action.with(stream);
+            } catch (IOException e) {
+              continue; // the other end closed it first, or the test is over
+            }
+            closed.incrementAndGet();
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

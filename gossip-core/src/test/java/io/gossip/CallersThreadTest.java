@@ -26,39 +26,35 @@ class CallersThreadTest {
   void aNodeLeavesNothingOnTheThreadsThatUseIt() throws Exception {
     nodes.start("seed");
     GossipNode node = onNewThread(() -> leavesNothing(() -> nodes.start("node")));
-    onNewThread(
-        () ->
-            leavesNothing(
-                () -> {
-                  node.put("colour", "red");
-                  node.reportFailure(node.id());
-                  node.spread().toCompletableFuture().join();
-                  node.report().toCompletableFuture().join();
-                  node.close();
-                  return node;
-                }));
+    onNewThread(() ->
+        leavesNothing(() -> {
+          node.put("colour", "red");
+          node.reportFailure(node.id());
+          node.spread().toCompletableFuture().join();
+          node.report().toCompletableFuture().join();
+          node.close();
+          return node;
+        }));
   }
 
   @Test
   void aStartThatFailsLeavesNothing() throws Exception {
     int port = nodes.start("seed").members().self().address().getPort();
     GossipNode node = nodes.build("late", builder -> builder.bindPort(port));
-    onNewThread(
-        () ->
-            leavesNothing(
-                () -> assertThatThrownBy(node::start).isInstanceOf(PortInUseException.class)));
+    onNewThread(() ->
+        leavesNothing(
+            () -> assertThatThrownBy(node::start).isInstanceOf(PortInUseException.class)));
   }
 
   @Test
   void theValuesThatTheApplicationKeepsWithNettyStay() throws Exception {
     FastThreadLocal<String> own = new FastThreadLocal<>();
     String afterwards =
-        onNewThread(
-            () -> {
-              own.set("mine");
-              nodes.start("node").close();
-              return own.get();
-            });
+        onNewThread(() -> {
+          own.set("mine");
+          nodes.start("node").close();
+          return own.get();
+        });
     assertThat(afterwards).isEqualTo("mine");
   }
 

@@ -77,19 +77,17 @@ class ConformanceCoverTest {
   @Test
   void everyLineHasATestOrAReasonWhyNot() {
     List<Integer> open = new ArrayList<>();
-    reasons.forEach(
-        (line, reason) -> {
-          if (reason.isEmpty() && !tests.containsKey(line)) {
-            open.add(line);
-          }
-        });
+    reasons.forEach((line, reason) -> {
+      if (reason.isEmpty() && !tests.containsKey(line)) {
+        open.add(line);
+      }
+    });
     assertThat(open).as("lines that no test names").isEmpty();
   }
 
   @Test
   void aTestedLineNeedsNoReason() {
-    tests.forEach(
-        (line, covering) ->
-            assertThat(reasons.get(line)).as("line %s, tested by %s", line, covering).isEmpty());
+    tests.forEach((line, covering) ->
+        assertThat(reasons.get(line)).as("line %s, tested by %s", line, covering).isEmpty());
   }
 }

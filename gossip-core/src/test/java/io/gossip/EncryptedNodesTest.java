@@ -51,11 +51,10 @@ class EncryptedNodesTest {
       assertThat(node.protection().refusals().recent()).isEmpty();
       assertThat(node.shellStats().count(ShellStats.Counter.ENGINE_FAULTS)).isZero();
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(node.report().toCompletableFuture().get().swim().watched())
-                      .as("sealed watch links")
-                      .isEqualTo(2));
+          .untilAsserted(() ->
+              assertThat(node.report().toCompletableFuture().get().swim().watched())
+                  .as("sealed watch links")
+                  .isEqualTo(2));
     }
   }
 
@@ -77,12 +76,11 @@ class EncryptedNodesTest {
     assertThat(names(a)).containsExactly("a");
     assertThat(names(b)).containsExactly("b");
     assertThat(a.protection().refusals().recent())
-        .anySatisfy(
-            refused -> {
-              assertThat(refused.reason()).isEqualTo(Refusals.Reason.UNKNOWN_KEY);
-              assertThat(refused.source()).isEqualTo("127.0.0.1");
-              assertThat(refused.detail()).isEqualTo("key " + NEW.idText());
-            });
+        .anySatisfy(refused -> {
+          assertThat(refused.reason()).isEqualTo(Refusals.Reason.UNKNOWN_KEY);
+          assertThat(refused.source()).isEqualTo("127.0.0.1");
+          assertThat(refused.detail()).isEqualTo("key " + NEW.idText());
+        });
     assertThat(a.stats().count(SwimStats.Counter.DATAGRAMS_RECEIVED)).isZero();
   }
 

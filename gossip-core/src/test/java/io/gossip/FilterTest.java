@@ -39,10 +39,9 @@ class FilterTest {
     await().until(() -> names(a).size() == 2 && names(b).size() == 2);
     GossipNode test = start("c", "test", member -> true);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(test.report().toCompletableFuture().get().swim().seeds())
-                    .anySatisfy(seed -> assertThat(seed.problem()).contains("does not want it")));
+        .untilAsserted(() ->
+            assertThat(test.report().toCompletableFuture().get().swim().seeds())
+                .anySatisfy(seed -> assertThat(seed.problem()).contains("does not want it")));
     assertThat(names(a)).containsExactly("a", "b");
     assertThat(names(test)).containsExactly("c");
   }
@@ -78,10 +77,9 @@ class FilterTest {
             });
     GossipNode b = nodes.start("b");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(b.report().toCompletableFuture().get().swim().seeds())
-                    .anySatisfy(seed -> assertThat(seed.problem()).contains("does not want it")));
+        .untilAsserted(() ->
+            assertThat(b.report().toCompletableFuture().get().swim().seeds())
+                .anySatisfy(seed -> assertThat(seed.problem()).contains("does not want it")));
     assertThat(names(a)).containsExactly("a");
   }
 }

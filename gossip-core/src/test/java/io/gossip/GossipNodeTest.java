@@ -217,11 +217,10 @@ class GossipNodeTest {
 
     assertThat(b.members().self().id()).isEqualTo(b.id()).isEqualTo(new NodeId("c"));
     await()
-        .untilAsserted(
-            () ->
-                assertThat(a.members().members())
-                    .extracting(member -> member.id().value())
-                    .containsExactly("a", "c"));
+        .untilAsserted(() ->
+            assertThat(a.members().members())
+                .extracting(member -> member.id().value())
+                .containsExactly("a", "c"));
   }
 
   @Test
@@ -252,10 +251,9 @@ class GossipNodeTest {
     b.remove("before");
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(find(a, "b").state())
-                    .containsExactly(entry("port", "8080"), entry("role", "stock")));
+        .untilAsserted(() ->
+            assertThat(find(a, "b").state())
+                .containsExactly(entry("port", "8080"), entry("role", "stock")));
     assertThat(b.state()).isEqualTo(find(a, "b").state());
   }
 
@@ -356,14 +354,13 @@ class GossipNodeTest {
   void listenerThatBlocksDelaysNeitherTheNodeNorAnotherListener() {
     CountDownLatch release = new CountDownLatch(1);
     GossipNode a = nodes.build("a", builder -> builder.eventQueueCapacity(2));
-    a.subscribe(
-        (event, view) -> {
-          try {
-            release.await();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    a.subscribe((event, view) -> {
+      try {
+        release.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
     List<String> heard = record(a);
     a.start();
     String seed = "127.0.0.1:" + address(a).getPort();

@@ -78,16 +78,15 @@ final class HostMain {
 
   private void start(GossipNodeBuilder builder) {
     GossipNode node = builder.build();
-    node.subscribe(
-        (event, view) -> {
-          // Without the operator +, whose first use fails for good if the heap is full just then.
-          StringBuilder line = new StringBuilder(node.id().value()).append(" hears ");
-          line.append(event.getClass().getSimpleName()).append(' ').append(event.member().id());
-          if (event instanceof MembershipEvent.Failed failed) {
-            line.append(' ').append(failed.accusations());
-          }
-          System.out.println(line);
-        });
+    node.subscribe((event, view) -> {
+      // Without the operator +, whose first use fails for good if the heap is full just then.
+      StringBuilder line = new StringBuilder(node.id().value()).append(" hears ");
+      line.append(event.getClass().getSimpleName()).append(' ').append(event.member().id());
+      if (event instanceof MembershipEvent.Failed failed) {
+        line.append(' ').append(failed.accusations());
+      }
+      System.out.println(line);
+    });
     node.start();
     nodes.add(node);
     System.out.println(node.id() + " listens on " + node.members().self().address().getPort());

@@ -85,11 +85,10 @@ class KeptEventsTest {
   }
 
   private void hearJoins() {
-    node.subscribe(
-        (event, view) -> {
-          if (event instanceof MembershipEvent.Joined joined) {
-            heard.add(joined.member().id().value());
-          }
-        });
+    node.subscribe((event, view) -> {
+      if (event instanceof MembershipEvent.Joined joined) {
+        heard.add(joined.member().id().value());
+      }
+    });
   }
 }

@@ -131,17 +131,13 @@ class NodeMessagesTest {
     a.start();
     assertRefused(
         a, 300_000, Reason.TOO_LARGE, "list has 300,004 bytes, a message has room for 262,144");
-    assertThatThrownBy(
-            () ->
-                IntStream.range(0, 1_000)
-                    .forEach(i -> a.messages().publish("list", new byte[100_000])))
+    assertThatThrownBy(() ->
+            IntStream.range(0, 1_000).forEach(i -> a.messages().publish("list", new byte[100_000])))
         .hasMessageContaining("32 MiB")
         .hasMessageContaining("gossip.messages.buffer-size");
     await()
-        .until(
-            () ->
-                a.problems().stream()
-                    .anyMatch(each -> each.kind() == Problem.Kind.MESSAGES_REFUSED));
+        .until(() ->
+            a.problems().stream().anyMatch(each -> each.kind() == Problem.Kind.MESSAGES_REFUSED));
     assertThatThrownBy(() -> a.messages().publish("", "x"))
         .isInstanceOf(IllegalArgumentException.class);
     a.leave();
@@ -193,10 +189,9 @@ class NodeMessagesTest {
     List<String> heard = record(picky);
     GossipNode refused = nodes.start("refused");
     await()
-        .until(
-            () ->
-                refused.members().members().size() == 3
-                    && picky.stats().dropped(SwimStats.Drop.FILTERED) > 0);
+        .until(() ->
+            refused.members().members().size() == 3
+                && picky.stats().dropped(SwimStats.Drop.FILTERED) > 0);
     awaitListeners(refused, 1);
     refused.messages().publish("n", "x");
     await().until(() -> hasMessageThread(picky));
@@ -230,12 +225,9 @@ class NodeMessagesTest {
       AtomicInteger next = new AtomicInteger();
       inOrder.add(next);
       node.messages()
-          .subscribe(
-              message ->
-                  next.set(
-                      ByteBuffer.wrap(message.payload()).getInt() == next.get()
-                          ? next.get() + 1
-                          : -1));
+          .subscribe(message ->
+              next.set(
+                  ByteBuffer.wrap(message.payload()).getInt() == next.get() ? next.get() + 1 : -1));
     }
 
     for (int i = 0; i <= 100_000; i++) {

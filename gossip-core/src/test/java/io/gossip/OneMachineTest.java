@@ -35,12 +35,11 @@ class OneMachineTest {
     nodes.remove(0);
     GossipNode last = start("late");
     awaitAll(5);
-    nodes.forEach(
-        node -> {
-          if (node != last) {
-            node.close();
-          }
-        });
+    nodes.forEach(node -> {
+      if (node != last) {
+        node.close();
+      }
+    });
     nodes.removeIf(node -> node != last);
     start("again");
     awaitAll(2);

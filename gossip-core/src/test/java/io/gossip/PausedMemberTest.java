@@ -77,12 +77,11 @@ class PausedMemberTest {
     await().until(() -> all.stream().allMatch(node -> names(node).size() == 3));
     List<Evidence> found = new CopyOnWriteArrayList<>();
     all.get(0)
-        .subscribe(
-            (event, view) -> {
-              if (event instanceof Suspected suspected) {
-                suspected.accusations().stream().map(Accusation::evidence).forEach(found::add);
-              }
-            });
+        .subscribe((event, view) -> {
+          if (event instanceof Suspected suspected) {
+            suspected.accusations().stream().map(Accusation::evidence).forEach(found::add);
+          }
+        });
 
     CompletionStage<Void> paused = pause(all.get(2));
 

@@ -90,11 +90,10 @@ class RecoveryTest {
     until(() -> !node.problems().isEmpty());
     assertThat(node.problems())
         .singleElement()
-        .satisfies(
-            problem -> {
-              assertThat(problem.kind()).isEqualTo(Problem.Kind.NODE_FAILED);
-              assertThat(problem.description()).contains("OutOfMemoryError", "has started again");
-            });
+        .satisfies(problem -> {
+          assertThat(problem.kind()).isEqualTo(Problem.Kind.NODE_FAILED);
+          assertThat(problem.description()).contains("OutOfMemoryError", "has started again");
+        });
     List<String> heard = LoopbackNodes.record(node);
     other.close();
     until(() -> heard.contains("Left other"));
@@ -220,14 +219,13 @@ class RecoveryTest {
     await()
         .atMost(Duration.ofSeconds(30))
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () ->
-                node.phase() == SwimReport.Phase.JOINED
-                    && other
-                        .members()
-                        .find(node.id())
-                        .filter(now -> now.generation() > before.generation())
-                        .isPresent());
+        .until(() ->
+            node.phase() == SwimReport.Phase.JOINED
+                && other
+                    .members()
+                    .find(node.id())
+                    .filter(now -> now.generation() > before.generation())
+                    .isPresent());
     assertThat(node.isRunning()).isTrue();
   }
 

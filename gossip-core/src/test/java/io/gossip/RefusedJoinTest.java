@@ -103,11 +103,10 @@ class RefusedJoinTest {
 
   private static void awaitRefusal(GossipNode node, Refusals.Reason reason, String detail) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(node.protection().refusals().recent())
-                    .extracting(each -> each.reason() + " " + each.detail())
-                    .containsExactly(reason + " " + detail));
+        .untilAsserted(() ->
+            assertThat(node.protection().refusals().recent())
+                .extracting(each -> each.reason() + " " + each.detail())
+                .containsExactly(reason + " " + detail));
   }
 
   private static GossipNodeBuilder withKey(GossipNodeBuilder node) {

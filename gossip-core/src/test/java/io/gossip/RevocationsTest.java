@@ -106,12 +106,10 @@ class RevocationsTest {
     a.ask(() -> List.of(B));
     a.ask(() -> List.of(C));
     a.ask(() -> List.of(C));
-    assertThatThrownBy(
-            () ->
-                a.ask(
-                    () -> {
-                      throw new IOException("down");
-                    }))
+    assertThatThrownBy(() ->
+            a.ask(() -> {
+              throw new IOException("down");
+            }))
         .hasMessage("down");
     Revocations b = other("b").revocations();
     assertThat(b.fetch()).succeedsWithin(PATIENCE);
@@ -154,12 +152,11 @@ class RevocationsTest {
     Revocations slow = holder("slow").revocations();
     Revocations quick = holder("quick").revocations();
     nodes.awaitCluster();
-    slow.ask(
-        () -> {
-          quick.ask(() -> List.of(B));
-          until(() -> slow.list().isComplete());
-          return List.of();
-        });
+    slow.ask(() -> {
+      quick.ask(() -> List.of(B));
+      until(() -> slow.list().isComplete());
+      return List.of();
+    });
     assertThat(slow.list().entries()).containsExactly(B);
   }
 
@@ -186,10 +183,9 @@ class RevocationsTest {
     until(() -> a.revocations().list().find(LoopbackNodes.find(a, "b")).isPresent());
     b.close();
     nodes.start("c", builder -> builder.tls(Tls.with(context)));
-    until(
-        () ->
-            a.protection().refusals().recent().stream()
-                .anyMatch(refused -> refused.detail().startsWith("its certificate is revoked")));
+    until(() ->
+        a.protection().refusals().recent().stream()
+            .anyMatch(refused -> refused.detail().startsWith("its certificate is revoked")));
     assertThat(LoopbackNodes.names(a)).doesNotContain("c");
   }
 

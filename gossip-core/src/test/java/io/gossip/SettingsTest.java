@@ -173,10 +173,9 @@ class SettingsTest {
     forger.settings().set("forged", "1");
     unsigned.settings().set("unsigned", "1");
     holder.settings().set("limit", "5");
-    until(
-        () ->
-            reader.protection().refusals().count(Refusals.Reason.AUTHORITY) == 2
-                && reader.settings().values().containsKey("limit"));
+    until(() ->
+        reader.protection().refusals().count(Refusals.Reason.AUTHORITY) == 2
+            && reader.settings().values().containsKey("limit"));
     assertThat(reader.settings().restore(forger.settings().entries())).hasSize(1);
     assertThat(reader.settings().values()).containsOnlyKeys("limit");
     assertRefused(() -> reader.settings().remove("limit"), Reason.NOT_ALLOWED, "private key");

@@ -87,11 +87,10 @@ class SignedNodesTest {
     GossipNode a = start("a", own());
     GossipNode plain = start("plain", null);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(plain.report().toCompletableFuture().get().swim().seeds())
-                    .singleElement()
-                    .satisfies(seed -> assertThat(seed.problem()).contains("members that sign")));
+        .untilAsserted(() ->
+            assertThat(plain.report().toCompletableFuture().get().swim().seeds())
+                .singleElement()
+                .satisfies(seed -> assertThat(seed.problem()).contains("members that sign")));
     assertThat(names(a)).containsExactly("a");
   }
 

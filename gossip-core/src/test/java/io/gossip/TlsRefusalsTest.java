@@ -121,10 +121,9 @@ class TlsRefusalsTest {
     start("a", STRICT);
     GossipNode b = start("b", tlsWith("expired"));
     await()
-        .untilAsserted(
-            () ->
-                assertThat(details(b))
-                    .anyMatch(detail -> detail.startsWith("it refuses this node's certificate")));
+        .untilAsserted(() ->
+            assertThat(details(b))
+                .anyMatch(detail -> detail.startsWith("it refuses this node's certificate")));
   }
 
   /** Sends the bytes of a ClientHello, because the JDK does not even offer TLS 1.1. */
@@ -201,11 +200,10 @@ class TlsRefusalsTest {
       await().until(() -> names(seed).size() == 2);
     } else {
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(joiner.report().toCompletableFuture().get().swim().seeds())
-                      .anySatisfy(
-                          found -> assertThat(found.problem()).contains("does not name " + id)));
+          .untilAsserted(() ->
+              assertThat(joiner.report().toCompletableFuture().get().swim().seeds())
+                  .anySatisfy(
+                      found -> assertThat(found.problem()).contains("does not name " + id)));
       assertThat(names(seed)).containsExactly("seed");
     }
   }

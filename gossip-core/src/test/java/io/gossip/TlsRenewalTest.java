@@ -92,10 +92,9 @@ class TlsRenewalTest {
     await().until(() -> Instant.now().isAfter(end));
     GossipNode c = start("c", MEMBER); // joins at a, which tells it of b
     await()
-        .untilAsserted(
-            () ->
-                assertThat(c.protection().refusals().recent())
-                    .anyMatch(refused -> refused.detail().contains("has expired")));
+        .untilAsserted(() ->
+            assertThat(c.protection().refusals().recent())
+                .anyMatch(refused -> refused.detail().contains("has expired")));
     awaitAll(a, b, c); // datagrams need no certificate, so b is still a member
     assertThat(linksLost(a) + linksLost(b)).isZero();
 

@@ -52,11 +52,10 @@ class TlsStreamsTest {
     awaitAll(a, b, c);
     for (GossipNode node : List.of(a, b, c)) {
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(node.report().toCompletableFuture().get().swim().watched())
-                      .as("watch links with TLS")
-                      .isEqualTo(2));
+          .untilAsserted(() ->
+              assertThat(node.report().toCompletableFuture().get().swim().watched())
+                  .as("watch links with TLS")
+                  .isEqualTo(2));
       assertThat(node.protection().refusals().recent()).isEmpty();
       assertThat(node.shellStats().count(ShellStats.Counter.ENGINE_FAULTS)).isZero();
     }

@@ -188,12 +188,11 @@ final class ChildNode implements AutoCloseable {
             .tls(BenchmarkTls.tls())
             .seeds(seeds)
             .build();
-    node.subscribe(
-        (event, view) -> {
-          if (event instanceof MembershipEvent.Failed failed) {
-            System.out.println(FAILED + failed.member().id() + ": " + failed.reason());
-          }
-        });
+    node.subscribe((event, view) -> {
+      if (event instanceof MembershipEvent.Failed failed) {
+        System.out.println(FAILED + failed.member().id() + ": " + failed.reason());
+      }
+    });
     node.start();
     System.out.println(STARTED);
     try (BufferedReader in =

@@ -281,12 +281,11 @@ public final class ClusterBenchmark {
     after.replaceAll((counter, count) -> count - before.get(counter));
     double share = took * members;
     say("at rest, for each member and second:");
-    after.forEach(
-        (counter, count) -> {
-          if (count != 0) {
-            System.out.printf("  %s %.3f%n", counter, count / share);
-          }
-        });
+    after.forEach((counter, count) -> {
+      if (count != 0) {
+        System.out.printf("  %s %.3f%n", counter, count / share);
+      }
+    });
     double bytes = after.get(Counter.DATAGRAM_BYTES_SENT) + after.get(Counter.FRAME_BYTES_SENT);
     double packets = after.get(Counter.DATAGRAMS_SENT) + after.get(Counter.FRAMES_SENT);
     int threads = ManagementFactory.getThreadMXBean().getThreadCount() - threadsBefore;

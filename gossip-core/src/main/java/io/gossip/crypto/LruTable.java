@@ -99,14 +99,13 @@ final class LruTable<K, V> {
   void removeIf(Predicate<V> condition) {
     entries
         .values()
-        .removeIf(
-            entry -> {
-              boolean removed = condition.test(entry.value);
-              if (removed) {
-                entry.unlink();
-              }
-              return removed;
-            });
+        .removeIf(entry -> {
+          boolean removed = condition.test(entry.value);
+          if (removed) {
+            entry.unlink();
+          }
+          return removed;
+        });
   }
 
   int size() {

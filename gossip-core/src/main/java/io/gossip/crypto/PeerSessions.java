@@ -85,22 +85,20 @@ final class PeerSessions {
 
   /** Forgets the sessions that use one of those keys. */
   void forget(IntPredicate keyId) {
-    known.removeIf(
-        sender -> {
-          boolean forgotten = keyId.test(sender.keyId);
-          if (forgotten) {
-            release(sender);
-          }
-          return forgotten;
-        });
-    greeted.removeIf(
-        sender -> {
-          boolean forgotten = keyId.test(sender.keyId);
-          if (forgotten) {
-            sender.subkey.wipe();
-          }
-          return forgotten;
-        });
+    known.removeIf(sender -> {
+      boolean forgotten = keyId.test(sender.keyId);
+      if (forgotten) {
+        release(sender);
+      }
+      return forgotten;
+    });
+    greeted.removeIf(sender -> {
+      boolean forgotten = keyId.test(sender.keyId);
+      if (forgotten) {
+        sender.subkey.wipe();
+      }
+      return forgotten;
+    });
     // The spare cipher may hold one of those keys.
     spare = new Gcm();
   }

@@ -148,15 +148,14 @@ public final class Refusals {
   /** Returns the latest refusals by source, the latest first; at most {@value #MAX_REMEMBERED}. */
   public synchronized List<Refused> recent() {
     List<Refused> list = new ArrayList<>();
-    recent.forEach(
-        (key, entry) ->
-            list.add(
-                new Refused(
-                    key.sourceText(),
-                    key.reason,
-                    entry.detail,
-                    entry.count,
-                    Instant.ofEpochMilli(entry.lastMillis))));
+    recent.forEach((key, entry) ->
+        list.add(
+            new Refused(
+                key.sourceText(),
+                key.reason,
+                entry.detail,
+                entry.count,
+                Instant.ofEpochMilli(entry.lastMillis))));
     Collections.reverse(list);
     return list;
   }

@@ -75,14 +75,11 @@ public final class RevocationList {
   /** Returns the entry that revokes an id. */
   public Optional<Revocation> find(NodeId id) {
     return find(Kind.MEMBER, id.value())
-        .or(
-            () ->
-                patterns.stream()
-                    .filter(
-                        entry ->
-                            id.value()
-                                .regionMatches(0, entry.subject(), 0, entry.subject().length() - 1))
-                    .findFirst());
+        .or(() ->
+            patterns.stream()
+                .filter(entry ->
+                    id.value().regionMatches(0, entry.subject(), 0, entry.subject().length() - 1))
+                .findFirst());
   }
 
   /** Returns the entry that revokes a certificate. */

@@ -75,11 +75,10 @@ public final class Fields {
   }
 
   private static void encode(Map<String, String> texts, ByteSink to) {
-    texts.forEach(
-        (name, text) -> {
-          to.text(name);
-          to.text(text);
-        });
+    texts.forEach((name, text) -> {
+      to.text(name);
+      to.text(text);
+    });
   }
 
   /** Returns the number of fields. */

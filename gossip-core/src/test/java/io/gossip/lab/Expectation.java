@@ -57,11 +57,10 @@ public final class Expectation {
   public void seesLeftAfterAll(Node other) {
     Awaitility.await()
         .atMost(time)
-        .untilAsserted(
-            () -> {
-              nodes.forEach(node -> node.does("view"));
-              new Expectation(nodes, Duration.ofSeconds(1)).seesLeft(other);
-            });
+        .untilAsserted(() -> {
+          nodes.forEach(node -> node.does("view"));
+          new Expectation(nodes, Duration.ofSeconds(1)).seesLeft(other);
+        });
   }
 
   private static MemberCondition aliveAt(Node other, String address) {

@@ -219,9 +219,8 @@ public final class Lab implements AutoCloseable {
     nodes.forEach(
         node -> views.computeIfAbsent(node.view().toString(), v -> new ArrayList<>()).add(node));
     StringBuilder text = new StringBuilder();
-    views.forEach(
-        (view, observers) ->
-            text.append("\n").append(observers).append(" saw at last ").append(view));
+    views.forEach((view, observers) ->
+        text.append("\n").append(observers).append(" saw at last ").append(view));
     for (Node node : nodes) {
       node.warnings().forEach(line -> text.append("\n").append(node).append(": ").append(line));
     }

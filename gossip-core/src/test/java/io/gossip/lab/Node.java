@@ -164,11 +164,10 @@ public final class Node {
     await(id + " has its links")
         .pollInterval(Duration.ofMillis(300))
         .atMost(Lab.FORMING)
-        .until(
-            () -> {
-              running().tell("links");
-              return linked;
-            });
+        .until(() -> {
+          running().tell("links");
+          return linked;
+        });
   }
 
   /** Waits until it is in that phase, such as {@code ALONE}. */
@@ -176,11 +175,10 @@ public final class Node {
     await(id + " is " + wanted)
         .pollInterval(Duration.ofMillis(300))
         .atMost(Lab.FORMING)
-        .until(
-            () -> {
-              running().tell("phase");
-              return phase.equals(wanted);
-            });
+        .until(() -> {
+          running().tell("phase");
+          return phase.equals(wanted);
+        });
   }
 
   /** Lets it execute a command of {@link NodeMain}, such as {@code set limit 5}. */
@@ -193,11 +191,10 @@ public final class Node {
     knowledge = null;
     await(id)
         .atMost(time)
-        .untilAsserted(
-            () -> {
-              does("knows");
-              assertThat(knowledge).isEqualTo(wanted);
-            });
+        .untilAsserted(() -> {
+          does("knows");
+          assertThat(knowledge).isEqualTo(wanted);
+        });
   }
 
   /** Kills the process. Its kernel closes all open sockets. */

@@ -124,9 +124,8 @@ final class NodeMain {
               any.family()));
     }
     GossipNode started = builder.build();
-    started.subscribe(
-        (event, view) ->
-            say("EVENT " + name(event) + text(event.member()) + steps(event) + text(view)));
+    started.subscribe((event, view) ->
+        say("EVENT " + name(event) + text(event.member()) + steps(event) + text(view)));
     started.start();
     say("STARTED" + text(started.members()));
     return started;

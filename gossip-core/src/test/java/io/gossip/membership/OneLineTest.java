@@ -57,12 +57,11 @@ class OneLineTest {
             () -> node.numbers().set(TEXT, 1),
             () -> Revocation.member(TEXT, Instant.MAX));
     assertThat(refused)
-        .allSatisfy(
-            call ->
-                assertThatThrownBy(call)
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .message()
-                    .hasLineCount(1));
+        .allSatisfy(call ->
+            assertThatThrownBy(call)
+                .isInstanceOf(IllegalArgumentException.class)
+                .message()
+                .hasLineCount(1));
   }
 
   @Test

@@ -109,13 +109,12 @@ class DeathInvariantsTest {
     receivesFromAMember();
     finalProbeOf("m1");
     now += SECOND / 10;
-    assertThatCode(
-            () ->
-                declares(
-                    "m1",
-                    Duration.ZERO,
-                    new Accusation("a", Evidence.REFUSED),
-                    new Accusation("b", Evidence.REFUSED)))
+    assertThatCode(() ->
+            declares(
+                "m1",
+                Duration.ZERO,
+                new Accusation("a", Evidence.REFUSED),
+                new Accusation("b", Evidence.REFUSED)))
         .doesNotThrowAnyException();
   }
 

@@ -102,11 +102,9 @@ final class LeaseSwarm {
   private void setUp(SimNode node) {
     if (sim.nodes().indexOf(node) < keepers) {
       node.registry()
-          .keep(
-              key ->
-                  clients.stream()
-                      .anyMatch(
-                          each -> each.key.equals(key) && each.isAlive() && reaches(node, each)));
+          .keep(key ->
+              clients.stream()
+                  .anyMatch(each -> each.key.equals(key) && each.isAlive() && reaches(node, each)));
     }
   }
 
@@ -237,10 +235,8 @@ final class LeaseSwarm {
 
   private List<SimNode> keepersOf(Client client) {
     return sim.nodes().subList(0, keepers).stream()
-        .filter(
-            each ->
-                (disturbed == null || !each.id().equals(disturbed.id()))
-                    && isOnSideOf(client, each))
+        .filter(each ->
+            (disturbed == null || !each.id().equals(disturbed.id())) && isOnSideOf(client, each))
         .toList();
   }
 

@@ -106,11 +106,10 @@ final class Liveness {
         running.size() <= FEW
             || !leaver.messages().isCapable()
             || IntStream.range(0, running.size())
-                .anyMatch(
-                    i ->
-                        i % 2 == 1
-                            && running.get(i) != leaver
-                            && running.get(i).messages().isCapable());
+                .anyMatch(i ->
+                    i % 2 == 1
+                        && running.get(i) != leaver
+                        && running.get(i).messages().isCapable());
     leaver.leave();
     sim.runUntil(
         "L2: " + leaver + " has left in all views",

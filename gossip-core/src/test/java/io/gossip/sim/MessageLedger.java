@@ -75,11 +75,10 @@ final class MessageLedger {
     boolean hasCause =
         missed.reason() == MissedMessages.Reason.AWAY
             || all.stream()
-                .anyMatch(
-                    sent ->
-                        sent.index >= receiver.next.getOrDefault(sent.series, 0)
-                            && (missed.publisher() == null
-                                || sent.series.publisher.id().equals(missed.publisher())));
+                .anyMatch(sent ->
+                    sent.index >= receiver.next.getOrDefault(sent.series, 0)
+                        && (missed.publisher() == null
+                            || sent.series.publisher.id().equals(missed.publisher())));
     if (!hasCause) {
       throw new Violation("M2: " + receiver + " lacks nothing, but reports " + missed);
     }
@@ -91,12 +90,11 @@ final class MessageLedger {
     receivers.forEach(
         each -> each.next.forEach((series, next) -> newest.merge(series, next, Math::max)));
     for (SimMessages receiver : receivers) {
-      newest.forEach(
-          (series, next) -> {
-            if (receiver.next.getOrDefault(series, 0) < next) {
-              checkReported(receiver, series.messages.get(next - 1), now);
-            }
-          });
+      newest.forEach((series, next) -> {
+        if (receiver.next.getOrDefault(series, 0) < next) {
+          checkReported(receiver, series.messages.get(next - 1), now);
+        }
+      });
     }
   }
 

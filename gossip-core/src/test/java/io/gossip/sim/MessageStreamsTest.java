@@ -20,11 +20,10 @@ class MessageStreamsTest {
 
   private static void assertHave(List<StreamProcess> listeners, int count) {
     assertThat(listeners)
-        .allSatisfy(
-            each -> {
-              assertThat(each.received).hasSize(count);
-              assertThat(each.missed).isEmpty();
-            });
+        .allSatisfy(each -> {
+          assertThat(each.received).hasSize(count);
+          assertThat(each.missed).isEmpty();
+        });
   }
 
   private void cutOff(StreamProcess process) {
@@ -39,11 +38,10 @@ class MessageStreamsTest {
   void randomFaultsBreakNoRule() {
     long first = Long.getLong("sim.start", 1);
     LongStream.range(first, first + Long.getLong("sim.seeds", 200))
-        .forEach(
-            seed ->
-                assertThatCode(() -> StreamSwarm.play(seed))
-                    .as("seed %d", seed)
-                    .doesNotThrowAnyException());
+        .forEach(seed ->
+            assertThatCode(() -> StreamSwarm.play(seed))
+                .as("seed %d", seed)
+                .doesNotThrowAnyException());
   }
 
   @Test

@@ -68,10 +68,9 @@ public final class RollingRestarts {
     List<SimNode> holders = nodes.stream().filter(this::holdsAll).toList();
     boolean hasSuccessor =
         sim.running().stream()
-            .anyMatch(
-                other ->
-                    !nodes.contains(other)
-                        && holders.stream().anyMatch(holder -> knows(holder, other)));
+            .anyMatch(other ->
+                !nodes.contains(other)
+                    && holders.stream().anyMatch(holder -> knows(holder, other)));
     nodes.forEach(SimNode::leave);
     sim.runUntil(
         "T4: left",

@@ -61,13 +61,12 @@ public final class Seeds {
   static String replay(long seed) {
     String test =
         StackWalker.getInstance()
-            .walk(
-                frames ->
-                    frames
-                        .filter(frame -> frame.getClassName().endsWith("Test"))
-                        .reduce((inner, outer) -> outer)
-                        .map(Seeds::name)
-                        .orElse("<no test>"));
+            .walk(frames ->
+                frames
+                    .filter(frame -> frame.getClassName().endsWith("Test"))
+                    .reduce((inner, outer) -> outer)
+                    .map(Seeds::name)
+                    .orElse("<no test>"));
     return "replay: mvn -pl gossip-core test -Dtest=" + test + " -Dsim.seed=" + seed;
   }
 

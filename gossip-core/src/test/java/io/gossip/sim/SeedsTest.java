@@ -23,13 +23,12 @@ class SeedsTest {
 
   @Test
   void failureNamesItsSeedAndHowToReplayIt() {
-    assertThatThrownBy(
-            () ->
-                Seeds.each(
-                    3,
-                    seed -> {
-                      throw new IllegalStateException("broken");
-                    }))
+    assertThatThrownBy(() ->
+            Seeds.each(
+                3,
+                seed -> {
+                  throw new IllegalStateException("broken");
+                }))
         .isInstanceOf(Violation.class)
         .hasMessage(
             "seed "

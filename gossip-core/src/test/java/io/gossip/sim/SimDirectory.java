@@ -37,13 +37,12 @@ public final class SimDirectory {
         swim.addSeedSource(
             "directory",
             (self, isRead) ->
-                later(
-                    () -> {
-                      write(new ListedProcess(self.identity().handle(), self.address()));
-                      if (isRead) {
-                        later(() -> read(node, Objects.requireNonNull(contact.get())));
-                      }
-                    }),
+                later(() -> {
+                  write(new ListedProcess(self.identity().handle(), self.address()));
+                  if (isRead) {
+                    later(() -> read(node, Objects.requireNonNull(contact.get())));
+                  }
+                }),
             false));
   }
 

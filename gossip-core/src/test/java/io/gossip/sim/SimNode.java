@@ -418,12 +418,11 @@ public final class SimNode {
   /** Changes its address, which the process notices within a second. */
   void movedTo(InetSocketAddress address) {
     spec = spec.at(address);
-    atNextCheck(
-        () -> {
-          if (spec.address().equals(address)) {
-            call("moved", (machine, now) -> machine.moved(now, address));
-          }
-        });
+    atNextCheck(() -> {
+      if (spec.address().equals(address)) {
+        call("moved", (machine, now) -> machine.moved(now, address));
+      }
+    });
   }
 
   /** Runs an action when the process checks its machine the next time, if it still runs then. */

@@ -53,10 +53,9 @@ public final class SimRegistry implements LeaseOutput {
   }
 
   public void put(String key, int seconds, Map<String, String> fields) {
-    call(
-        now ->
-            leases.write(
-                now, new LeaseEntry(key, 0, 0, seconds, Fields.of(fields), null), results::add));
+    call(now ->
+        leases.write(
+            now, new LeaseEntry(key, 0, 0, seconds, Fields.of(fields), null), results::add));
   }
 
   public void note(String key, Map<String, String> note) {
@@ -72,12 +71,11 @@ public final class SimRegistry implements LeaseOutput {
   }
 
   public void ask(SimNode member, String status) {
-    call(
-        now ->
-            requests.ask(
-                now,
-                new StatusRequest(0, member.self().identity().handle(), 0, status, "test", null),
-                results::add));
+    call(now ->
+        requests.ask(
+            now,
+            new StatusRequest(0, member.self().identity().handle(), 0, status, "test", null),
+            results::add));
   }
 
   public int heldSeconds() {

@@ -64,11 +64,10 @@ public final class SimTable implements TableOutput {
 
   /** Adds stored entries. */
   public void restore(List<TableEntry> entries) {
-    call(
-        (input, now) -> {
-          entries.forEach(this::received);
-          input.restore(entries);
-        });
+    call((input, now) -> {
+      entries.forEach(this::received);
+      input.restore(entries);
+    });
   }
 
   /** Asks a member for its table. */
@@ -80,13 +79,12 @@ public final class SimTable implements TableOutput {
   public void survey(String key, List<SimNode> members) {
     List<NodeId> ids =
         members.stream().map(SimNode::id).filter(id -> !id.equals(node.id())).toList();
-    call(
-        (input, now) -> {
-          TableEntry entry = table.find(key);
-          if (entry != null) {
-            input.survey(now, tickets++, entry.hash(), ids, 2_000_000_000L);
-          }
-        });
+    call((input, now) -> {
+      TableEntry entry = table.find(key);
+      if (entry != null) {
+        input.survey(now, tickets++, entry.hash(), ids, 2_000_000_000L);
+      }
+    });
   }
 
   /** Answers from now on that it refuses each value. */
@@ -190,20 +188,19 @@ public final class SimTable implements TableOutput {
 
   private void write(
       String key, Function<Map<String, String>, @Nullable String> value, boolean isHonest) {
-    call(
-        (input, now) -> {
-          if (node.isLeaving() || node.phase() == SwimReport.Phase.CONFLICT) {
-            return;
-          }
-          TableEntry entry =
-              table.next(key, value.apply(values()), node.wallMillis(), node.id().value());
-          if (isHonest) {
-            entry = signed(entry);
-            world.writes.add(table.find(key), entry);
-            received(entry);
-          }
-          input.write(now, tickets++, List.of(entry));
-        });
+    call((input, now) -> {
+      if (node.isLeaving() || node.phase() == SwimReport.Phase.CONFLICT) {
+        return;
+      }
+      TableEntry entry =
+          table.next(key, value.apply(values()), node.wallMillis(), node.id().value());
+      if (isHonest) {
+        entry = signed(entry);
+        world.writes.add(table.find(key), entry);
+        received(entry);
+      }
+      input.write(now, tickets++, List.of(entry));
+    });
   }
 
   private void call(ObjLongConsumer<TableInput> input) {

@@ -77,15 +77,14 @@ final class StreamProcess implements StreamOutput {
 
   /** Publishes a message of at least four bytes. */
   void publish(int bytes) {
-    input(
-        () -> {
-          Batch.Builder batch = new Batch.Builder();
-          batch.add(new byte[] {'m'}, ByteBuffer.allocate(bytes).putInt(world.sent.size()).array());
-          Sent message = new Sent(this, published.size(), world.now);
-          published.add(message);
-          world.sent.add(message);
-          protocol.publish(world.now, batch.build(), world.now);
-        });
+    input(() -> {
+      Batch.Builder batch = new Batch.Builder();
+      batch.add(new byte[] {'m'}, ByteBuffer.allocate(bytes).putInt(world.sent.size()).array());
+      Sent message = new Sent(this, published.size(), world.now);
+      published.add(message);
+      world.sent.add(message);
+      protocol.publish(world.now, batch.build(), world.now);
+    });
   }
 
   void pause(long millis) {
@@ -105,18 +104,16 @@ final class StreamProcess implements StreamOutput {
   }
 
   void see(Predicate<StreamProcess> isAlive) {
-    input(
-        () -> {
-          Map<Long, StreamMember> others = new LinkedHashMap<>();
-          world.processes.forEach(
-              other -> others.put(other.handle, other.member(isAlive.test(other))));
-          others.remove(handle);
-          knownListeners =
-              world.processes.stream()
-                  .filter(other -> other != this && other.listens && isAlive.test(other))
-                  .toList();
-          protocol.viewChanged(world.now, new StreamView(member(true), others, Set.of(), true));
-        });
+    input(() -> {
+      Map<Long, StreamMember> others = new LinkedHashMap<>();
+      world.processes.forEach(other -> others.put(other.handle, other.member(isAlive.test(other))));
+      others.remove(handle);
+      knownListeners =
+          world.processes.stream()
+              .filter(other -> other != this && other.listens && isAlive.test(other))
+              .toList();
+      protocol.viewChanged(world.now, new StreamView(member(true), others, Set.of(), true));
+    });
   }
 
   /** Ends a stream at both ends. */
@@ -150,11 +147,10 @@ final class StreamProcess implements StreamOutput {
   }
 
   private void tick() {
-    input(
-        () -> {
-          protocol.tick(world.now);
-          world.after(MessageStreams.TICK_NANOS, this::tick);
-        });
+    input(() -> {
+      protocol.tick(world.now);
+      world.after(MessageStreams.TICK_NANOS, this::tick);
+    });
   }
 
   private StreamMember member(boolean isAlive) {

@@ -105,14 +105,13 @@ final class StreamWorld {
       if (underWay.isEmpty()) {
         after(random.nextLong(MILLI / 4, MILLI), () -> transmit(FIRST_RETRY));
       }
-      underWay.add(
-          () -> {
-            if (!isWritable()) {
-              after(MILLI, () -> from.input(() -> {}));
-            }
-            unreadBytes -= bytes;
-            arrival.run();
-          });
+      underWay.add(() -> {
+        if (!isWritable()) {
+          after(MILLI, () -> from.input(() -> {}));
+        }
+        unreadBytes -= bytes;
+        arrival.run();
+      });
     }
 
     private void transmit(long retry) {

@@ -67,12 +67,9 @@ final class TableLoad {
         "T2: equal tables",
         () ->
             all.stream()
-                .allMatch(
-                    node ->
-                        node.settings().entries().equals(all.get(0).settings().entries())
-                            && node.revocations()
-                                .entries()
-                                .equals(all.get(0).revocations().entries())),
+                .allMatch(node ->
+                    node.settings().entries().equals(all.get(0).settings().entries())
+                        && node.revocations().entries().equals(all.get(0).revocations().entries())),
         REPAIR);
     reporters.retainAll(all);
     sim.run(Duration.ofSeconds(5));

@@ -36,11 +36,10 @@ class AddressChangeTest {
     assertThat(harness.self()).isEqualTo(handle);
     assertThat(harness.swim.membership().self().address()).isEqualTo(ELSEWHERE);
     assertThat(harness.sent(Update.Alive.class, other))
-        .anySatisfy(
-            record -> {
-              assertThat(record.address()).isEqualTo(ELSEWHERE);
-              assertThat(record.incarnation()).isEqualTo(Peer.MOVE);
-            });
+        .anySatisfy(record -> {
+          assertThat(record.address()).isEqualTo(ELSEWHERE);
+          assertThat(record.incarnation()).isEqualTo(Peer.MOVE);
+        });
   }
 
   @Test
@@ -84,13 +83,8 @@ class AddressChangeTest {
               "all know the new address",
               () ->
                   sim.running().stream()
-                      .allMatch(
-                          node ->
-                              node.view()
-                                  .find(mover.id())
-                                  .orElseThrow()
-                                  .address()
-                                  .equals(ELSEWHERE)),
+                      .allMatch(node ->
+                          node.view().find(mover.id()).orElseThrow().address().equals(ELSEWHERE)),
               Duration.ofSeconds(10));
           sim.run(Duration.ofSeconds(60));
           assertThat(Simulation.converged(sim.running())).isTrue();

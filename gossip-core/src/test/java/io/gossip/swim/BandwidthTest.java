@@ -169,11 +169,10 @@ class BandwidthTest {
     harness.advanceTime(Duration.ofSeconds(2));
     List<Effect> later = harness.effects();
     assertThat(members.subList(0, 8))
-        .allSatisfy(
-            asker ->
-                assertThat(SingleNodeHarness.messages(later, Update.Alive.class, asker.address))
-                    .extracting(Update.Alive::id)
-                    .contains(members.get(11).id));
+        .allSatisfy(asker ->
+            assertThat(SingleNodeHarness.messages(later, Update.Alive.class, asker.address))
+                .extracting(Update.Alive::id)
+                .contains(members.get(11).id));
   }
 
   private static void reachTheCap(SingleNodeHarness harness, Actor member) {
@@ -218,10 +217,9 @@ class BandwidthTest {
     harness.advanceTime(Duration.ofMillis(200));
     List<Effect> effects = harness.effects();
     assertThat(members.subList(1, 4))
-        .allSatisfy(
-            member ->
-                assertThat(SingleNodeHarness.messages(effects, Update.Left.class, member.address))
-                    .isNotEmpty());
+        .allSatisfy(member ->
+            assertThat(SingleNodeHarness.messages(effects, Update.Left.class, member.address))
+                .isNotEmpty());
   }
 
   private static void assertLeaveIsTold(SingleNodeHarness harness, Actor leaver, Actor other) {
@@ -256,9 +254,8 @@ class BandwidthTest {
     harness.advanceTime(Duration.ofMillis(1_900));
     List<Effect> later = harness.effects();
     assertThat(members)
-        .anySatisfy(
-            member ->
-                assertThat(SingleNodeHarness.messages(later, Update.Suspect.class, member.address))
-                    .isNotEmpty());
+        .anySatisfy(member ->
+            assertThat(SingleNodeHarness.messages(later, Update.Suspect.class, member.address))
+                .isNotEmpty());
   }
 }

@@ -84,13 +84,12 @@ class GossipTest {
     Simulation sim =
         grown(
             new Simulation(1)
-                .config(
-                    config ->
-                        config
-                            .eagerRounds(0)
-                            .probeInterval(Duration.ofMinutes(10))
-                            .joinTimeout(Duration.ofMinutes(10))
-                            .syncInterval(Duration.ofHours(1))),
+                .config(config ->
+                    config
+                        .eagerRounds(0)
+                        .probeInterval(Duration.ofMinutes(10))
+                        .joinTimeout(Duration.ofMinutes(10))
+                        .syncInterval(Duration.ofHours(1))),
             16);
     sim.node(5).put("colour", "blue");
     assertThat(sim.runUntilConverged(Duration.ofSeconds(5)))

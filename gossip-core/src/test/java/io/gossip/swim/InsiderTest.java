@@ -139,17 +139,16 @@ class InsiderTest {
     List<SimNode> insiders = List.of(sim.node(MEMBERS - 2), sim.node(MEMBERS - 1));
     List<SimNode> honest = sim.nodes().subList(0, MEMBERS - 2);
     List<String> ends = new ArrayList<>();
-    sim.listen(
-        (observer, event) -> {
-          boolean ended =
-              event instanceof MembershipEvent.Failed
-                  || event instanceof MembershipEvent.Left
-                  || event instanceof MembershipEvent.Conflict
-                  || event instanceof MembershipEvent.Restarted;
-          if (ended && !insiders.contains(observer)) { // they believe their own lies
-            ends.add(observer + ": " + event);
-          }
-        });
+    sim.listen((observer, event) -> {
+      boolean ended =
+          event instanceof MembershipEvent.Failed
+              || event instanceof MembershipEvent.Left
+              || event instanceof MembershipEvent.Conflict
+              || event instanceof MembershipEvent.Restarted;
+      if (ended && !insiders.contains(observer)) { // they believe their own lies
+        ends.add(observer + ": " + event);
+      }
+    });
 
     for (int tenth = 0; tenth < 10 * SECONDS; tenth++) {
       for (SimNode insider : insiders) {

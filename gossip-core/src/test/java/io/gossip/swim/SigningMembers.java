@@ -49,10 +49,9 @@ final class SigningMembers {
     assertThat(harness.swim.stats().dropped(Drop.FORGED)).isEqualTo(times);
     assertThat(complaints())
         .hasSize(times)
-        .allSatisfy(
-            refused -> {
-              assertThat(refused.source()).isNull(); // any host can forge that address
-              assertThat(refused.misconduct()).isEqualTo(Misconduct.FORGED);
-            });
+        .allSatisfy(refused -> {
+          assertThat(refused.source()).isNull(); // any host can forge that address
+          assertThat(refused.misconduct()).isEqualTo(Misconduct.FORGED);
+        });
   }
 }

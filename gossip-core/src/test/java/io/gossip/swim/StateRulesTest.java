@@ -333,11 +333,10 @@ class StateRulesTest {
         spread(Update.Suspect.class, others.get(1), others.get(2), others.get(3));
     assertThat(told).isNotEmpty();
     assertThat(told)
-        .allMatch(
-            suspect ->
-                suspect
-                    .charges()
-                    .equals(List.of(new Update.Charge(accuser.handle(), Evidence.UNANSWERED))));
+        .allMatch(suspect ->
+            suspect
+                .charges()
+                .equals(List.of(new Update.Charge(accuser.handle(), Evidence.UNANSWERED))));
   }
 
   @Test

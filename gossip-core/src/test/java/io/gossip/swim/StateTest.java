@@ -118,11 +118,10 @@ class StateTest {
           Simulation sim =
               grown(
                   new Simulation(seed)
-                      .config(
-                          config ->
-                              config
-                                  .departedRetention(Duration.ofMinutes(20))
-                                  .tombstoneRetention(Duration.ofMinutes(20))),
+                      .config(config ->
+                          config
+                              .departedRetention(Duration.ofMinutes(20))
+                              .tombstoneRetention(Duration.ofMinutes(20))),
                   6);
           SimNode owner = sim.node(1);
           owner.put("keep", "this");

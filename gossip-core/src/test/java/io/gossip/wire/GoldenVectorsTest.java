@@ -84,11 +84,10 @@ class GoldenVectorsTest {
     statements.put("LEASE_STATEMENT", SignedBytes.leaseEntry(Samples.CLUSTER, Samples.LEASE));
     statements.put("STATUS_STATEMENT", SignedBytes.statusRequest(Samples.CLUSTER, Samples.STATUS));
     statements.put("STORED_PROOF", EntryProof.of(Samples.SETTING));
-    statements.forEach(
-        (name, bytes) ->
-            assertThat(HexFormat.ofDelimiter(" ").formatHex(bytes))
-                .as(name)
-                .isEqualTo(VECTORS.get(name)));
+    statements.forEach((name, bytes) ->
+        assertThat(HexFormat.ofDelimiter(" ").formatHex(bytes))
+            .as(name)
+            .isEqualTo(VECTORS.get(name)));
     assertThat(statements.keySet()).isEqualTo(Set.copyOf(STATEMENTS));
   }
 

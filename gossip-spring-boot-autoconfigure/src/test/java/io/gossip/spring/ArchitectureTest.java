@@ -41,21 +41,20 @@ class ArchitectureTest {
 
   @ArchTest
   static void onlyItsOwnAutoConfigurationKnowsAnAddOn(JavaClasses all) {
-    ADD_ONS.forEach(
-        (packages, setUp) -> {
-          String addOn = "io\\.gossip\\.spring\\.(" + packages + ")\\..*";
-          noClasses()
-              .that()
-              .haveNameNotMatching(addOn)
-              .and()
-              .haveNameNotMatching(".*\\.autoconfigure\\.(PropertyRecords|" + setUp + ").*")
-              .and()
-              .haveNameNotMatching(FURTHER_USERS.getOrDefault(packages, ""))
-              .should()
-              .dependOnClassesThat()
-              .haveNameMatching(addOn)
-              .check(all);
-        });
+    ADD_ONS.forEach((packages, setUp) -> {
+      String addOn = "io\\.gossip\\.spring\\.(" + packages + ")\\..*";
+      noClasses()
+          .that()
+          .haveNameNotMatching(addOn)
+          .and()
+          .haveNameNotMatching(".*\\.autoconfigure\\.(PropertyRecords|" + setUp + ").*")
+          .and()
+          .haveNameNotMatching(FURTHER_USERS.getOrDefault(packages, ""))
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(addOn)
+          .check(all);
+    });
   }
 
   @ArchTest

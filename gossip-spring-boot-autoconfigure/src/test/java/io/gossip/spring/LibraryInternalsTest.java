@@ -67,14 +67,11 @@ class LibraryInternalsTest {
 
     assertThat(CLASSES.stream().filter(LibraryInternalsTest::readsInternals))
         .isNotEmpty()
-        .allSatisfy(
-            type ->
-                assertThat(page)
-                    .containsAnyOf(
-                        type.getName().replaceAll(".*\\.(\\w+).*", "`$1`"),
-                        "package `"
-                            + type.getPackageName().replace("io.gossip.spring.", "")
-                            + "`"));
+        .allSatisfy(type ->
+            assertThat(page)
+                .containsAnyOf(
+                    type.getName().replaceAll(".*\\.(\\w+).*", "`$1`"),
+                    "package `" + type.getPackageName().replace("io.gossip.spring.", "") + "`"));
   }
 
   private static boolean readsInternals(JavaClass type) {

@@ -20,9 +20,7 @@ final class ShowNothing extends ArchCondition<JavaClass> {
   public void check(JavaClass type, ConditionEvents events) {
     type.getMethods().stream()
         .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
-        .forEach(
-            method ->
-                events.add(
-                    SimpleConditionEvent.violated(method, method.getFullName() + " is public")));
+        .forEach(method ->
+            events.add(SimpleConditionEvent.violated(method, method.getFullName() + " is public")));
   }
 }

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
@@ -210,19 +209,18 @@ class TwoVersionsTest {
       await("the clears at the first contact are over")
           .atMost(Cluster.PATIENCE)
           .during(Duration.ofSeconds(2))
-          .until(
-              () -> {
-                boolean wasFilled =
-                    keys(next, "same").contains(8L)
-                        && keys(peer, "wider").contains(8)
-                        && keys(other, "wider").contains(8);
-                for (int id : List.of(7, 8)) {
-                  read(two, id);
-                  peer.getBean(One.class).wider(id);
-                  other.getBean(Other.class).find(id, false);
-                }
-                return wasFilled;
-              });
+          .until(() -> {
+            boolean wasFilled =
+                keys(next, "same").contains(8L)
+                    && keys(peer, "wider").contains(8)
+                    && keys(other, "wider").contains(8);
+            for (int id : List.of(7, 8)) {
+              read(two, id);
+              peer.getBean(One.class).wider(id);
+              other.getBean(Other.class).find(id, false);
+            }
+            return wasFilled;
+          });
       two.got().clear();
 
       row = "new";
@@ -233,17 +231,16 @@ class TwoVersionsTest {
 
       await()
           .atMost(Cluster.PATIENCE)
-          .untilAsserted(
-              () -> {
-                assertThat(CHANGED).allMatch(cache -> keys(next, cache).isEmpty());
-                assertThat(keys(next, "same")).containsExactly(8L);
-                assertThat(keys(next, "value")).containsExactly(8L);
-                assertThat(keys(peer, "wider")).containsExactly(8);
-                assertThat(keys(other, "wider")).containsExactly(8);
-                assertThat(two.got())
-                    .containsExactly(
-                        MessagesMissedEvent.Reason.UNREADABLE, new Two.Order("tea", 2, null));
-              });
+          .untilAsserted(() -> {
+            assertThat(CHANGED).allMatch(cache -> keys(next, cache).isEmpty());
+            assertThat(keys(next, "same")).containsExactly(8L);
+            assertThat(keys(next, "value")).containsExactly(8L);
+            assertThat(keys(peer, "wider")).containsExactly(8);
+            assertThat(keys(other, "wider")).containsExactly(8);
+            assertThat(two.got())
+                .containsExactly(
+                    MessagesMissedEvent.Reason.UNREADABLE, new Two.Order("tea", 2, null));
+          });
       assertThat(read(two, 7)).containsOnly("new");
     }
   }

@@ -156,18 +156,17 @@ final class ApplicationProcess implements AutoCloseable {
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(200))
           .pollInSameThread()
-          .untilAsserted(
-              () -> {
-                boolean wasAlive = process.isAlive();
-                try {
-                  assertions.run();
-                } catch (AssertionError e) {
-                  if (wasAlive) {
-                    throw e;
-                  }
-                  throw new TerminalFailureException("the process has ended: " + e.getMessage());
-                }
-              });
+          .untilAsserted(() -> {
+            boolean wasAlive = process.isAlive();
+            try {
+              assertions.run();
+            } catch (AssertionError e) {
+              if (wasAlive) {
+                throw e;
+              }
+              throw new TerminalFailureException("the process has ended: " + e.getMessage());
+            }
+          });
     } catch (ConditionTimeoutException | TerminalFailureException e) {
       String all = output();
       String end = all.substring(Math.max(0, all.length() - MAX_SHOWN));

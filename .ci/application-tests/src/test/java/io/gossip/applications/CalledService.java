@@ -106,9 +106,8 @@ final class CalledService {
                     : HttpRequest.BodyPublishers.ofString(body))
             .build();
     return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-        .handle(
-            (answer, failure) ->
-                answer == null ? "broken: " + failure : answer.statusCode() + " " + answer.body())
+        .handle((answer, failure) ->
+            answer == null ? "broken: " + failure : answer.statusCode() + " " + answer.body())
         .completeOnTimeout("no end", 2, TimeUnit.MINUTES);
   }
 

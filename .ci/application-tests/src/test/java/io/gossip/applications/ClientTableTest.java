@@ -82,12 +82,11 @@ class ClientTableTest {
             entry("reactor", "JDK, Reactor Netty"),
             entry("jetty", "Jetty"),
             entry("http-components", "Apache"))
-        .forEach(
-            each ->
-                add(
-                    "gateway for Web MVC | " + each.getValue(),
-                    mvcGateway(each.getKey()),
-                    "mvc-gateway"));
+        .forEach(each ->
+            add(
+                "gateway for Web MVC | " + each.getValue(),
+                mvcGateway(each.getKey()),
+                "mvc-gateway"));
   }
 
   @AfterAll
@@ -161,15 +160,14 @@ class ClientTableTest {
 
   private List<Cell> column(int index, String... zones) throws IOException {
     table()
-        .forEach(
-            (row, texts) -> {
-              assertThat(texts.get(index)).isIn("yes", "no");
-              for (Client client : rows.getOrDefault(row, List.of())) {
-                CalledService service =
-                    new CalledService(client.process, client.path, Source.MEMBERS, zones);
-                cells.add(new Cell(row, service, texts.get(index).equals("yes")));
-              }
-            });
+        .forEach((row, texts) -> {
+          assertThat(texts.get(index)).isIn("yes", "no");
+          for (Client client : rows.getOrDefault(row, List.of())) {
+            CalledService service =
+                new CalledService(client.process, client.path, Source.MEMBERS, zones);
+            cells.add(new Cell(row, service, texts.get(index).equals("yes")));
+          }
+        });
     cells.forEach(cell -> cell.service.awaitMembers(zones.length));
     return cells;
   }
@@ -216,12 +214,9 @@ class ClientTableTest {
             "io.projectreactor.netty:reactor-netty-http",
             "org.eclipse.jetty:jetty-client",
             "org.apache.httpcomponents.client5:httpclient5");
-    return started(
-        () ->
-            Relays.start(
-                "mvcgateway.MvcGateway",
-                pom,
-                "--spring.http.clients.imperative.factory=" + library));
+    return started(() ->
+        Relays.start(
+            "mvcgateway.MvcGateway", pom, "--spring.http.clients.imperative.factory=" + library));
   }
 
   private static ApplicationProcess started(Supplier<ApplicationProcess> start) {

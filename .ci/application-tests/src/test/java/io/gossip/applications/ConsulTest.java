@@ -199,10 +199,9 @@ class ConsulTest {
       ledger.awaitStarted().awaitLine("Service ledger is announced as UP");
       gateway.awaitStarted();
 
-      gateway.awaitThat(
-          () ->
-              assertThat(gateway.get("/desk/property/server.port"))
-                  .isEqualTo(Integer.toString(desk.ports().http())));
+      gateway.awaitThat(() ->
+          assertThat(gateway.get("/desk/property/server.port"))
+              .isEqualTo(Integer.toString(desk.ports().http())));
       try (ApplicationProcess later = movers.start(mover, "later")) {
         later.awaitStarted();
         gateway.awaitThat(
@@ -251,10 +250,9 @@ class ConsulTest {
       desk.awaitStarted();
       gateway.awaitStarted();
 
-      gateway.awaitThat(
-          () ->
-              assertThat(gateway.get("/menu/property/server.port"))
-                  .isEqualTo(Integer.toString(menu.ports().http())));
+      gateway.awaitThat(() ->
+          assertThat(gateway.get("/menu/property/server.port"))
+              .isEqualTo(Integer.toString(menu.ports().http())));
       URI hidden = URI.create(gateway.url("/desk/property/server.port"));
       assertThat(gateway.send(HttpRequest.newBuilder(hidden)).statusCode()).isEqualTo(404);
     }

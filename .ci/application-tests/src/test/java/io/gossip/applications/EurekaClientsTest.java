@@ -88,10 +88,8 @@ class EurekaClientsTest {
 
       for (int i = 0; i < 2; i++) {
         try (ApplicationProcess stock = web.start("stock", seed.asSeed())) {
-          client.awaitThat(
-              () ->
-                  assertThat(client.get("/ports/stock"))
-                      .isEqualTo("[" + stock.ports().http() + "]"));
+          client.awaitThat(() ->
+              assertThat(client.get("/ports/stock")).isEqualTo("[" + stock.ports().http() + "]"));
         }
       }
       client.awaitThat(() -> assertThat(client.get("/ports/stock")).isEqualTo("[]"));
@@ -162,10 +160,9 @@ class EurekaClientsTest {
         member,
         "-H 'Content-Type: application/json'",
         "curl -d '{\"status\":\"" + status + "\"}' localhost:8080/actuator/gossip");
-    member.awaitThat(
-        () ->
-            assertThat(get(ANSWERING, "apps/" + member.name(), "xml").body())
-                .contains("<status>" + listed));
+    member.awaitThat(() ->
+        assertThat(get(ANSWERING, "apps/" + member.name(), "xml").body())
+            .contains("<status>" + listed));
   }
 
   private static long fetches(ApplicationProcess client) {
@@ -205,17 +202,13 @@ class EurekaClientsTest {
       ops.awaitThat(() -> assertThat(ops.get(INSTANCES)).contains("books-1"));
       List<String> commands = page.firstExample("sh").lines().toList();
       assertThat(Commands.curl(ops, "", commands.get(0))).contains("<200>");
-      ops.awaitThat(
-          () ->
-              assertThat(Commands.curl(ops, "", commands.get(1)))
-                  .contains("OUT_OF_SERVICE", "gossipinstances of ops"));
+      ops.awaitThat(() ->
+          assertThat(Commands.curl(ops, "", commands.get(1)))
+              .contains("OUT_OF_SERVICE", "gossipinstances of ops"));
       assertThat(Commands.curl(ops, "", commands.get(2))).contains("<200>");
     }
-    books.awaitThat(
-        () ->
-            assertThat(get(ANSWERING, "apps", "xml").body())
-                .contains(">UP_1_<")
-                .doesNotContain("OPS"));
+    books.awaitThat(() ->
+        assertThat(get(ANSWERING, "apps", "xml").body()).contains(">UP_1_<").doesNotContain("OPS"));
   }
 
   @Test
@@ -335,10 +328,8 @@ class EurekaClientsTest {
     Pattern.compile("<instanceId>(.*?)<.*?<app>(.*?)<")
         .matcher(get(ANSWERING, "apps", "xml").body())
         .results()
-        .forEach(
-            each ->
-                seed.send(
-                    request(ANSWERING, "apps/" + each.group(2) + "/" + each.group(1)).DELETE()));
+        .forEach(each ->
+            seed.send(request(ANSWERING, "apps/" + each.group(2) + "/" + each.group(1)).DELETE()));
   }
 
   /** Returns the status, the type and the fields, without the differences that the page names. */

@@ -163,16 +163,11 @@ class EveryClientTest {
     service.first().mode = Mode.ERROR;
     URI uri = URI.create(gateway.url("/relay/gateway/" + service.name).replace("http", "ws"));
 
-    gateway.awaitThat(
-        () -> {
-          CalledService.HTTP
-              .newWebSocketBuilder()
-              .buildAsync(uri, new WebSocket.Listener() {})
-              .join();
-          assertThat(gateway.output())
-              .contains(
-                  "(" + service.name + ") is not called because a call to it failed: status 500");
-        });
+    gateway.awaitThat(() -> {
+      CalledService.HTTP.newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
+      assertThat(gateway.output())
+          .contains("(" + service.name + ") is not called because a call to it failed: status 500");
+    });
   }
 
   @ParameterizedTest
@@ -273,15 +268,12 @@ class EveryClientTest {
       List<CompletableFuture<String>> calls = new ArrayList<>();
       service
           .caller()
-          .awaitThat(
-              () -> {
-                calls.add(service.call());
-                assertThat(service.caller().output())
-                    .contains(
-                        "("
-                            + service.name
-                            + ") is not called because a call to it failed: no answer");
-              });
+          .awaitThat(() -> {
+            calls.add(service.call());
+            assertThat(service.caller().output())
+                .contains(
+                    "(" + service.name + ") is not called because a call to it failed: no answer");
+          });
       assertThat(service.calls(4)).as(service.name).containsOnly(service.answerOf(1));
       service.first().release();
       assertThat(calls).allMatch(call -> call.join().startsWith("200"));
@@ -388,13 +380,12 @@ class EveryClientTest {
   private List<CalledService> services(Set<Client> clients, Source source, String... zones) {
     List<CalledService> all =
         clients.stream()
-            .map(
-                client ->
-                    new CalledService(
-                        client.process(),
-                        client.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                        source,
-                        zones))
+            .map(client ->
+                new CalledService(
+                    client.process(),
+                    client.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    source,
+                    zones))
             .toList();
     services.addAll(all);
     all.forEach(service -> service.awaitMembers(service.nodes.size()));

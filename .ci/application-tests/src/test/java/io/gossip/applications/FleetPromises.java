@@ -40,23 +40,20 @@ record FleetPromises(Ledger ledger) {
 
   /** Once. A client's own repeat goes to the same address, and the starter's to another one. */
   List<Request> bookedTwice() {
-    return read(
-        () ->
-            ledger.requests().stream()
-                .filter(
-                    each -> each.bookers.stream().map(life -> life.host).distinct().count() > 1));
+    return read(() ->
+        ledger.requests().stream()
+            .filter(each -> each.bookers.stream().map(life -> life.host).distinct().count() > 1));
   }
 
   /** In good order, nothing fails. */
   List<Request> failedInGoodOrder() {
-    return read(
-        () ->
-            failed()
-                .filter(each -> EnumSet.of(Work.QUICK, Work.BURST, Work.JOB).contains(each.work))
-                .filter(each -> !hasWaitedInCaller(each))
-                .filter(each -> ledger.faults.stream().noneMatch(fault -> mayFail(fault, each)))
-                .filter(each -> !mayHaveTakenClosedConnection(each))
-                .filter(each -> instances().anyMatch(life -> wasReadyFor(life, each))));
+    return read(() ->
+        failed()
+            .filter(each -> EnumSet.of(Work.QUICK, Work.BURST, Work.JOB).contains(each.work))
+            .filter(each -> !hasWaitedInCaller(each))
+            .filter(each -> ledger.faults.stream().noneMatch(fault -> mayFail(fault, each)))
+            .filter(each -> !mayHaveTakenClosedConnection(each))
+            .filter(each -> instances().anyMatch(life -> wasReadyFor(life, each))));
   }
 
   /**
@@ -68,25 +65,23 @@ record FleetPromises(Ledger ledger) {
    */
   List<Request> brokenOff(@Nullable Duration readTimeout) {
     long longest = readTimeout == null ? Ledger.NEVER : readTimeout.toMillis();
-    return read(
-        () ->
-            failed()
-                .filter(each -> WHOLE.contains(each.work) && each.receivers.size() == 1)
-                .filter(each -> each.endedAt - each.beganAt < longest)
-                .filter(each -> !String.valueOf(each.failure).contains("Timeout"))
-                .filter(each -> !hasLostRaceInJetty(each))
-                .filter(each -> wasAnswering(each.receivers.get(0), each))
-                .filter(each -> faultsMetBy(each).findAny().isPresent())
-                .filter(each -> silence(each).compareTo(LONGEST_SILENCE) <= 0));
+    return read(() ->
+        failed()
+            .filter(each -> WHOLE.contains(each.work) && each.receivers.size() == 1)
+            .filter(each -> each.endedAt - each.beganAt < longest)
+            .filter(each -> !String.valueOf(each.failure).contains("Timeout"))
+            .filter(each -> !hasLostRaceInJetty(each))
+            .filter(each -> wasAnswering(each.receivers.get(0), each))
+            .filter(each -> faultsMetBy(each).findAny().isPresent())
+            .filter(each -> silence(each).compareTo(LONGEST_SILENCE) <= 0));
   }
 
   /** Returns the calls that an instance has received, and that failed without meeting any fault. */
   List<Request> failedByThemselves() {
-    return read(
-        () ->
-            failed()
-                .filter(each -> each.receivers.size() == 1)
-                .filter(each -> faultsMetBy(each).findAny().isEmpty()));
+    return read(() ->
+        failed()
+            .filter(each -> each.receivers.size() == 1)
+            .filter(each -> faultsMetBy(each).findAny().isEmpty()));
   }
 
   /** The application's own things stay whole. */
@@ -101,43 +96,36 @@ record FleetPromises(Ledger ledger) {
 
   /** The right service: returns the calls that went to an address whose instance had gone. */
   List<Request> atWrongService() {
-    return read(
-        () ->
-            ledger.requests().stream()
-                .filter(each -> each.beganAt != Ledger.NEVER && !isOfStoppedLoad(each))
-                .filter(
-                    each ->
-                        each.receivers.stream()
-                            .filter(life -> life.service.equals(Fleet.OTHER))
-                            .anyMatch(other -> couldKnowOfDeparture(other.host, each))));
+    return read(() ->
+        ledger.requests().stream()
+            .filter(each -> each.beganAt != Ledger.NEVER && !isOfStoppedLoad(each))
+            .filter(each ->
+                each.receivers.stream()
+                    .filter(life -> life.service.equals(Fleet.OTHER))
+                    .anyMatch(other -> couldKnowOfDeparture(other.host, each))));
   }
 
   /** It heals: returns the new processes that got no calls for this time, without a fault. */
   List<Life> newButNotCalled(Duration time) {
-    return read(
-        () ->
-            instances()
-                .filter(life -> !ledger.hasDamping && hasWaitedInVain(life, time.toMillis())));
+    return read(() ->
+        instances().filter(life -> !ledger.hasDamping && hasWaitedInVain(life, time.toMillis())));
   }
 
   /** It heals: returns the running instances that have got no calls since this moment. */
   List<Life> notCalledSince(long moment) {
-    return read(
-        () ->
-            instances()
-                .filter(life -> !ledger.hasDamping && life.stoppedBy == null)
-                .filter(life -> life.receivedBetween(moment, Ledger.NEVER) < SOME_CALLS));
+    return read(() ->
+        instances()
+            .filter(life -> !ledger.hasDamping && life.stoppedBy == null)
+            .filter(life -> life.receivedBetween(moment, Ledger.NEVER) < SOME_CALLS));
   }
 
   /** Returns the calls that began before this moment and still wait for a process that runs. */
   List<Request> underWaySince(long moment) {
-    return read(
-        () ->
-            ledger.requests().stream()
-                .filter(each -> each.beganAt < moment && each.endedAt == Ledger.NEVER)
-                .filter(each -> !isOfStoppedLoad(each))
-                .filter(
-                    each -> each.receivers.stream().anyMatch(life -> wasAnswering(life, each))));
+    return read(() ->
+        ledger.requests().stream()
+            .filter(each -> each.beganAt < moment && each.endedAt == Ledger.NEVER)
+            .filter(each -> !isOfStoppedLoad(each))
+            .filter(each -> each.receivers.stream().anyMatch(life -> wasAnswering(life, each))));
   }
 
   private <T> List<T> read(Supplier<Stream<T>> query) {

@@ -49,10 +49,9 @@ class GuidePagesTest {
 
   @Test
   void healthHasTheFieldsOfThePage() {
-    shop.awaitThat(
-        () ->
-            assertThat(run("guide/EVENTS-AND-HEALTH"))
-                .contains(page("guide/EVENTS-AND-HEALTH").jsonFields()));
+    shop.awaitThat(() ->
+        assertThat(run("guide/EVENTS-AND-HEALTH"))
+            .contains(page("guide/EVENTS-AND-HEALTH").jsonFields()));
   }
 
   @Test
@@ -72,13 +71,12 @@ class GuidePagesTest {
   @Test
   void evictionReachesTheOtherCache() {
     // The first contact with the cluster may still clear the cache.
-    shop.awaitThat(
-        () -> {
-          shop.post("/title/old");
-          assertThat(shop.get("/title")).isEqualTo("old");
-          shop.post("/database/new");
-          assertThat(shop.get("/title")).isEqualTo("old");
-        });
+    shop.awaitThat(() -> {
+      shop.post("/title/old");
+      assertThat(shop.get("/title")).isEqualTo("old");
+      shop.post("/database/new");
+      assertThat(shop.get("/title")).isEqualTo("old");
+    });
 
     stock.post("/title/new");
 
@@ -124,15 +122,12 @@ class GuidePagesTest {
     stock.close();
 
     shop.awaitLine("Instances of stock: 0");
-    shop.awaitThat(
-        () ->
-            assertThat(run("reference/HOW-IT-WORKS"))
-                .containsSubsequence("\"FAILED\"", "\"reason\""));
-    shop.awaitThat(
-        () ->
-            assertThat(run("guide/TROUBLESHOOTING"))
-                .contains("\"problems\"")
-                .containsSubsequence("\"notCalled\"", "<200>", "\"FAILED\"", "stock-1", "<200>"));
+    shop.awaitThat(() ->
+        assertThat(run("reference/HOW-IT-WORKS")).containsSubsequence("\"FAILED\"", "\"reason\""));
+    shop.awaitThat(() ->
+        assertThat(run("guide/TROUBLESHOOTING"))
+            .contains("\"problems\"")
+            .containsSubsequence("\"notCalled\"", "<200>", "\"FAILED\"", "stock-1", "<200>"));
   }
 
   private static Application application() throws IOException {

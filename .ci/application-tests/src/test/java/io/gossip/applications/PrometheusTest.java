@@ -103,9 +103,8 @@ class PrometheusTest {
       ApplicationProcess prometheus, String query, String... names) {
     String path = "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
     Pattern label = Pattern.compile("\"job\":\"(\\w+)\"");
-    prometheus.awaitThat(
-        () ->
-            assertThat(label.matcher(prometheus.get(path)).results().map(each -> each.group(1)))
-                .containsExactlyInAnyOrder(names));
+    prometheus.awaitThat(() ->
+        assertThat(label.matcher(prometheus.get(path)).results().map(each -> each.group(1)))
+            .containsExactlyInAnyOrder(names));
   }
 }

@@ -62,10 +62,8 @@ class ReadmeTest {
 
       stock.close();
 
-      shop.awaitThat(
-          () ->
-              assertThat(shop.output().lines())
-                  .anyMatch(line -> line.startsWith("stock-0 failed: ")));
+      shop.awaitThat(() ->
+          assertThat(shop.output().lines()).anyMatch(line -> line.startsWith("stock-0 failed: ")));
       assertThat(shop.get("/stocks")).isEqualTo("[]");
     }
   }
@@ -116,11 +114,11 @@ class ReadmeTest {
   void ownListOfTheManualFindsTheInstances() throws IOException {
     String imports =
         """
-    import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
-    import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
-    import org.springframework.context.ConfigurableApplicationContext;
-    import org.springframework.context.annotation.Configuration;
-    """;
+        import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
+        import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+        import org.springframework.context.ConfigurableApplicationContext;
+        import org.springframework.context.annotation.Configuration;
+        """;
     String source =
         GETTING_STARTED.firstExample("java").replaceFirst("import ", imports + "import ")
             + ManualPage.read("docs/how-to/LOAD-BALANCER-BEANS.md").firstExample("java");

@@ -27,14 +27,14 @@ final class RealEureka {
 
   static String registration(String app, String id, int port) {
     return """
-        {"instance":{"instanceId":"<id>","app":"<app>","hostName":"127.0.0.1","ipAddr":"127.0.0.1","status":"UP",
-        "port":{"$":<port>,"@enabled":"true"},"securePort":{"$":443,"@enabled":"false"},"countryId":1,
-        "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"},
-        "leaseInfo":{"renewalIntervalInSecs":30,"durationInSecs":900},"metadata":{"zone":"a","management.port":"<port>"},
-        "homePageUrl":"http://127.0.0.1:<port>/","statusPageUrl":"http://127.0.0.1:<port>/actuator/info",
-        "healthCheckUrl":"http://127.0.0.1:<port>/actuator/health","vipAddress":"<app>","secureVipAddress":"<app>",
-        "lastDirtyTimestamp":"1000"}}
-        """
+    {"instance":{"instanceId":"<id>","app":"<app>","hostName":"127.0.0.1","ipAddr":"127.0.0.1","status":"UP",
+    "port":{"$":<port>,"@enabled":"true"},"securePort":{"$":443,"@enabled":"false"},"countryId":1,
+    "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"},
+    "leaseInfo":{"renewalIntervalInSecs":30,"durationInSecs":900},"metadata":{"zone":"a","management.port":"<port>"},
+    "homePageUrl":"http://127.0.0.1:<port>/","statusPageUrl":"http://127.0.0.1:<port>/actuator/info",
+    "healthCheckUrl":"http://127.0.0.1:<port>/actuator/health","vipAddress":"<app>","secureVipAddress":"<app>",
+    "lastDirtyTimestamp":"1000"}}
+    """
         .replace("<id>", id)
         .replace("<app>", app)
         .replace("<port>", Integer.toString(port));

@@ -50,9 +50,8 @@ class SettingsPagesTest {
   @Test
   void examplesSayWhereTheNodeListens() {
     assertThat(List.of(SETTINGS.firstExample("yaml"), FLAGS.firstExample("yaml")))
-        .allMatch(
-            yaml ->
-                yaml.lines().anyMatch(line -> line.startsWith("gossip.bind.host: " + Ports.HOST)));
+        .allMatch(yaml ->
+            yaml.lines().anyMatch(line -> line.startsWith("gossip.bind.host: " + Ports.HOST)));
   }
 
   @Test

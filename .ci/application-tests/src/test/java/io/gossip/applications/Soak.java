@@ -160,13 +160,12 @@ class Soak {
   private void assertAllAgree() {
     List<Map<String, Long>> all = figures();
     assertThat(all)
-        .allSatisfy(
-            each ->
-                assertThat(each)
-                    .containsEntry("alive", (long) INSTANCES)
-                    .containsEntry("instances", (long) INSTANCES)
-                    .containsEntry("view", all.get(0).get("view"))
-                    .containsEntry("settings", all.get(0).get("settings")));
+        .allSatisfy(each ->
+            assertThat(each)
+                .containsEntry("alive", (long) INSTANCES)
+                .containsEntry("instances", (long) INSTANCES)
+                .containsEntry("view", all.get(0).get("view"))
+                .containsEntry("settings", all.get(0).get("settings")));
   }
 
   /** Asks all at the same moment, because the settings keep changing. */

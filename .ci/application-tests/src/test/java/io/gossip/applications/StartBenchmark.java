@@ -86,14 +86,13 @@ class StartBenchmark {
 
   /** The speed of a machine varies, so each ratio is taken within one round. */
   private static void print(Variant variant, Variant ours) {
-    variant.cost.forEach(
-        (figure, values) ->
-            System.out.printf(
-                "%s: %s %.0f; the starter has %.1f %% of it%n",
-                variant.name,
-                figure,
-                median(values::get),
-                median(round -> 100.0 * ours.figures(figure).get(round) / values.get(round))));
+    variant.cost.forEach((figure, values) ->
+        System.out.printf(
+            "%s: %s %.0f; the starter has %.1f %% of it%n",
+            variant.name,
+            figure,
+            median(values::get),
+            median(round -> 100.0 * ours.figures(figure).get(round) / values.get(round))));
   }
 
   private static double median(IntToDoubleFunction ofRound) {

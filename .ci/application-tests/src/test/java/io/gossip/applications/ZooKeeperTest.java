@@ -84,11 +84,10 @@ class ZooKeeperTest {
     try (ApplicationProcess mail = movers.start(mover, "mail", spec)) {
       awaitKnown(mail);
 
-      desk.awaitThat(
-          () ->
-              assertThat(desk.get("/instances/mail"))
-                  .contains(
-                      ":" + mail.ports().http() + "/api ", "registered-in=zookeeper")); // a member
+      desk.awaitThat(() ->
+          assertThat(desk.get("/instances/mail"))
+              .contains(
+                  ":" + mail.ports().http() + "/api ", "registered-in=zookeeper")); // a member
     }
   }
 

@@ -33,19 +33,17 @@ final class ApiBreaks {
           .forEach(each -> breaks.add(" implements " + each.getFullyQualifiedName(), each));
       type.getFields().forEach(each -> breaks.add("." + each.getName(), each));
       type.getConstructors()
-          .forEach(
-              each ->
-                  breaks.add(
-                      breaks.parameters(each.getOldConstructor().or(each::getNewConstructor).get()),
-                      each));
+          .forEach(each ->
+              breaks.add(
+                  breaks.parameters(each.getOldConstructor().or(each::getNewConstructor).get()),
+                  each));
       type.getMethods()
-          .forEach(
-              each ->
-                  breaks.add(
-                      "."
-                          + each.getName()
-                          + breaks.parameters(each.getOldMethod().or(each::getNewMethod).get()),
-                      each));
+          .forEach(each ->
+              breaks.add(
+                  "."
+                      + each.getName()
+                      + breaks.parameters(each.getOldMethod().or(each::getNewMethod).get()),
+                  each));
     }
     return breaks.found;
   }

@@ -72,11 +72,10 @@ final class Contract {
   void awaitFields(ConfigurableApplicationContext application, String path, String... fields) {
     List<String> lines = Stream.of(fields).map(each -> fieldLine(endpointOf(path), each)).toList();
     await(lines.toString())
-        .until(
-            () -> {
-              addAnswer(application, path);
-              return contract.containsAll(lines);
-            });
+        .until(() -> {
+          addAnswer(application, path);
+          return contract.containsAll(lines);
+        });
   }
 
   /** Adds the properties in the library's own metadata, except those that no longer work. */

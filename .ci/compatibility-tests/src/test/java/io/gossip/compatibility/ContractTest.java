@@ -90,14 +90,13 @@ class ContractTest {
     missing.removeAll(present);
     missing.removeAll(DIFFERENT_ON_PURPOSE);
     assertThat(missing)
-        .withFailMessage(
-            () ->
-                "An application of the released version has these, one of this version does not:\n"
-                    + "- "
-                    + String.join(
-                        "\n- ", missing.stream().map(line -> withSuccessor(line, present)).toList())
-                    + "\nKeep what was there beside what is new. DIFFERENT_ON_PURPOSE has what is"
-                    + " different and works as before.")
+        .withFailMessage(() ->
+            "An application of the released version has these, one of this version does not:\n"
+                + "- "
+                + String.join(
+                    "\n- ", missing.stream().map(line -> withSuccessor(line, present)).toList())
+                + "\nKeep what was there beside what is new. DIFFERENT_ON_PURPOSE has what is"
+                + " different and works as before.")
         .isEmpty();
   }
 
@@ -105,13 +104,12 @@ class ContractTest {
     return contracts.computeIfAbsent(
         run,
         absent ->
-            threads.submit(
-                () ->
-                    output(run)
-                        .lines()
-                        .filter(line -> line.startsWith(Contract.PREFIX))
-                        .map(line -> line.substring(Contract.PREFIX.length()))
-                        .toList()));
+            threads.submit(() ->
+                output(run)
+                    .lines()
+                    .filter(line -> line.startsWith(Contract.PREFIX))
+                    .map(line -> line.substring(Contract.PREFIX.length()))
+                    .toList()));
   }
 
   private static String output(Run run) throws Exception {

@@ -28,10 +28,9 @@ final class FixedPortProgram {
             .bindPort(Integer.parseInt(args[1]))
             .seeds(Arrays.copyOfRange(args, 2, args.length))
             .build();
-    node.subscribe(
-        (event, view) ->
-            System.out.println(
-                "members " + view.members().stream().map(m -> m.id().value()).sorted().toList()));
+    node.subscribe((event, view) ->
+        System.out.println(
+            "members " + view.members().stream().map(m -> m.id().value()).sorted().toList()));
     node.start();
     System.out.println("started " + node.members().self().address().getPort());
 

@@ -113,11 +113,10 @@ class MixedClusterTest {
     b.tell("share");
 
     Awaitility.await()
-        .untilAsserted(
-            () -> {
-              c.tell("shared");
-              assertThat(c.last("shared ")).isEqualTo("[1, {limit=5}, 7.0]");
-            });
+        .untilAsserted(() -> {
+          c.tell("shared");
+          assertThat(c.last("shared ")).isEqualTo("[1, {limit=5}, 7.0]");
+        });
     a.awaitWatching();
     assertThat(a.last("refused ")).isEqualTo("[]");
   }

@@ -109,10 +109,9 @@ class MixedShopsTest {
     int port = first.equals(released) ? 3000 : 3001;
     String registration = Registrations.json(service, port);
     await()
-        .until(
-            () ->
-                first.eureka().send("POST " + application, Http.JSON, registration).statusCode()
-                    == 204);
+        .until(() ->
+            first.eureka().send("POST " + application, Http.JSON, registration).statusCode()
+                == 204);
 
     second.awaitAnswer(
         "/instances/" + service,

@@ -67,46 +67,42 @@ final class NodeProcess implements AutoCloseable {
   /** Waits for a line that begins with this text, and returns the first one. */
   String awaitLine(String beginning) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(printed)
-                    .as("output of %s", this)
-                    .anyMatch(line -> line.startsWith(beginning), "begins with " + beginning));
+        .untilAsserted(() ->
+            assertThat(printed)
+                .as("output of %s", this)
+                .anyMatch(line -> line.startsWith(beginning), "begins with " + beginning));
     return printed.stream().filter(line -> line.startsWith(beginning)).findFirst().orElseThrow();
   }
 
   /** Waits until the view of the node has exactly these members. */
   void awaitMembers(List<String> names) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(last("members "))
-                    .as("members in the view of %s; it printed\n%s", this, output())
-                    .isEqualTo(names.toString()));
+        .untilAsserted(() ->
+            assertThat(last("members "))
+                .as("members in the view of %s; it printed\n%s", this, output())
+                .isEqualTo(names.toString()));
   }
 
   /** Waits until the node has a connection to each member that it should watch. */
   void awaitWatching() {
     await()
-        .untilAsserted(
-            () -> {
-              tell("report");
-              assertThat(last("watches "))
-                  .as("connections by which %s watches others; it printed\n%s", this, output())
-                  .matches("([1-9]\\d*) of \\1");
-            });
+        .untilAsserted(() -> {
+          tell("report");
+          assertThat(last("watches "))
+              .as("connections by which %s watches others; it printed\n%s", this, output())
+              .matches("([1-9]\\d*) of \\1");
+        });
   }
 
   /** Asks for reports until the line with this subject has this value. */
   void awaitReport(String subject, String value) {
     await()
-        .untilAsserted(
-            () -> {
-              tell("report");
-              assertThat(last(subject + " "))
-                  .as("%s of %s; it printed\n%s", subject, this, output())
-                  .isEqualTo(value);
-            });
+        .untilAsserted(() -> {
+          tell("report");
+          assertThat(last(subject + " "))
+              .as("%s of %s; it printed\n%s", subject, this, output())
+              .isEqualTo(value);
+        });
   }
 
   /** Returns the rest of the last line that begins with this text. */

@@ -92,11 +92,10 @@ class PublicApiTest {
 
   private static void assertNone(List<String> breaks) {
     assertThat(breaks)
-        .withFailMessage(
-            () ->
-                "Programs written for the released version would no longer compile or run:\n- "
-                    + String.join("\n- ", breaks)
-                    + "\nWhat is public: see PublicApi.")
+        .withFailMessage(() ->
+            "Programs written for the released version would no longer compile or run:\n- "
+                + String.join("\n- ", breaks)
+                + "\nWhat is public: see PublicApi.")
         .isEmpty();
   }
 

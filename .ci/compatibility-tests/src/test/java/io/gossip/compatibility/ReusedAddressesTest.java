@@ -111,10 +111,9 @@ class ReusedAddressesTest {
 
   private static void awaitLog(NodeProcess node, String... words) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(node.printed())
-                    .as("output of %s", node)
-                    .anySatisfy(line -> assertThat(line).contains(words)));
+        .untilAsserted(() ->
+            assertThat(node.printed())
+                .as("output of %s", node)
+                .anySatisfy(line -> assertThat(line).contains(words)));
   }
 }

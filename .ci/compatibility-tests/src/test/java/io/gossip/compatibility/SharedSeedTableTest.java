@@ -55,11 +55,9 @@ class SharedSeedTableTest {
         sql.execute("GRANT INSERT, UPDATE, DELETE ON gossip_seeds TO reader");
 
         await()
-            .untilAsserted(
-                () ->
-                    assertThat(currentAddresses(sql))
-                        .containsExactlyInAnyOrder(
-                            one.process().address(), other.process().address()));
+            .untilAsserted(() ->
+                assertThat(currentAddresses(sql))
+                    .containsExactlyInAnyOrder(one.process().address(), other.process().address()));
       }
     }
   }

@@ -60,13 +60,12 @@ class ShopProgram {
   @GetMapping("/instances/{service}")
   List<String> instances(@PathVariable String service) {
     return discovery.getInstances(service).stream()
-        .map(
-            each ->
-                each.getInstanceId()
-                    + " "
-                    + each.getUri()
-                    + " "
-                    + requireNonNull(each.getMetadata()).get("team"))
+        .map(each ->
+            each.getInstanceId()
+                + " "
+                + each.getUri()
+                + " "
+                + requireNonNull(each.getMetadata()).get("team"))
         .sorted()
         .toList();
   }

@@ -127,13 +127,11 @@ final class AmplifyAttack implements Attack {
     messages.put("PageRequest", List.of(new Message.PageRequest(0)));
     messages.put("Dead of nobody known", List.of(new Update.Dead(0xdead, 0, List.of())));
     Map<String, byte[]> questions = new LinkedHashMap<>();
-    messages.forEach(
-        (name, list) -> {
-          questions.put(name, Packets.plain(Secrets.CLUSTER, 1, Header.PULL, list));
-          questions.put(
-              name + " in a member's name",
-              Packets.plain(Secrets.CLUSTER, member, Header.PULL, list));
-        });
+    messages.forEach((name, list) -> {
+      questions.put(name, Packets.plain(Secrets.CLUSTER, 1, Header.PULL, list));
+      questions.put(
+          name + " in a member's name", Packets.plain(Secrets.CLUSTER, member, Header.PULL, list));
+    });
     return questions;
   }
 }

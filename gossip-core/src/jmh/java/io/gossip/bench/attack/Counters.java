@@ -91,9 +91,8 @@ final class Counters {
    */
   private long[] loops() {
     return Thread.getAllStackTraces().keySet().stream()
-        .filter(
-            thread ->
-                nodes.stream().anyMatch(node -> thread.getName().equals("gossip-" + node.id())))
+        .filter(thread ->
+            nodes.stream().anyMatch(node -> thread.getName().equals("gossip-" + node.id())))
         .mapToLong(Thread::getId)
         .toArray();
   }

@@ -159,10 +159,9 @@ final class NodeProcess {
         () ->
             nodes.stream()
                 .map(GossipNode::members)
-                .allMatch(
-                    view ->
-                        view.members().size() == members
-                            && view.hash() == nodes.get(0).members().hash()));
+                .allMatch(view ->
+                    view.members().size() == members
+                        && view.hash() == nodes.get(0).members().hash()));
   }
 
   /**

@@ -65,10 +65,9 @@ final class JournalBridge implements MessageOutput {
     }
     long millis = System.currentTimeMillis() - (parts.now() - last) / 1_000_000;
     if (parts.dispatcher().view().members().stream()
-        .anyMatch(
-            member ->
-                JournalMembers.needsJournal(member)
-                    && member.generation() < millis + CLOCK_DOUBT_MILLIS)) {
+        .anyMatch(member ->
+            JournalMembers.needsJournal(member)
+                && member.generation() < millis + CLOCK_DOUBT_MILLIS)) {
       toldUpTo = last;
       skip(driver);
     }

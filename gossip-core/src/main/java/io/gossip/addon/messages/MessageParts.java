@@ -36,17 +36,16 @@ record MessageParts(
   /** Completes a future of a publisher. It takes memory until then, which bounds the queue. */
   void complete(CompletableFuture<Void> held, boolean isHeld) {
     memory.addUnheld(Batch.OVERHEAD);
-    receipts.add(
-        () -> {
-          memory.addUnheld(-Batch.OVERHEAD);
-          if (isHeld) {
-            held.complete(null);
-          } else {
-            held.completeExceptionally(
-                new IllegalStateException(
-                    "too few members have confirmed the message before it expired, they departed, or this node stopped; it may be lost"));
-          }
-        });
+    receipts.add(() -> {
+      memory.addUnheld(-Batch.OVERHEAD);
+      if (isHeld) {
+        held.complete(null);
+      } else {
+        held.completeExceptionally(
+            new IllegalStateException(
+                "too few members have confirmed the message before it expired, they departed, or this node stopped; it may be lost"));
+      }
+    });
     dispatcher.deliver();
   }
 }

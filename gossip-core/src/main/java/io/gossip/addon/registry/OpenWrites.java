@@ -47,10 +47,9 @@ final class OpenWrites {
 
   void checkWritable() {
     whyReadOnly()
-        .ifPresent(
-            why -> {
-              throw new IllegalStateException(why);
-            });
+        .ifPresent(why -> {
+          throw new IllegalStateException(why);
+        });
   }
 
   synchronized CompletionStage<WriteResult> add(Write write) {

@@ -76,9 +76,8 @@ public final class StatusExchange implements AddOn {
   private boolean take(StatusRequest request) {
     List<Taker> willing =
         takers.stream()
-            .filter(
-                each ->
-                    each.statuses.contains(request.status()) && each.calls.waiting() < MOST_WAITING)
+            .filter(each ->
+                each.statuses.contains(request.status()) && each.calls.waiting() < MOST_WAITING)
             .toList();
     willing.forEach(
         each -> each.calls.add(() -> each.listener.accept(request.status(), request.origin())));

@@ -121,12 +121,11 @@ public final class RevocationWriter {
         .forEach(entry -> changes.put(key(entry), entry.until().toString()));
     changes
         .entrySet()
-        .removeIf(
-            change -> {
-              String held = present.get(change.getKey());
-              return Objects.equals(held, change.getValue())
-                  || !Objects.equals(held, before.get(change.getKey()));
-            });
+        .removeIf(change -> {
+          String held = present.get(change.getKey());
+          return Objects.equals(held, change.getValue())
+              || !Objects.equals(held, before.get(change.getKey()));
+        });
     write(changes, true);
   }
 

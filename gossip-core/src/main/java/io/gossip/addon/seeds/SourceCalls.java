@@ -80,16 +80,15 @@ public final class SourceCalls implements AddOn {
         failed(REACH, new TimeoutException(silence));
         run.postToExtension(now -> asking.failed(now, silence));
       }
-      submit(
-          () -> {
-            register(SeedEntry.of(self));
-            if (reads && driver == run) {
-              run.postToExtension(read(asking));
-            }
-            if (failing.equals(Set.of(REACH))) {
-              succeeded(REACH);
-            }
-          });
+      submit(() -> {
+        register(SeedEntry.of(self));
+        if (reads && driver == run) {
+          run.postToExtension(read(asking));
+        }
+        if (failing.equals(Set.of(REACH))) {
+          succeeded(REACH);
+        }
+      });
     }
   }
 
@@ -100,11 +99,10 @@ public final class SourceCalls implements AddOn {
       CountDownLatch done = new CountDownLatch(1);
       removed = done;
       removalBegan = System.nanoTime();
-      submit(
-          () -> {
-            deregister();
-            done.countDown();
-          });
+      submit(() -> {
+        deregister();
+        done.countDown();
+      });
       threads.keepAlive(1, TimeUnit.MILLISECONDS);
     }
   }

@@ -88,10 +88,8 @@ public final class SettingStore implements AddOn {
             member -> protection.revoked().find(member).isEmpty(),
             this::changed);
     tables.add(TableName.SETTINGS, copy, () -> whyClosed().isEmpty());
-    copy.questions.answerWith(
-        any ->
-            SettingUse.of(
-                subscribers.isEmpty() ? SettingUse.State.UNUSED : SettingUse.State.APPLIED));
+    copy.questions.answerWith(any ->
+        SettingUse.of(subscribers.isEmpty() ? SettingUse.State.UNUSED : SettingUse.State.APPLIED));
   }
 
   /** Writes settings, or throws the reason why not. */

@@ -137,10 +137,9 @@ public final class TableCopy implements TableOutput {
   public CompletionStage<Void> fill(Map<String, @Nullable String> values, long stamp) {
     String writer = dispatcher.view().self().id().value();
     List<TableEntry> entries = new ArrayList<>();
-    values.forEach(
-        (key, value) ->
-            entries.add(
-                sign(new TableEntry(table.name(), key, value, stamp, writer, List.of(), null))));
+    values.forEach((key, value) ->
+        entries.add(
+            sign(new TableEntry(table.name(), key, value, stamp, writer, List.of(), null))));
     return commit(entries);
   }
 
@@ -297,12 +296,11 @@ public final class TableCopy implements TableOutput {
   private void signAgain() {
     List<TableEntry> renewed =
         entries().stream()
-            .filter(
-                entry ->
-                    authority != null
-                        && entry.signature() != null
-                        && authority.canReplace(
-                            SignedBytes.tableEntry(cluster, entry), entry.signature().bytes()))
+            .filter(entry ->
+                authority != null
+                    && entry.signature() != null
+                    && authority.canReplace(
+                        SignedBytes.tableEntry(cluster, entry), entry.signature().bytes()))
             .map(entry -> sign(entry.next(entry.value(), 0, entry.writer())))
             .toList();
     synchronized (this) {
@@ -398,17 +396,16 @@ public final class TableCopy implements TableOutput {
   }
 
   private void complete(CompletableFuture<Void> future, boolean isSuccess) {
-    receipts.add(
-        () -> {
-          if (isSuccess) {
-            future.complete(null);
-          } else {
-            future.completeExceptionally(
-                new IllegalStateException(
-                    "too few members have confirmed the write; it is in force at this node, and"
-                        + " spreads when they can be reached"));
-          }
-        });
+    receipts.add(() -> {
+      if (isSuccess) {
+        future.complete(null);
+      } else {
+        future.completeExceptionally(
+            new IllegalStateException(
+                "too few members have confirmed the write; it is in force at this node, and"
+                    + " spreads when they can be reached"));
+      }
+    });
     dispatcher.deliver();
   }
 }

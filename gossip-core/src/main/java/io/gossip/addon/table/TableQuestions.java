@@ -67,12 +67,11 @@ public final class TableQuestions {
     long hash =
         write
             .toEntry()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "the write of "
-                            + OneLine.of(write.key())
-                            + " was edited: pass one of entries()"))
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "the write of "
+                        + OneLine.of(write.key())
+                        + " was edited: pass one of entries()"))
             .hash();
     List<Member> all = List.copyOf(members);
     List<NodeId> able = all.stream().filter(TableQuestions::canAnswer).map(Member::id).toList();
@@ -87,12 +86,11 @@ public final class TableQuestions {
       result.complete(Map.of());
     }
     return result
-        .thenApply(
-            received -> {
-              Map<NodeId, SettingUse> uses = new LinkedHashMap<>();
-              all.forEach(member -> uses.put(member.id(), read(member, received.get(member.id()))));
-              return uses;
-            })
+        .thenApply(received -> {
+          Map<NodeId, SettingUse> uses = new LinkedHashMap<>();
+          all.forEach(member -> uses.put(member.id(), read(member, received.get(member.id()))));
+          return uses;
+        })
         .minimalCompletionStage();
   }
 
@@ -107,13 +105,12 @@ public final class TableQuestions {
   /** A question that finds no room is asked again. */
   void asked(NodeId asker, long nonce, TableEntry entry) {
     if (calls.waiting() < MOST_OPEN) {
-      calls.add(
-          () -> {
-            SettingUse use = answers.apply(Setting.of(entry));
-            TableAnswer answer =
-                new TableAnswer(entry.table(), nonce, code(use.state()), shortened(use.detail()));
-            inputs.post((input, now) -> input.answer(now, asker, answer));
-          });
+      calls.add(() -> {
+        SettingUse use = answers.apply(Setting.of(entry));
+        TableAnswer answer =
+            new TableAnswer(entry.table(), nonce, code(use.state()), shortened(use.detail()));
+        inputs.post((input, now) -> input.answer(now, asker, answer));
+      });
       dispatcher.deliver();
     }
   }

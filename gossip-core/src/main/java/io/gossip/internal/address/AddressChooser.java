@@ -168,11 +168,10 @@ public final class AddressChooser {
     return localAddresses.get().stream()
         .filter(LocalAddress::canBeAnnounced)
         .map(LocalAddress::address)
-        .anyMatch(
-            other ->
-                !other.isLoopbackAddress()
-                    && !IpAddresses.plain(other).equals(address)
-                    && other.getClass() == address.getClass());
+        .anyMatch(other ->
+            !other.isLoopbackAddress()
+                && !IpAddresses.plain(other).equals(address)
+                && other.getClass() == address.getClass());
   }
 
   private AdvertisedAddress configured(String host) throws ShellStartException {

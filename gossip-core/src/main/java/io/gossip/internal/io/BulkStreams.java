@@ -179,29 +179,26 @@ public final class BulkStreams {
       return;
     }
     loop.register(channel)
-        .addListener(
-            done -> {
-              if (done.isSuccess()) {
-                add(--lastAccepted, channel, from, null);
-                received(lastAccepted, greeting);
-                channel.config().setAutoRead(true);
-                proceedSoon();
-              }
-            });
+        .addListener(done -> {
+          if (done.isSuccess()) {
+            add(--lastAccepted, channel, from, null);
+            received(lastAccepted, greeting);
+            channel.config().setAutoRead(true);
+            proceedSoon();
+          }
+        });
   }
 
   private void add(long id, Channel channel, InetAddress other, @Nullable ByteBuffer greeting) {
     open.put(id, new BulkStream(this, id, channel, other, greeting, mostFrameBytes));
     channel
         .closeFuture()
-        .addListener(
-            closed ->
-                execute(
-                    () -> {
-                      if (open.remove(id) != null) {
-                        input.closed(id);
-                      }
-                    }));
+        .addListener(closed ->
+            execute(() -> {
+              if (open.remove(id) != null) {
+                input.closed(id);
+              }
+            }));
   }
 
   void received(long id, ByteBuffer frame) {

@@ -71,19 +71,18 @@ public final class SourceSocket {
       return;
     }
     bound = opening.channel();
-    opening.addListener(
-        done -> {
-          share(everywhere, false);
-          if (done.isSuccess()) {
-            share(opening.channel(), false);
-            opening.channel().pipeline().addLast(handlers.get());
-            opening.channel().config().setAutoRead(true);
-          } else {
-            log.debug(
-                "Cannot bind to the announced address; datagrams may leave from another one",
-                done.cause());
-          }
-        });
+    opening.addListener(done -> {
+      share(everywhere, false);
+      if (done.isSuccess()) {
+        share(opening.channel(), false);
+        opening.channel().pipeline().addLast(handlers.get());
+        opening.channel().config().setAutoRead(true);
+      } else {
+        log.debug(
+            "Cannot bind to the announced address; datagrams may leave from another one",
+            done.cause());
+      }
+    });
   }
 
   /** Opens the second socket if it could not be created before. */

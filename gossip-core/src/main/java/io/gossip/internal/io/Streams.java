@@ -117,14 +117,13 @@ public final class Streams {
       }
       return;
     }
-    connecting.addListener(
-        done -> {
-          try {
-            connectEnded(handler, to, done.cause(), began);
-          } catch (Throwable e) { // Netty would only log it, and the stream would never end
-            receiver.faults().add(e);
-          }
-        });
+    connecting.addListener(done -> {
+      try {
+        connectEnded(handler, to, done.cause(), began);
+      } catch (Throwable e) { // Netty would only log it, and the stream would never end
+        receiver.faults().add(e);
+      }
+    });
   }
 
   private void connectEnded(
@@ -175,13 +174,12 @@ public final class Streams {
     channel.closeFuture().addListener(release);
     channel.pipeline().addLast(pipeline(handler, false, encryption(false)));
     loop.register(channel)
-        .addListener(
-            done -> {
-              if (!done.isSuccess()) {
-                log.debug("Cannot accept the stream from {}", AddressText.of(from), done.cause());
-                channel.unsafe().closeForcibly();
-              }
-            });
+        .addListener(done -> {
+          if (!done.isSuccess()) {
+            log.debug("Cannot accept the stream from {}", AddressText.of(from), done.cause());
+            channel.unsafe().closeForcibly();
+          }
+        });
   }
 
   private void release(Channel channel, long id, InetSocketAddress from) {
@@ -210,15 +208,14 @@ public final class Streams {
     channel.config().setAutoRead(false);
     channel
         .deregister()
-        .addListener(
-            done -> {
-              if (channel.isOpen()) {
-                release(channel, stream.id(), from);
-                channel.pipeline().remove(FlowControlHandler.class);
-                channel.pipeline().remove(stream);
-                taker.adopt(channel, from.getAddress(), greeting);
-              }
-            });
+        .addListener(done -> {
+          if (channel.isOpen()) {
+            release(channel, stream.id(), from);
+            channel.pipeline().remove(FlowControlHandler.class);
+            channel.pipeline().remove(stream);
+            taker.adopt(channel, from.getAddress(), greeting);
+          }
+        });
   }
 
   private static boolean isOnThisMachine(Channel channel, InetSocketAddress from) {

@@ -227,12 +227,11 @@ public final class NodeDriver implements NetworkInput {
     if (clock.wasSet(now())) {
       input(now -> swim.clockSet(now, clock.millis()));
     }
-    input(
-        now -> {
-          swim.noticePause(now);
-          parts.sweep();
-          problems.check(now);
-        });
+    input(now -> {
+      swim.noticePause(now);
+      parts.sweep();
+      problems.check(now);
+    });
   }
 
   private void lookAtAddress() {
@@ -247,12 +246,11 @@ public final class NodeDriver implements NetworkInput {
   }
 
   private void joinRequested(InetSocketAddress joiner) {
-    loop.execute(
-        () -> {
-          if (address.joinRequestedFrom(joiner, lastView)) {
-            addressChanged();
-          }
-        });
+    loop.execute(() -> {
+      if (address.joinRequestedFrom(joiner, lastView)) {
+        addressChanged();
+      }
+    });
   }
 
   private void addressChanged() {
@@ -353,12 +351,11 @@ public final class NodeDriver implements NetworkInput {
 
   /** Leaves the cluster, unless the node does so already. */
   void leave() {
-    input(
-        now -> {
-          if (departure.begin(now, lastView)) {
-            swim.leave(now);
-          }
-        });
+    input(now -> {
+      if (departure.begin(now, lastView)) {
+        swim.leave(now);
+      }
+    });
   }
 
   /** Sends the node's state to the others. An earlier such announcement ends. */
@@ -366,13 +363,12 @@ public final class NodeDriver implements NetworkInput {
     if (isOver()) {
       progress.end(now(), 0);
     }
-    input(
-        now -> {
-          spreading.end(now, swim.spreadConfirmed());
-          spreading = progress;
-          progress.begin(now, lastView);
-          swim.spread(now);
-        });
+    input(now -> {
+      spreading.end(now, swim.spreadConfirmed());
+      spreading = progress;
+      progress.begin(now, lastView);
+      swim.spread(now);
+    });
   }
 
   /** Replaces the keys. */
@@ -387,19 +383,18 @@ public final class NodeDriver implements NetworkInput {
   <T> CompletableFuture<T> ask(Question<T> question) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     boolean asked =
-        execute(
-            () -> {
-              if (faults.breakdown.cause() != null) {
-                answer.completeExceptionally(new IllegalStateException("the node has failed"));
-                return;
-              }
-              try {
-                answer.complete(question.apply(swim, now()));
-              } catch (Throwable e) {
-                faults.add(e);
-                answer.completeExceptionally(e);
-              }
-            });
+        execute(() -> {
+          if (faults.breakdown.cause() != null) {
+            answer.completeExceptionally(new IllegalStateException("the node has failed"));
+            return;
+          }
+          try {
+            answer.complete(question.apply(swim, now()));
+          } catch (Throwable e) {
+            faults.add(e);
+            answer.completeExceptionally(e);
+          }
+        });
     if (!asked) {
       answer.completeExceptionally(new IllegalStateException("the node has been stopped"));
     }
@@ -454,12 +449,11 @@ public final class NodeDriver implements NetworkInput {
   }
 
   private void resolved(Seed seed, List<InetSocketAddress> found) {
-    execute(
-        () -> {
-          address.resolved(seed, found);
-          lookAtAddress();
-          input(now -> swim.resolved(now, seed, found));
-        });
+    execute(() -> {
+      address.resolved(seed, found);
+      lookAtAddress();
+      input(now -> swim.resolved(now, seed, found));
+    });
   }
 
   private void wake() {

@@ -292,11 +292,10 @@ public final class Shell {
   public void reportFailure(NodeId id) {
     if (failing.add(id)) {
       try {
-        driver.post(
-            (swim, now) -> {
-              failing.remove(id);
-              swim.reportFailure(now, id);
-            });
+        driver.post((swim, now) -> {
+          failing.remove(id);
+          swim.reportFailure(now, id);
+        });
       } catch (OutOfMemoryError e) {
         failing.remove(id); // or no later report would count
         throw e;

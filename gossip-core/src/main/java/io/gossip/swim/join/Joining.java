@@ -460,12 +460,11 @@ public final class Joining implements Streams.Owner {
 
   /** Tells the seeds that are being asked that this node leaves. They are not in its view yet. */
   public void leave(long now) {
-    attempts.forEach(
-        (stream, attempt) -> {
-          if (attempt.isConnected) {
-            outbox.frame(now, stream, List.of(list.self().left()));
-          }
-        });
+    attempts.forEach((stream, attempt) -> {
+      if (attempt.isConnected) {
+        outbox.frame(now, stream, List.of(list.self().left()));
+      }
+    });
   }
 
   /** Handles a seed that has refused the stream itself, before it read the request. */

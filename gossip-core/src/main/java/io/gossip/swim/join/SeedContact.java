@@ -247,9 +247,8 @@ final class SeedContact {
   boolean hasLedToOtherMember(MembershipList list) {
     return wasAnsweredByMember
         || addresses.stream()
-            .anyMatch(
-                address ->
-                    list.activeAt(address) != null && !address.equals(list.self().address()));
+            .anyMatch(address ->
+                list.activeAt(address) != null && !address.equals(list.self().address()));
   }
 
   /** Returns the member at one of the seed's addresses; it may be this node. */

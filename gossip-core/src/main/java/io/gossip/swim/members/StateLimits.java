@@ -27,11 +27,10 @@ public final class StateLimits {
    */
   public static void check(Map<String, String> state) {
     List<Update.Entry> entries = new ArrayList<>(state.size());
-    state.forEach(
-        (key, value) -> {
-          check(key, value);
-          entries.add(new Update.Entry(key, 0, value));
-        });
+    state.forEach((key, value) -> {
+      check(key, value);
+      entries.add(new Update.Entry(key, 0, value));
+    });
     if (entries.size() > Limits.STATE_KEYS) {
       throw new IllegalArgumentException(
           "state has " + entries.size() + " keys; the limit is " + Limits.STATE_KEYS);

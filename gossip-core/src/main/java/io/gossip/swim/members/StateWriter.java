@@ -79,14 +79,13 @@ public final class StateWriter {
 
   private void addChanges(
       Map<String, @Nullable String> changes, boolean deletions, List<Update.Entry> newer) {
-    changes.forEach(
-        (key, value) -> {
-          String current = copy.valuesByKey().get(key);
-          boolean differs = value == null ? current != null : !value.equals(current);
-          if (differs && deletions == (value == null)) {
-            newer.add(new Update.Entry(key, copy.version() + newer.size() + 1, value));
-          }
-        });
+    changes.forEach((key, value) -> {
+      String current = copy.valuesByKey().get(key);
+      boolean differs = value == null ? current != null : !value.equals(current);
+      if (differs && deletions == (value == null)) {
+        newer.add(new Update.Entry(key, copy.version() + newer.size() + 1, value));
+      }
+    });
   }
 
   /** Purges deletions before the end of their grace time if values need their room. */

@@ -203,16 +203,14 @@ public final class WatchLinks implements Streams.Owner {
     targetCount = following.size();
     links
         .entrySet()
-        .removeIf(
-            link -> {
-              boolean ends =
-                  !following.contains(link.getValue().target)
-                      || link.getValue().isLost(list.self());
-              if (ends) {
-                streams.close(link.getKey());
-              }
-              return ends;
-            });
+        .removeIf(link -> {
+          boolean ends =
+              !following.contains(link.getValue().target) || link.getValue().isLost(list.self());
+          if (ends) {
+            streams.close(link.getKey());
+          }
+          return ends;
+        });
     tcpChecks.retain(following);
     pauses.keySet().removeIf(handle -> !following.contains(list.find(handle)));
     for (int i = 0; i < following.size(); i++) {

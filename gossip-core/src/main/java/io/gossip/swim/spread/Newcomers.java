@@ -101,12 +101,11 @@ public final class Newcomers implements Admission.Listener {
 
   private void broadcastDue(long now) {
     List<Update> updates = new ArrayList<>();
-    waiting.forEach(
-        (peer, due) -> {
-          if (due <= now) {
-            addNews(peer, updates);
-          }
-        });
+    waiting.forEach((peer, due) -> {
+      if (due <= now) {
+        addNews(peer, updates);
+      }
+    });
     if (updates.isEmpty()) {
       return;
     }

@@ -131,11 +131,10 @@ public final class PacketSizeProbes implements PendingPings.Sender {
    * not reach.
    */
   public void repeatTrials(long now) {
-    packetSizes.retain(
-        handle -> {
-          Peer peer = list.find(handle);
-          return peer != null && peer.isActive();
-        });
+    packetSizes.retain(handle -> {
+      Peer peer = list.find(handle);
+      return peer != null && peer.isActive();
+    });
     Map.Entry<Long, Long> earliest = packetSizes.earliest();
     if (trial == null && earliest != null && now - earliest.getValue() >= AGAIN_NANOS) {
       Peer peer = list.find(earliest.getKey());

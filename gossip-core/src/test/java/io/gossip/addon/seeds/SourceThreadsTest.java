@@ -51,11 +51,10 @@ class SourceThreadsTest {
 
   private void hang() {
     int before = hanging.get();
-    threads.execute(
-        () -> {
-          hanging.incrementAndGet();
-          end.join();
-        });
+    threads.execute(() -> {
+      hanging.incrementAndGet();
+      end.join();
+    });
     await().pollInterval(Duration.ofMillis(2)).until(() -> hanging.get() > before);
   }
 }

@@ -52,13 +52,9 @@ class AddressChooserTest {
 
   @Test
   void configuredHostWithoutAnAddressOfTheFamilyFailsTheStart() {
-    assertThatThrownBy(
-            () ->
-                chooser(
-                        preference("198.51.100.4", Family.IPV6),
-                        AddressChooserTest::noRoute,
-                        PRIVATE)
-                    .choose(null, List.of()))
+    assertThatThrownBy(() ->
+            chooser(preference("198.51.100.4", Family.IPV6), AddressChooserTest::noRoute, PRIVATE)
+                .choose(null, List.of()))
         .isInstanceOf(ShellStartException.class)
         .hasMessage("advertise host '198.51.100.4' has no IPv6 address");
   }
@@ -196,10 +192,9 @@ class AddressChooserTest {
   void hostThatNoMemberCanReachFailsTheStart(String host, String reason) {
     LocalAddress local = new LocalAddress("eth0", 2, true, ip("10.1.2.3"), ip("10.1.2.255"));
 
-    assertThatThrownBy(
-            () ->
-                chooser(preference(host, Family.AUTO), AddressChooserTest::noRoute, local)
-                    .choose(null, List.of()))
+    assertThatThrownBy(() ->
+            chooser(preference(host, Family.AUTO), AddressChooserTest::noRoute, local)
+                .choose(null, List.of()))
         .isInstanceOf(ShellStartException.class)
         .hasMessageStartingWith("gossip.advertise.host (AddressPreference.host) is " + host)
         .hasMessageContaining(reason)

@@ -101,14 +101,12 @@ class EventDispatcherTest {
     dispatcher.publish(List.of(joined("a"), joined("b"), joined("c")));
     long later = System.nanoTime() + TimeUnit.SECONDS.toNanos(45);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(dispatcher.blockedListeners(later))
-                    .singleElement()
-                    .asString()
-                    .contains(
-                        "Listener io.gossip.internal.delivery.EventDispatcherTest.",
-                        "2 events wait"));
+        .untilAsserted(() ->
+            assertThat(dispatcher.blockedListeners(later))
+                .singleElement()
+                .asString()
+                .contains(
+                    "Listener io.gossip.internal.delivery.EventDispatcherTest.", "2 events wait"));
     assertThat(dispatcher.blockedListeners(System.nanoTime())).isEmpty();
     release.countDown();
     await().until(() -> dispatcher.blockedListeners(later).isEmpty());
@@ -176,13 +174,12 @@ class EventDispatcherTest {
           EventDispatcherTest::noResync);
     }
     AtomicBoolean starved = new AtomicBoolean(true);
-    dispatcher.open(
-        task -> {
-          if (starved.get()) {
-            throw new OutOfMemoryError("unable to create native thread");
-          }
-          return new Thread(task);
-        });
+    dispatcher.open(task -> {
+      if (starved.get()) {
+        throw new OutOfMemoryError("unable to create native thread");
+      }
+      return new Thread(task);
+    });
     publish("a");
     assertThat(dispatcher.isStuck()).isTrue();
     assertThat(dispatcher.waiting()).isEqualTo(1);
@@ -297,11 +294,10 @@ class EventDispatcherTest {
 
     assertThat(threads).containsExactly("dispatcher-test-1");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .extracting(Thread::getName)
-                    .doesNotContain("dispatcher-test-1"));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .doesNotContain("dispatcher-test-1"));
   }
 
   @Test

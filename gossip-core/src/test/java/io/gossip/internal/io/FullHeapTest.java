@@ -48,15 +48,13 @@ class FullHeapTest {
       Thread thread = loop.submit(Thread::currentThread).get();
       CountDownLatch done = new CountDownLatch(1);
       isAtWork(thread, done); // links the calls while there is memory
-      loop.execute(
-          () -> {
-            loop.execute(
-                () -> {
-                  lackedMemory = rows != null;
-                  done.countDown();
-                });
-            fillHeap();
-          });
+      loop.execute(() -> {
+        loop.execute(() -> {
+          lackedMemory = rows != null;
+          done.countDown();
+        });
+        fillHeap();
+      });
       while (isAtWork(thread, done)) {
         Thread.onSpinWait();
       }

@@ -61,12 +61,11 @@ class KeepaliveTest {
     channel
         .config()
         .getOptions()
-        .forEach(
-            (option, value) -> {
-              if (option.name().contains("TCP_KEEP")) {
-                found.put(option.name(), value);
-              }
-            });
+        .forEach((option, value) -> {
+          if (option.name().contains("TCP_KEEP")) {
+            found.put(option.name(), value);
+          }
+        });
     return found.values();
   }
 }

@@ -64,12 +64,11 @@ class SocketsTest {
       // NIO releases the port in the loop's next turn.
       await()
           .ignoreExceptionsInstanceOf(BindException.class)
-          .until(
-              () -> {
-                try (ServerSocket free = new ServerSocket(port, 1, LOOPBACK)) {
-                  return free.isBound();
-                }
-              });
+          .until(() -> {
+            try (ServerSocket free = new ServerSocket(port, 1, LOOPBACK)) {
+              return free.isBound();
+            }
+          });
     }
   }
 
@@ -88,15 +87,14 @@ class SocketsTest {
   @EnumSource(TransportType.class)
   void addressOfAnotherMachineIsNotAPortInUse(TransportType type) throws Exception {
     assumeAvailable(type);
-    assertThatThrownBy(
-            () ->
-                Sockets.bind(
-                    Transport.of(type),
-                    loop(type),
-                    InetAddress.getByName("198.51.100.99"),
-                    0,
-                    3,
-                    1_400))
+    assertThatThrownBy(() ->
+            Sockets.bind(
+                Transport.of(type),
+                loop(type),
+                InetAddress.getByName("198.51.100.99"),
+                0,
+                3,
+                1_400))
         .isInstanceOfSatisfying(
             ShellStartException.class, e -> assertThat(e.isPortInUse()).isFalse())
         .hasMessageStartingWith("cannot listen on TCP 198.51.100.99:0: ");

@@ -12,10 +12,9 @@ class ClassPreloadingTest {
   void preloadingLeavesNoThreadBehind() {
     ClassPreloading.load(TransportType.AUTO);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .extracting(Thread::getName)
-                    .noneMatch(name -> name.startsWith("gossip-preloading")));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .noneMatch(name -> name.startsWith("gossip-preloading")));
   }
 }

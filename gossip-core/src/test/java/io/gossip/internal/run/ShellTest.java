@@ -97,10 +97,9 @@ class ShellTest {
       }
 
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(shell.swimStats().count(SwimStats.Counter.DATAGRAMS_RECEIVED))
-                      .isEqualTo(sizes.length));
+          .untilAsserted(() ->
+              assertThat(shell.swimStats().count(SwimStats.Counter.DATAGRAMS_RECEIVED))
+                  .isEqualTo(sizes.length));
       assertThat(dropped()).isEqualTo(sizes.length);
       assertAlive();
       assertThat(shell.swimStats().count(SwimStats.Counter.DATAGRAMS_SENT)).isZero();
@@ -205,11 +204,10 @@ class ShellTest {
 
     first.close();
     await()
-        .untilAsserted(
-            () -> {
-              connect();
-              assertThat(stats.count(Counter.STREAMS_ACCEPTED)).isGreaterThan(2);
-            });
+        .untilAsserted(() -> {
+          connect();
+          assertThat(stats.count(Counter.STREAMS_ACCEPTED)).isGreaterThan(2);
+        });
   }
 
   @ParameterizedTest
@@ -286,13 +284,12 @@ class ShellTest {
     CountDownLatch held = new CountDownLatch(1);
     CountDownLatch sent = new CountDownLatch(1);
     CompletableFuture<Long> frames = new CompletableFuture<>();
-    shell.driver.execute(
-        () -> {
-          held.countDown();
-          awaitUninterruptibly(sent);
-          whenDatagramsHaveCome(
-              () -> frames.complete(shell.swimStats().count(SwimStats.Counter.FRAMES_RECEIVED)));
-        });
+    shell.driver.execute(() -> {
+      held.countDown();
+      awaitUninterruptibly(sent);
+      whenDatagramsHaveCome(
+          () -> frames.complete(shell.swimStats().count(SwimStats.Counter.FRAMES_RECEIVED)));
+    });
     held.await(); // or the loop may read from the stream before the datagram is sent
 
     int frame = Integer.BYTES + ping().length;
@@ -342,13 +339,12 @@ class ShellTest {
 
     int frames = 100;
     byte[] frame = new byte[Limits.FRAME_BYTES];
-    shell.driver.execute(
-        () -> {
-          for (int i = 0; i < frames; i++) {
-            shell.driver.output.write(-1, ByteBuffer.wrap(frame));
-          }
-          shell.driver.output.close(-1);
-        });
+    shell.driver.execute(() -> {
+      for (int i = 0; i < frames; i++) {
+        shell.driver.output.write(-1, ByteBuffer.wrap(frame));
+      }
+      shell.driver.output.close(-1);
+    });
 
     assertThat(stranger.getInputStream().readAllBytes()).hasSize(frames * (4 + frame.length));
     assertThat(stats.count(Counter.STREAMS_SLOW)).isZero();

@@ -78,18 +78,17 @@ public final class BroadcastExperiment implements Runnable {
       play(sim, round);
     }
     System.out.println("| news | median ms | 99 % ms | most ms | copies |");
-    millis.forEach(
-        (news, times) -> {
-          Collections.sort(times);
-          System.out.printf(
-              Locale.ROOT,
-              "| %s | %d | %d | %d | %.2f |%n",
-              news,
-              times.get(times.size() / 2),
-              times.get((int) Math.ceil(0.99 * times.size()) - 1),
-              times.get(times.size() - 1),
-              copies.getOrDefault(news, 0L) / (double) times.size() / nodes);
-        });
+    millis.forEach((news, times) -> {
+      Collections.sort(times);
+      System.out.printf(
+          Locale.ROOT,
+          "| %s | %d | %d | %d | %.2f |%n",
+          news,
+          times.get(times.size() / 2),
+          times.get((int) Math.ceil(0.99 * times.size()) - 1),
+          times.get(times.size() - 1),
+          copies.getOrDefault(news, 0L) / (double) times.size() / nodes);
+    });
   }
 
   private void play(Simulation sim, int round) {

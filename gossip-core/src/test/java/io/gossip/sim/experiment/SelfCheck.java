@@ -133,14 +133,13 @@ public final class SelfCheck {
     FirstSuspicion first = new FirstSuspicion();
     Simulation sim =
         new Simulation(seed).config(Setup.QUICK.change()).keepEvents(false).watchFullyOneIn(nodes);
-    sim.listen(
-        (observer, event) -> {
-          if (event instanceof Suspected
-              && event.member().id().equals(first.victim)
-              && first.at == null) {
-            first.at = sim.time();
-          }
-        });
+    sim.listen((observer, event) -> {
+      if (event instanceof Suspected
+          && event.member().id().equals(first.victim)
+          && first.at == null) {
+        first.at = sim.time();
+      }
+    });
     sim.assembled(nodes).run(Duration.ofSeconds(10));
     Percentiles periods = new Percentiles();
     for (int i = 0; i < victims; i++) {

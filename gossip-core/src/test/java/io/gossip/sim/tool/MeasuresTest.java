@@ -177,9 +177,8 @@ class MeasuresTest {
         "suspected",
         () ->
             sim.node(0).view().members().stream()
-                .anyMatch(
-                    member ->
-                        member.id().equals(sim.node(3).id()) && !sim.node(0).sees(sim.node(3))),
+                .anyMatch(member ->
+                    member.id().equals(sim.node(3).id()) && !sim.node(0).sees(sim.node(3))),
         Duration.ofSeconds(20));
     assertThat(sim.node(0).view().hash()).isEqualTo(sim.node(3).view().hash());
     assertThat(divergence.equal(sim.running())).isFalse();

@@ -54,16 +54,15 @@ final class Run {
     }
     scenario
         .links()
-        .forEach(
-            (ways, link) -> {
-              switch (ways.kind()) {
-                case SAME_ZONE -> topology.sameZone(link);
-                case SAME_REGION -> topology.sameRegion(link);
-                case BETWEEN_REGIONS -> topology.betweenRegions(link);
-                case BETWEEN_TWO -> topology.betweenRegions(ways.one(), ways.other(), link);
-                case EVERYWHERE -> {} // set in the constructor
-              }
-            });
+        .forEach((ways, link) -> {
+          switch (ways.kind()) {
+            case SAME_ZONE -> topology.sameZone(link);
+            case SAME_REGION -> topology.sameRegion(link);
+            case BETWEEN_REGIONS -> topology.betweenRegions(link);
+            case BETWEEN_TWO -> topology.betweenRegions(ways.one(), ways.other(), link);
+            case EVERYWHERE -> {} // set in the constructor
+          }
+        });
     return topology;
   }
 

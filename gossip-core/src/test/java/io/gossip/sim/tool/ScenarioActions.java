@@ -377,10 +377,9 @@ final class ScenarioActions {
       world
           .sim()
           .faults()
-          .worsen(
-              link ->
-                  link.withLoss(Math.max(loss, link.loss().share()))
-                      .withLatency(link.delay().least().plus(latency)))
+          .worsen(link ->
+              link.withLoss(Math.max(loss, link.loss().share()))
+                  .withLatency(link.delay().least().plus(latency)))
           .lasting(time);
       world.after(time, () -> world.moment("recovery"));
     }

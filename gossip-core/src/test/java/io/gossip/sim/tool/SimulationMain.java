@@ -75,14 +75,13 @@ public final class SimulationMain implements Callable<Integer> {
   static int run(PrintWriter console, String... args) {
     CommandLine line = new CommandLine(new SimulationMain(console));
     line.setOut(console).setErr(console);
-    line.setExecutionExceptionHandler(
-        (problem, command, result) -> {
-          if (problem instanceof ScenarioException || problem instanceof IOException) {
-            command.getErr().println(problem.getMessage());
-            return CommandLine.ExitCode.USAGE;
-          }
-          throw problem;
-        });
+    line.setExecutionExceptionHandler((problem, command, result) -> {
+      if (problem instanceof ScenarioException || problem instanceof IOException) {
+        command.getErr().println(problem.getMessage());
+        return CommandLine.ExitCode.USAGE;
+      }
+      throw problem;
+    });
     return line.execute(args);
   }
 

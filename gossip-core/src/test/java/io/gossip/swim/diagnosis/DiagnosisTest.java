@@ -324,11 +324,10 @@ class DiagnosisTest {
     Watched cluster = new Watched(sim);
     cluster.run(60);
     sim.nodes()
-        .forEach(
-            node ->
-                assertThat(cluster.everAt(node))
-                    .isNotEmpty()
-                    .allMatch(each -> each.startsWith("LARGE_DATAGRAMS_LOST")));
+        .forEach(node ->
+            assertThat(cluster.everAt(node))
+                .isNotEmpty()
+                .allMatch(each -> each.startsWith("LARGE_DATAGRAMS_LOST")));
     assertThat(text(sim.node(0))).contains("none of 1400 bytes", "carries 1308 bytes or more");
   }
 

@@ -136,10 +136,9 @@ class ConvergenceTest {
 
   private static boolean holdsPing(List<Message> messages, List<SingleNodeHarness.Actor> targets) {
     return messages.stream()
-        .anyMatch(
-            message ->
-                message instanceof Message.Ping ping
-                    && targets.stream().anyMatch(each -> each.handle() == ping.target()));
+        .anyMatch(message ->
+            message instanceof Message.Ping ping
+                && targets.stream().anyMatch(each -> each.handle() == ping.target()));
   }
 
   @Test

@@ -328,13 +328,12 @@ class TrailTest {
     sim.run(Duration.ofSeconds(10)); // some members of the zone are suspected later than others
 
     assertThat(there)
-        .allSatisfy(
-            node ->
-                assertThat(watcher.trail(node))
-                    .extracting(step -> step.detail())
-                    .containsOnlyOnce(
-                        "its zone is cut off: for 5 min 0 s no member of it is declared dead for"
-                            + " being silent"));
+        .allSatisfy(node ->
+            assertThat(watcher.trail(node))
+                .extracting(step -> step.detail())
+                .containsOnlyOnce(
+                    "its zone is cut off: for 5 min 0 s no member of it is declared dead for"
+                        + " being silent"));
     sim.heal();
     sim.runUntil(
         "back", () -> watcher.report().unreachableZones().isEmpty(), Duration.ofSeconds(60));
@@ -395,10 +394,9 @@ class TrailTest {
         .anySatisfy(
             node -> assertThat(last(node.trail(killed)).memberHealth()).as("told").isZero());
     assertThat(sim.running())
-        .anySatisfy(
-            node ->
-                assertThat(steps(node.trail(killed)))
-                    .startsWith(Step.LINK_LOST, Step.PROBE_FAILED, Step.ACCUSED));
+        .anySatisfy(node ->
+            assertThat(steps(node.trail(killed)))
+                .startsWith(Step.LINK_LOST, Step.PROBE_FAILED, Step.ACCUSED));
   }
 
   @Test

@@ -237,11 +237,10 @@ class JoinDuringACutTest {
     CountingSigner first = new CountingSigner("first");
     Simulation empty =
         new Simulation(1)
-            .signing(
-                spec ->
-                    spec.address().equals(Simulation.address(0))
-                        ? first
-                        : SimSigner.of(spec.id().toString()));
+            .signing(spec ->
+                spec.address().equals(Simulation.address(0))
+                    ? first
+                    : SimSigner.of(spec.id().toString()));
     Simulation sim = cluster(empty, "a", "b", "c");
     loseZoneInTwoSteps(sim);
     int before = first.verifications;

@@ -108,13 +108,9 @@ final class DescriptorFactory {
         view.self().id().value(),
         report.swim().phase().name(),
         explanations.problems().get().stream()
-            .map(
-                each ->
-                    new GossipDescriptor.Problem(
-                        each.kind().name(),
-                        each.member().value(),
-                        each.description(),
-                        each.remedy()))
+            .map(each ->
+                new GossipDescriptor.Problem(
+                    each.kind().name(), each.member().value(), each.description(), each.remedy()))
             .toList(),
         report.protocolVersion(),
         view.version(),
@@ -200,10 +196,9 @@ final class DescriptorFactory {
       }
     }
     return zones.entrySet().stream()
-        .map(
-            zone ->
-                new GossipDescriptor.Zone(
-                    zone(zone.getKey()), counts(status -> zone.getValue().getOrDefault(status, 0))))
+        .map(zone ->
+            new GossipDescriptor.Zone(
+                zone(zone.getKey()), counts(status -> zone.getValue().getOrDefault(status, 0))))
         .toList();
   }
 
@@ -249,14 +244,13 @@ final class DescriptorFactory {
         certificateNotAfter,
         refused,
         refusals.recent().stream()
-            .map(
-                each ->
-                    new GossipDescriptor.Offender(
-                        each.source(),
-                        each.reason().name(),
-                        each.detail().isEmpty() ? null : each.detail(),
-                        each.count(),
-                        each.last()))
+            .map(each ->
+                new GossipDescriptor.Offender(
+                    each.source(),
+                    each.reason().name(),
+                    each.detail().isEmpty() ? null : each.detail(),
+                    each.count(),
+                    each.last()))
             .toList());
   }
 

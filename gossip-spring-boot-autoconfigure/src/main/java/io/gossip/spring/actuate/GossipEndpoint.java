@@ -112,13 +112,12 @@ public final class GossipEndpoint {
         ? null
         : DescriptorFactory.find(account.report(), nodeId).stream()
             .findFirst()
-            .map(
-                found ->
-                    descriptorFactory(account)
-                        .member(
-                            found,
-                            account.report().swim().unreachableZones(),
-                            reports.trail(found.member().id())))
+            .map(found ->
+                descriptorFactory(account)
+                    .member(
+                        found,
+                        account.report().swim().unreachableZones(),
+                        reports.trail(found.member().id())))
             .orElse(null);
   }
 

@@ -72,10 +72,9 @@ public final class GossipInstancesEndpoint {
     }
     List<Member> members =
         members(service)
-            .filter(
-                each ->
-                    each.service().instanceId().equals(instance)
-                        || each.member().id().value().equals(instance))
+            .filter(each ->
+                each.service().instanceId().equals(instance)
+                    || each.member().id().value().equals(instance))
             .map(GossipInstance::member)
             .toList();
     List<String> keys =

@@ -24,21 +24,20 @@ final class TrafficMeters {
   static void bind(GossipNode node, MeterRegistry registry) {
     Stream.of(MessageType.values())
         .collect(Collectors.groupingBy(TrafficMeters::kind))
-        .forEach(
-            (kind, types) -> {
-              message(
-                  node,
-                  registry,
-                  "sent",
-                  kind,
-                  n -> types.stream().mapToLong(n.totalStats()::sent).sum());
-              message(
-                  node,
-                  registry,
-                  "received",
-                  kind,
-                  n -> types.stream().mapToLong(n.totalStats()::received).sum());
-            });
+        .forEach((kind, types) -> {
+          message(
+              node,
+              registry,
+              "sent",
+              kind,
+              n -> types.stream().mapToLong(n.totalStats()::sent).sum());
+          message(
+              node,
+              registry,
+              "received",
+              kind,
+              n -> types.stream().mapToLong(n.totalStats()::received).sum());
+        });
     for (Drop reason : Drop.values()) {
       FunctionCounter.builder("gossip.messages.dropped", node, n -> n.totalStats().dropped(reason))
           .description(DROPPED)

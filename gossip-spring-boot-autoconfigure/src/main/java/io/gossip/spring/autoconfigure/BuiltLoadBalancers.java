@@ -61,9 +61,8 @@ class BuiltLoadBalancers {
     @SuppressWarnings("unchecked")
     public LoadBalancerClientFactory withApplicationContextInitializers(Map<String, Object> all) {
       Map<String, ApplicationContextInitializer<GenericApplicationContext>> built = new HashMap<>();
-      all.forEach(
-          (service, each) ->
-              built.put(service, (ApplicationContextInitializer<GenericApplicationContext>) each));
+      all.forEach((service, each) ->
+          built.put(service, (ApplicationContextInitializer<GenericApplicationContext>) each));
       return new Factory(properties, built);
     }
 

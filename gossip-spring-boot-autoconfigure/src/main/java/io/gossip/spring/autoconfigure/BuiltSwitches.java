@@ -92,12 +92,11 @@ final class BuiltSwitches implements BeanFactoryPostProcessor {
   private static Set<String> switchedOn(Environment environment) {
     Binder binder = Binder.get(environment);
     Set<String> on = new TreeSet<>();
-    DEFAULTS.forEach(
-        (name, usual) -> {
-          if (binder.bind(name, Boolean.class).orElse(usual)) {
-            on.add(name);
-          }
-        });
+    DEFAULTS.forEach((name, usual) -> {
+      if (binder.bind(name, Boolean.class).orElse(usual)) {
+        on.add(name);
+      }
+    });
     if (binder.bind(HISTORY, Integer.class).orElse(1) != 0) {
       on.add(HISTORY);
     }

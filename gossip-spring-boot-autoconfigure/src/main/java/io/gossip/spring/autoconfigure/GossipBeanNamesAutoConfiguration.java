@@ -55,11 +55,10 @@ public final class GossipBeanNamesAutoConfiguration {
     RestTemplateCustomizer gossipRestTemplateBalancing(
         ObjectProvider<BlockingLoadBalancerInterceptor> balancers) {
       return template ->
-          balancers.ifAvailable(
-              balancer ->
-                  template.setInterceptors(
-                      Stream.concat(template.getInterceptors().stream(), Stream.of(balancer))
-                          .toList()));
+          balancers.ifAvailable(balancer ->
+              template.setInterceptors(
+                  Stream.concat(template.getInterceptors().stream(), Stream.of(balancer))
+                      .toList()));
     }
   }
 

@@ -35,24 +35,22 @@ final class PlainImports {
       }
     }
     if (!importers.containsKey(NODE)) { // otherwise the application has chosen the order
-      importers.forEach(
-          (imported, importer) ->
-              log.warn(
-                  "{} has @Import of {}, so Spring leaves out those of its beans that need the gossip node. Remove the import, or use @ImportAutoConfiguration",
-                  importer,
-                  imported));
+      importers.forEach((imported, importer) ->
+          log.warn(
+              "{} has @Import of {}, so Spring leaves out those of its beans that need the gossip node. Remove the import, or use @ImportAutoConfiguration",
+              importer,
+              imported));
     }
   }
 
   private static void collect(AnnotationMetadata type, Map<String, String> importers) {
     type.getAnnotations().stream(Import.class)
-        .forEach(
-            annotation -> {
-              for (String imported : annotation.getStringArray("value")) {
-                if (imported.startsWith(PACKAGE) && imported.endsWith("AutoConfiguration")) {
-                  importers.put(imported, type.getClassName());
-                }
-              }
-            });
+        .forEach(annotation -> {
+          for (String imported : annotation.getStringArray("value")) {
+            if (imported.startsWith(PACKAGE) && imported.endsWith("AutoConfiguration")) {
+              importers.put(imported, type.getClassName());
+            }
+          }
+        });
   }
 }

@@ -86,15 +86,13 @@ final class SettingsAfterFailedStart implements Runnable {
             GossipConnectionDetails.class,
             MemberFilter.class,
             SwimConfig.class)
-        .flatMap(
-            type ->
-                Stream.of(
-                    BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false)))
-        .anyMatch(
-            name ->
-                !beans.containsBeanDefinition(name)
-                    || !String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
-                        .startsWith(getClass().getPackageName()));
+        .flatMap(type ->
+            Stream.of(
+                BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false)))
+        .anyMatch(name ->
+            !beans.containsBeanDefinition(name)
+                || !String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
+                    .startsWith(getClass().getPackageName()));
   }
 
   private GossipNode createNode() {

@@ -103,11 +103,8 @@ final class CacheNames {
             .toList();
     if (found.isEmpty()
         && managers.stream()
-            .anyMatch(
-                manager ->
-                    !ClassUtils.getUserClass(manager)
-                        .getName()
-                        .startsWith("org.springframework."))) {
+            .anyMatch(manager ->
+                !ClassUtils.getUserClass(manager).getName().startsWith("org.springframework."))) {
       return; // it may have the cache for a tenant
     }
     if (found.isEmpty()) {

@@ -142,9 +142,8 @@ final class EvictionSender {
       return null;
     }
     List<Eviction> all = new ArrayList<>();
-    waiting.forEach(
-        (cache, keys) ->
-            all.addAll(new Eviction(cache, List.copyOf(keys), keyVersions.apply(cache)).split()));
+    waiting.forEach((cache, keys) ->
+        all.addAll(new Eviction(cache, List.copyOf(keys), keyVersions.apply(cache)).split()));
     for (int start = 0, end = 0; start < all.size(); start = end) {
       for (int bytes = 0; end < all.size() && bytes < Eviction.FULL_BYTES; end++) {
         bytes += all.get(end).bytes();

@@ -30,10 +30,8 @@ final class KeyIndex {
   /** Returns whether this cache has keys of another version of one of these classes. */
   boolean contradicts(KeyHash hash) {
     return hash.shapes().stream()
-        .anyMatch(
-            theirs ->
-                shapes.stream()
-                    .anyMatch(own -> own.name() == theirs.name() && !own.equals(theirs)));
+        .anyMatch(theirs ->
+            shapes.stream().anyMatch(own -> own.name() == theirs.name() && !own.equals(theirs)));
   }
 
   List<Object> find(long hash) {

@@ -130,19 +130,18 @@ final class MethodCode extends MethodVisitor {
       steps.add(() -> produce(false));
       return;
     }
-    steps.add(
-        () -> {
-          MethodCode getter = type.equals(owner) ? methods.get(name + descriptor) : null;
-          // A getter loads "this", reads a field and returns.
-          if (getter != null
-              && getter.isUnderstood
-              && getter.steps.size() == 3
-              && getter.lastField != null) {
-            read(getter.lastField);
-          } else {
-            isUnderstood = false;
-          }
-        });
+    steps.add(() -> {
+      MethodCode getter = type.equals(owner) ? methods.get(name + descriptor) : null;
+      // A getter loads "this", reads a field and returns.
+      if (getter != null
+          && getter.isUnderstood
+          && getter.steps.size() == 3
+          && getter.lastField != null) {
+        read(getter.lastField);
+      } else {
+        isUnderstood = false;
+      }
+    });
   }
 
   /** The compiler gives a record one such instruction, with a handle for each component. */
@@ -160,11 +159,10 @@ final class MethodCode extends MethodVisitor {
   @Override
   public void visitInsn(int opcode) {
     if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.ARETURN) {
-      steps.add(
-          () -> {
-            returns.addAll(paths);
-            paths.clear();
-          });
+      steps.add(() -> {
+        returns.addAll(paths);
+        paths.clear();
+      });
     } else {
       isUnderstood &=
           opcode == Opcodes.ICONST_0 || opcode == Opcodes.ACONST_NULL || COMPARING.contains(opcode);
@@ -175,13 +173,12 @@ final class MethodCode extends MethodVisitor {
   @Override
   public void visitJumpInsn(int opcode, Label target) {
     isUnderstood &= !ORDERING.contains(opcode);
-    steps.add(
-        () -> {
-          jumps.computeIfAbsent(target, key -> new HashSet<>()).addAll(paths);
-          if (opcode == Opcodes.GOTO) {
-            paths.clear();
-          }
-        });
+    steps.add(() -> {
+      jumps.computeIfAbsent(target, key -> new HashSet<>()).addAll(paths);
+      if (opcode == Opcodes.GOTO) {
+        paths.clear();
+      }
+    });
   }
 
   @Override
@@ -228,11 +225,10 @@ final class MethodCode extends MethodVisitor {
     if (fields.isEmpty() || !fields.get(fields.size() - 1).equals(field)) {
       fields.add(field);
     }
-    change(
-        path ->
-            new Path(
-                Stream.concat(path.read.stream(), Stream.of(field)).collect(Collectors.toSet()),
-                false));
+    change(path ->
+        new Path(
+            Stream.concat(path.read.stream(), Stream.of(field)).collect(Collectors.toSet()),
+            false));
   }
 
   private void produce(boolean isFalse) {

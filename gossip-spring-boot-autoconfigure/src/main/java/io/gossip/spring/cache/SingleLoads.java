@@ -63,13 +63,12 @@ final class SingleLoads {
               ? hit
               : loader
                   .get()
-                  .whenComplete(
-                      (value, failure) -> {
-                        if (failure == null
-                            && (value != null || !CacheTypes.refusesNull(cache.target))) {
-                          cache.fill(key, value, own.begun);
-                        }
-                      });
+                  .whenComplete((value, failure) -> {
+                    if (failure == null
+                        && (value != null || !CacheTypes.refusesNull(cache.target))) {
+                      cache.fill(key, value, own.begun);
+                    }
+                  });
       result.whenComplete((value, failure) -> end(key, own, value, failure));
       return own.value.copy(); // one caller cannot cancel it for the others
     } catch (RuntimeException | Error e) {

@@ -99,12 +99,11 @@ public final class PropertyRules {
     if (!environment.containsProperty(property)) {
       binder
           .bind(property, Bindable.mapOf(String.class, String.class))
-          .ifBound(
-              map -> {
-                if (!map.isEmpty()) {
-                  throw new InvalidGossipPropertyException(property, map, rule);
-                }
-              });
+          .ifBound(map -> {
+            if (!map.isEmpty()) {
+              throw new InvalidGossipPropertyException(property, map, rule);
+            }
+          });
     }
   }
 }

@@ -39,12 +39,10 @@ public final class LookUpThreads {
    */
   public static <T> Mono<T> run(Callable<T> lookUp, boolean keepsThread) {
     Mono<T> result = Mono.fromCallable(lookUp);
-    return Mono.defer(
-        () ->
-            Thread.currentThread() instanceof Worker
-                    || (keepsThread && !EventLoops.isCurrentThread())
-                ? result
-                : result.subscribeOn(SCHEDULER));
+    return Mono.defer(() ->
+        Thread.currentThread() instanceof Worker || (keepsThread && !EventLoops.isCurrentThread())
+            ? result
+            : result.subscribeOn(SCHEDULER));
   }
 
   private static Executor pool() {

@@ -16,12 +16,11 @@ public final class ReactiveLookUp {
    * steps after the look-up may need a bean.
    */
   public static <T> Flux<T> of(ServiceInstances instances, Supplier<Flux<T>> lookUp) {
-    return Flux.defer(
-        () ->
-            instances.awaitCluster()
-                ? lookUp.get()
-                : Mono.fromCompletionStage(instances.whenClusterIsKnown())
-                    .publishOn(Schedulers.boundedElastic())
-                    .thenMany(Flux.defer(lookUp)));
+    return Flux.defer(() ->
+        instances.awaitCluster()
+            ? lookUp.get()
+            : Mono.fromCompletionStage(instances.whenClusterIsKnown())
+                .publishOn(Schedulers.boundedElastic())
+                .thenMany(Flux.defer(lookUp)));
   }
 }

@@ -219,13 +219,12 @@ public final class ServiceInstances {
       List<GossipInstance> from, List<OutsideInstance> outside, @Nullable InstanceLists former) {
     IdentityHashMap<Object, ServiceInstance> known = new IdentityHashMap<>();
     if (former != null) {
-      former.all.forEach(
-          each ->
-              known.put(
-                  each instanceof OutsideServiceInstance other
-                      ? other.instance
-                      : ((GossipServiceInstance) each).instance(),
-                  each));
+      former.all.forEach(each ->
+          known.put(
+              each instanceof OutsideServiceInstance other
+                  ? other.instance
+                  : ((GossipServiceInstance) each).instance(),
+              each));
     }
     List<ServiceInstance> all = new ArrayList<>(from.size());
     List<ServiceInstance> unsuspected = new ArrayList<>(from.size());

@@ -112,11 +112,10 @@ public final class GossipEventPublisher
   @Override
   public void onEvent(MembershipEvent event, Membership view) {
     if (isOpen()) {
-      runLocked(
-          () -> {
-            publish(translator.translate(event, view));
-            addToBatch(event, view);
-          });
+      runLocked(() -> {
+        publish(translator.translate(event, view));
+        addToBatch(event, view);
+      });
     }
   }
 

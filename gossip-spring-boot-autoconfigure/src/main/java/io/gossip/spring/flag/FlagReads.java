@@ -55,11 +55,10 @@ public final class FlagReads {
 
   private static Stream<FlagReads> in(ConfigurableListableBeanFactory beans) {
     return Stream.of(beans.getBeanNamesForType(GossipFlagProvider.class, false, false))
-        .flatMap(
-            name ->
-                beans.getSingleton(name) instanceof GossipFlagProvider provider
-                    ? Stream.of(provider.reads)
-                    : Stream.empty());
+        .flatMap(name ->
+            beans.getSingleton(name) instanceof GossipFlagProvider provider
+                ? Stream.of(provider.reads)
+                : Stream.empty());
   }
 
   void noteTargetingKey(ConfigurationPropertyName flag, boolean isGiven) {

@@ -147,13 +147,12 @@ final class PropertyTree {
 
   private static Map<String, Object> map(Map<String, PropertyTree> children) {
     Map<String, Object> values = new LinkedHashMap<>();
-    children.forEach(
-        (key, child) -> {
-          Object value = child.value();
-          if (value != null) { // it may have been deleted while it was read
-            values.put(key, value);
-          }
-        });
+    children.forEach((key, child) -> {
+      Object value = child.value();
+      if (value != null) { // it may have been deleted while it was read
+        values.put(key, value);
+      }
+    });
     return values;
   }
 

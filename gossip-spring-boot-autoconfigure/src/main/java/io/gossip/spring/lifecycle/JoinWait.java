@@ -58,12 +58,11 @@ public record JoinWait(
     }
     CountDownLatch over = new CountDownLatch(1);
     try (Subscription subscription =
-        node.subscribe(
-            (event, view) -> {
-              if (event instanceof MembershipEvent.Conflict || isEnough(node, view)) {
-                over.countDown();
-              }
-            })) {
+        node.subscribe((event, view) -> {
+          if (event instanceof MembershipEvent.Conflict || isEnough(node, view)) {
+            over.countDown();
+          }
+        })) {
       long end = startedAt + timeout.toNanos();
       boolean ended = node.phase() == SwimReport.Phase.CONFLICT;
       while (!ended && System.nanoTime() < end) {

@@ -116,12 +116,11 @@ public final class LocalService {
     Map<String, String> known = record().metadata();
     Map<String, String> former = new LinkedHashMap<>(registered);
     boolean wasAnnounced = announced;
-    metadata.forEach(
-        (key, value) -> {
-          if (!value.equals(known.get(key))) {
-            registered.put(key, value);
-          }
-        });
+    metadata.forEach((key, value) -> {
+      if (!value.equals(known.get(key))) {
+        registered.put(key, value);
+      }
+    });
     announced = true;
     try {
       publish();
@@ -170,14 +169,13 @@ public final class LocalService {
    * calls yet.
    */
   void nodeStarted() {
-    change(
-        () -> {
-          definition.checkRoom(environment, settings.autoMetadata(), node.state());
-          leaving = false;
-          serving = false;
-          isLate = false;
-          warnIfNameIsInvalid();
-        });
+    change(() -> {
+      definition.checkRoom(environment, settings.autoMetadata(), node.state());
+      leaving = false;
+      serving = false;
+      isLate = false;
+      warnIfNameIsInvalid();
+    });
   }
 
   /**
@@ -202,11 +200,10 @@ public final class LocalService {
 
   /** Sets the port of the servlet container, or 0 if it is not known, and the context path. */
   public void container(int port, String path) {
-    change(
-        () -> {
-          webPort = port;
-          containerPath = path;
-        });
+    change(() -> {
+      webPort = port;
+      containerPath = path;
+    });
   }
 
   /** Returns whether the application runs in a servlet container, and not in its own web server. */
@@ -245,11 +242,10 @@ public final class LocalService {
 
   /** Sets whether the application accepts calls. */
   void readiness(boolean accepts) {
-    change(
-        () -> {
-          accepting = accepts;
-          wasCallable |= accepts;
-        });
+    change(() -> {
+      accepting = accepts;
+      wasCallable |= accepts;
+    });
   }
 
   /** Returns whether the application has ever been ready, or the service {@code UP}. */
@@ -278,11 +274,10 @@ public final class LocalService {
 
   /** Sets the status that follows from the observed health group, and the reason for callers. */
   public void health(ServiceStatus status, String cause) {
-    change(
-        () -> {
-          health = status;
-          healthCause = cause;
-        });
+    change(() -> {
+      health = status;
+      healthCause = cause;
+    });
   }
 
   /** Sets the status that the application has in another registry, and the reason for callers. */
@@ -334,14 +329,12 @@ public final class LocalService {
     }
     String name = plain(status);
     ServiceStatus wanted = name.equals(CANCEL_OVERRIDE) ? null : ServiceStatus.valueOf(name);
-    change(
-        () -> {
-          override = wanted;
-          overriddenThrough = through;
-          overrideCause =
-              StatusCause.byOperator(through)
-                  + "; to end this, post the status CANCEL_OVERRIDE there";
-        });
+    change(() -> {
+      override = wanted;
+      overriddenThrough = through;
+      overrideCause =
+          StatusCause.byOperator(through) + "; to end this, post the status CANCEL_OVERRIDE there";
+    });
   }
 
   private void overrideFromElsewhere(String status, String origin) {
@@ -366,14 +359,13 @@ public final class LocalService {
 
   /** Sets {@code OUT_OF_SERVICE} for Spring Cloud's pause, unless an operator keeps calls away. */
   void pause() {
-    change(
-        () -> {
-          if (override == null || override == ServiceStatus.UP) {
-            override = ServiceStatus.OUT_OF_SERVICE;
-            overrideCause = PAUSED;
-            overriddenThrough = PAUSED;
-          }
-        });
+    change(() -> {
+      if (override == null || override == ServiceStatus.UP) {
+        override = ServiceStatus.OUT_OF_SERVICE;
+        overrideCause = PAUSED;
+        overriddenThrough = PAUSED;
+      }
+    });
   }
 
   /** Ends a pause. A status that an operator has set since then stays. */

@@ -36,12 +36,9 @@ public final class ReadinessListener
    */
   private static boolean isClosing() {
     return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(
-            frames ->
-                frames.anyMatch(
-                    frame ->
-                        frame.getMethodName().equals("doClose")
-                            && ApplicationContext.class.isAssignableFrom(
-                                frame.getDeclaringClass())));
+        .walk(frames ->
+            frames.anyMatch(frame ->
+                frame.getMethodName().equals("doClose")
+                    && ApplicationContext.class.isAssignableFrom(frame.getDeclaringClass())));
   }
 }

@@ -54,11 +54,10 @@ final class StateBudget {
   static String largest(Map<String, String> metadata) {
     return Collections.max(
         metadata.keySet(),
-        Comparator.comparingInt(
-            key ->
-                bytes(ServiceRecord.METADATA_PREFIX + key) > Limits.KEY_BYTES
-                    ? Integer.MAX_VALUE
-                    : bytes(key + metadata.get(key))));
+        Comparator.comparingInt(key ->
+            bytes(ServiceRecord.METADATA_PREFIX + key) > Limits.KEY_BYTES
+                ? Integer.MAX_VALUE
+                : bytes(key + metadata.get(key))));
   }
 
   private static void check(Map<String, String> state, Map<String, String> present) {

@@ -86,10 +86,9 @@ record CacheBypass(LoadBalancerCacheManager manager) implements LoadBalancerCach
     private static boolean hasClusterInstances(@Nullable Object value) {
       return value instanceof Collection<?> list
           && list.stream()
-              .anyMatch(
-                  each ->
-                      each instanceof ServiceInstance instance
-                          && ServiceInstances.isOfCluster(instance));
+              .anyMatch(each ->
+                  each instanceof ServiceInstance instance
+                      && ServiceInstances.isOfCluster(instance));
     }
   }
 }

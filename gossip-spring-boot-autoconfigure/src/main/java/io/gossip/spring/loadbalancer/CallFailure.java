@@ -76,11 +76,10 @@ enum CallFailure {
     Pattern address = Pattern.compile(anyHost + "(/\\S*)?:" + port + "(?!\\d)");
     return causes(thrown)
         .filter(each -> isUnreachable(each) && each.getMessage() != null)
-        .anyMatch(
-            each ->
-                each instanceof UnknownHostException
-                    ? String.valueOf(each.getMessage()).contains(host)
-                    : address.matcher(String.valueOf(each.getMessage())).find());
+        .anyMatch(each ->
+            each instanceof UnknownHostException
+                ? String.valueOf(each.getMessage()).contains(host)
+                : address.matcher(String.valueOf(each.getMessage())).find());
   }
 
   /**
@@ -128,11 +127,10 @@ enum CallFailure {
     return Stream.of(cause.getStackTrace())
             .anyMatch(frame -> frame.getMethodName().equals("parseHTTP"))
         || Stream.of(cause.getSuppressed())
-            .anyMatch(
-                each ->
-                    each instanceof IOException
-                        && !isUnreachable(each)
-                        && !cause.toString().equals(each.getMessage()));
+            .anyMatch(each ->
+                each instanceof IOException
+                    && !isUnreachable(each)
+                    && !cause.toString().equals(each.getMessage()));
   }
 
   private static String whyUnreachable(@Nullable Throwable thrown) {
@@ -191,9 +189,8 @@ enum CallFailure {
    */
   private static boolean wasThrownWhileConnecting(Throwable timeout) {
     return Stream.of(timeout.getStackTrace())
-        .anyMatch(
-            frame ->
-                (SOCKETS.contains(frame.getClassName()) && frame.getMethodName().equals("connect"))
-                    || frame.getClassName().endsWith(".ManagedSelector$Connect"));
+        .anyMatch(frame ->
+            (SOCKETS.contains(frame.getClassName()) && frame.getMethodName().equals("connect"))
+                || frame.getClassName().endsWith(".ManagedSelector$Connect"));
   }
 }

@@ -80,9 +80,8 @@ enum Decoration {
           case WEIGHTED -> builder.with((unused, base) -> new WeightedList(base));
           case SAME_INSTANCE_PREFERENCE -> builder.withSameInstancePreference();
           case REQUEST_BASED_STICKY_SESSION ->
-              builder.with(
-                  (unused, base) ->
-                      new SessionList(base, context.getBean(LoadBalancerClientFactory.class)));
+              builder.with((unused, base) ->
+                  new SessionList(base, context.getBean(LoadBalancerClientFactory.class)));
           case SUBSET -> builder.withSubset();
           case HINT -> builder.withHints();
           case API_VERSION ->

@@ -72,11 +72,10 @@ class GossipLoadBalancer extends RoundRobinLoadBalancer {
     return list.obtain()
         .get(request)
         .next()
-        .map(
-            selection ->
-                chooseFrom(
-                    choice.forKey(key, selection),
-                    mayRepeat && selection.contains(previous) ? List.of() : failed));
+        .map(selection ->
+            chooseFrom(
+                choice.forKey(key, selection),
+                mayRepeat && selection.contains(previous) ? List.of() : failed));
   }
 
   private Response<ServiceInstance> chooseFrom(

@@ -76,11 +76,10 @@ public final class GossipServiceInstanceListSupplier extends DelegatingServiceIn
     if (second != null) {
       // A closed port is no guess, so even a session moves. But it may open at any moment.
       selection =
-          selection.concatMap(
-              first ->
-                  first.isEmpty() || !choice.open(first).isEmpty()
-                      ? Flux.just(first)
-                      : read.apply(second).map(open -> open.isEmpty() ? first : open));
+          selection.concatMap(first ->
+              first.isEmpty() || !choice.open(first).isEmpty()
+                  ? Flux.just(first)
+                  : read.apply(second).map(open -> open.isEmpty() ? first : open));
     }
     return selection.map(list -> choice.narrow(choice.forKey(key, list), zone, failed));
   }

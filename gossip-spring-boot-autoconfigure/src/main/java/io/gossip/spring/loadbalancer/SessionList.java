@@ -39,12 +39,11 @@ final class SessionList extends DelegatingServiceInstanceListSupplier {
     String name = properties.getStickySession().getInstanceIdCookieName();
     List<String> ids = new ArrayList<>();
     // A browser has one cookie of a name for all services behind a gateway.
-    cookies.forEach(
-        (cookie, values) -> {
-          if (cookie.equalsIgnoreCase(name + "-" + getServiceId())) {
-            ids.addAll(values);
-          }
-        });
+    cookies.forEach((cookie, values) -> {
+      if (cookie.equalsIgnoreCase(name + "-" + getServiceId())) {
+        ids.addAll(values);
+      }
+    });
     ids.addAll(cookies.getOrDefault(name, List.of()));
     return delegate.get(request).map(all -> select(all, ids));
   }

@@ -45,10 +45,8 @@ public final class GossipNumbersEndpoint {
     List<Summary> found =
         names.stream()
             .limit(MAX_NAMES)
-            .map(
-                each ->
-                    Summary.of(
-                        each, service == null ? all.of(each) : all.of(each, service), listed))
+            .map(each ->
+                Summary.of(each, service == null ? all.of(each) : all.of(each, service), listed))
             .filter(summary -> summary.members() > 0)
             .toList();
     return new WebEndpointResponse<>(

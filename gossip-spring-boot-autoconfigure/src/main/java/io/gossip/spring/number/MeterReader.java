@@ -136,13 +136,12 @@ final class MeterReader implements DoubleSupplier {
         .mapToDouble(MeterReader::level)
         .filter(Double::isFinite)
         .reduce(Double::sum)
-        .orElseThrow(
-            () ->
-                new NoValueException(
-                    "meter "
-                        + text
-                        + " is NaN: check that it throws nothing, and that its object is still in"
-                        + " use"));
+        .orElseThrow(() ->
+            new NoValueException(
+                "meter "
+                    + text
+                    + " is NaN: check that it throws nothing, and that its object is still in"
+                    + " use"));
   }
 
   private double rate(long now, Collection<Meter> series) {

@@ -86,12 +86,11 @@ public final class NumberMeters implements MeterBinder, AutoCloseable {
     synchronized void update() {
       List<String> all = numbers.namesOwnFirst();
       List<String> shown = all.subList(0, Math.min(all.size(), MAX_NAMES));
-      byName.forEach(
-          (name, meters) -> {
-            if (!shown.contains(name)) {
-              meters.forEach(registry::remove);
-            }
-          });
+      byName.forEach((name, meters) -> {
+        if (!shown.contains(name)) {
+          meters.forEach(registry::remove);
+        }
+      });
       byName.keySet().retainAll(shown);
       shown.forEach(name -> byName.computeIfAbsent(name, this::register));
       omitted.set(all.size() - shown.size());

@@ -33,18 +33,16 @@ public final class CallKeys implements KeyRouting.Source {
     }
     properties
         .header()
-        .forEach(
-            (service, name) ->
-                add("header", service, name, request -> header(request, name.strip())));
+        .forEach((service, name) ->
+            add("header", service, name, request -> header(request, name.strip())));
     properties
         .cookie()
-        .forEach(
-            (service, name) ->
-                add(
-                    "cookie",
-                    service,
-                    name,
-                    request -> RequestCookies.uniform(request).getFirst(name.strip())));
+        .forEach((service, name) ->
+            add(
+                "cookie",
+                service,
+                name,
+                request -> RequestCookies.uniform(request).getFirst(name.strip())));
   }
 
   @Override

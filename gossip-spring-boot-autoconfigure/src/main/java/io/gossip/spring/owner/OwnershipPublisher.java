@@ -83,10 +83,8 @@ public final class OwnershipPublisher
     return context instanceof AbstractApplicationContext known
         && List.copyOf(known.getApplicationListeners()).stream()
             .map(GenericApplicationListenerAdapter::new)
-            .anyMatch(
-                each ->
-                    each.supportsEventType(wanted)
-                        && !each.supportsEventType(ApplicationEvent.class));
+            .anyMatch(each ->
+                each.supportsEventType(wanted) && !each.supportsEventType(ApplicationEvent.class));
   }
 
   private synchronized void open() {

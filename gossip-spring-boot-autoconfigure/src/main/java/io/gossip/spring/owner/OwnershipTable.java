@@ -60,16 +60,15 @@ public final class OwnershipTable {
       }
     }
     Map<String, Ownership> divided = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    up.forEach(
-        (name, instances) -> {
-          // A job with the name of a web application must not take keys that calls cannot follow.
-          if (instances.stream().anyMatch(GossipInstance::isRoutable)) {
-            instances.removeIf(each -> !each.isRoutable());
-          }
-          Ownership was = former.getOrDefault(name, Ownership.NONE);
-          divided.put(
-              name, was.instances().equals(instances) ? was : new Ownership(instances, self.get()));
-        });
+    up.forEach((name, instances) -> {
+      // A job with the name of a web application must not take keys that calls cannot follow.
+      if (instances.stream().anyMatch(GossipInstance::isRoutable)) {
+        instances.removeIf(each -> !each.isRoutable());
+      }
+      Ownership was = former.getOrDefault(name, Ownership.NONE);
+      divided.put(
+          name, was.instances().equals(instances) ? was : new Ownership(instances, self.get()));
+    });
     return divided;
   }
 

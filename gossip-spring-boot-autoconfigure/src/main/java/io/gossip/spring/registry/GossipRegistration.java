@@ -67,21 +67,19 @@ public final class GossipRegistration implements Registration {
   @Override
   public synchronized Map<String, String> getMetadata() {
     Map<String, String> now = record().metadata();
-    taken.forEach(
-        (key, value) -> {
-          if (!now.containsKey(key)) {
-            metadata.remove(key, value);
-          }
-        });
-    now.forEach(
-        (key, value) -> {
-          String former = taken.get(key);
-          if (former == null) {
-            metadata.putIfAbsent(key, value);
-          } else {
-            metadata.replace(key, former, value);
-          }
-        });
+    taken.forEach((key, value) -> {
+      if (!now.containsKey(key)) {
+        metadata.remove(key, value);
+      }
+    });
+    now.forEach((key, value) -> {
+      String former = taken.get(key);
+      if (former == null) {
+        metadata.putIfAbsent(key, value);
+      } else {
+        metadata.replace(key, former, value);
+      }
+    });
     taken = now;
     return metadata;
   }

@@ -63,17 +63,16 @@ public final class GossipRevocationsEndpoint {
   /** Ends a revocation; 404 if the list does not have it. */
   @DeleteOperation
   public WebEndpointResponse<?> lift(String kind, String subject) {
-    return answer(
-        () -> {
-          Revocation.Kind wanted = RevocationText.kind(kind);
-          String name = wanted.normalize(subject);
-          boolean isListed =
-              revocations.list().entries().stream()
-                  .anyMatch(entry -> entry.kind() == wanted && entry.subject().equals(name));
-          return isListed
-              ? receipt(revocations.lift(wanted, name))
-              : error("the list has no entry for " + kind + " " + name, 404);
-        });
+    return answer(() -> {
+      Revocation.Kind wanted = RevocationText.kind(kind);
+      String name = wanted.normalize(subject);
+      boolean isListed =
+          revocations.list().entries().stream()
+              .anyMatch(entry -> entry.kind() == wanted && entry.subject().equals(name));
+      return isListed
+          ? receipt(revocations.lift(wanted, name))
+          : error("the list has no entry for " + kind + " " + name, 404);
+    });
   }
 
   private WebEndpointResponse<?> sign(Revocation revocation) {

@@ -51,12 +51,11 @@ final class MemberClocks {
     long now = nanos.getAsLong();
     List<Reading> beyond =
         firstSeen.entrySet().stream()
-            .map(
-                each ->
-                    new Reading(
-                        each.getKey().id(),
-                        Instant.ofEpochMilli(each.getKey().generation())
-                            .plusNanos(now - each.getValue())))
+            .map(each ->
+                new Reading(
+                    each.getKey().id(),
+                    Instant.ofEpochMilli(each.getKey().generation())
+                        .plusNanos(now - each.getValue())))
             .filter(reading -> reading.time.isAfter(revocation.until()))
             .sorted(Comparator.comparing(Reading::time).reversed())
             .toList();

@@ -140,11 +140,8 @@ public final class RevocationMonitor extends BackgroundLifecycle
     Map<Revocation, List<String>> affected = new HashMap<>();
     for (Member member : node.members().members()) {
       list.find(member)
-          .ifPresent(
-              entry ->
-                  affected
-                      .computeIfAbsent(entry, any -> new ArrayList<>())
-                      .add(member.id().value()));
+          .ifPresent(entry ->
+              affected.computeIfAbsent(entry, any -> new ArrayList<>()).add(member.id().value()));
     }
     return new RevocationsDescriptor(
         list.revision(),
@@ -156,13 +153,12 @@ public final class RevocationMonitor extends BackgroundLifecycle
         standing.refusal(),
         problems(),
         list.entries().stream()
-            .map(
-                entry ->
-                    new RevocationsDescriptor.Entry(
-                        RevocationText.name(entry.kind()),
-                        entry.subject(),
-                        entry.until(),
-                        affected.getOrDefault(entry, List.of())))
+            .map(entry ->
+                new RevocationsDescriptor.Entry(
+                    RevocationText.name(entry.kind()),
+                    entry.subject(),
+                    entry.until(),
+                    affected.getOrDefault(entry, List.of())))
             .toList());
   }
 

@@ -22,14 +22,12 @@ final class LoginTimeouts {
   static Properties addedTo(Properties given, String url) {
     Properties all = new Properties();
     all.putAll(given);
-    BY_PART_OF_URL.forEach(
-        (part, timeouts) ->
-            timeouts.forEach(
-                (name, value) -> {
-                  if (url.contains(part) && !url.contains(name + "=")) {
-                    all.putIfAbsent(name, value);
-                  }
-                }));
+    BY_PART_OF_URL.forEach((part, timeouts) ->
+        timeouts.forEach((name, value) -> {
+          if (url.contains(part) && !url.contains(name + "=")) {
+            all.putIfAbsent(name, value);
+          }
+        }));
     return all;
   }
 }

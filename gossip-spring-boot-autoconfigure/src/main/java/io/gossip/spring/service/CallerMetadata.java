@@ -24,13 +24,12 @@ public final class CallerMetadata {
     }
     service
         .ports()
-        .forEach(
-            (name, port) -> {
-              metadata.put("port." + name, port.toString());
-              if (name.equals("grpc")) {
-                metadata.putIfAbsent("gRPC_port", port.toString());
-              }
-            });
+        .forEach((name, port) -> {
+          metadata.put("port." + name, port.toString());
+          if (name.equals("grpc")) {
+            metadata.putIfAbsent("gRPC_port", port.toString());
+          }
+        });
     return metadata;
   }
 

@@ -44,11 +44,10 @@ public final class OutsideDirectory {
       }
     }
     // Callers keep what they have made of a list for as long as it is the same object.
-    callable.replaceAll(
-        (name, now) ->
-            former != null && former.instances(name).equals(now)
-                ? former.instances(name)
-                : List.copyOf(now));
+    callable.replaceAll((name, now) ->
+        former != null && former.instances(name).equals(now)
+            ? former.instances(name)
+            : List.copyOf(now));
   }
 
   /**

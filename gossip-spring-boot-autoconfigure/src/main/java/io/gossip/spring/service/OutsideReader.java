@@ -79,10 +79,8 @@ final class OutsideReader {
     }
     Set<String> taken = claimsOf(present);
     Map<Lease, Read> read = new HashMap<>();
-    now.forEach(
-        lease ->
-            read.put(
-                lease, Objects.requireNonNullElseGet(former.read.get(lease), () -> read(lease))));
+    now.forEach(lease ->
+        read.put(lease, Objects.requireNonNullElseGet(former.read.get(lease), () -> read(lease))));
     SharedAddresses shared =
         new SharedAddresses(
             read.values().stream().filter(Read::isRegistration).map(Read::occupant).toList(),

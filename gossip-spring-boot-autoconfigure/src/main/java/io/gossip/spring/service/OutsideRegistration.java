@@ -115,12 +115,11 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
   /** Returns the fields with this prefix, without it. */
   public Map<String, String> below(String prefix) {
     Map<String, String> found = new TreeMap<>();
-    fields.forEach(
-        (name, text) -> {
-          if (name.startsWith(prefix)) {
-            found.put(name.substring(prefix.length()), text);
-          }
-        });
+    fields.forEach((name, text) -> {
+      if (name.startsWith(prefix)) {
+        found.put(name.substring(prefix.length()), text);
+      }
+    });
     return found;
   }
 

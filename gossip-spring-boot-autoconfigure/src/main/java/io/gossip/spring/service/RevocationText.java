@@ -33,9 +33,8 @@ public final class RevocationText {
     return Stream.of(Revocation.Kind.values())
         .filter(kind -> kind.name().equalsIgnoreCase(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "kind must be member, certificate or serial, but was '" + name + "'"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "kind must be member, certificate or serial, but was '" + name + "'"));
   }
 }

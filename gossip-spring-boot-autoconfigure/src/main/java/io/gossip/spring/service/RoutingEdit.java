@@ -69,17 +69,16 @@ final class RoutingEdit {
     }
     Map<String, List<GossipInstance>> edited = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     edited.putAll(lists);
-    changes.forEach(
-        (id, change) -> {
-          List<GossipInstance> list = new ArrayList<>(edited.getOrDefault(id, List.of()));
-          list.removeIf(change.removed::contains);
-          list.addAll(change.added);
-          list.sort(ServiceDirectory.BY_INSTANCE_ID);
-          edited.remove(id);
-          if (!list.isEmpty()) { // the first instance decides how the name is written
-            edited.put(list.get(0).service().serviceId(), List.copyOf(list));
-          }
-        });
+    changes.forEach((id, change) -> {
+      List<GossipInstance> list = new ArrayList<>(edited.getOrDefault(id, List.of()));
+      list.removeIf(change.removed::contains);
+      list.addAll(change.added);
+      list.sort(ServiceDirectory.BY_INSTANCE_ID);
+      edited.remove(id);
+      if (!list.isEmpty()) { // the first instance decides how the name is written
+        edited.put(list.get(0).service().serviceId(), List.copyOf(list));
+      }
+    });
     return Collections.unmodifiableMap(edited);
   }
 }

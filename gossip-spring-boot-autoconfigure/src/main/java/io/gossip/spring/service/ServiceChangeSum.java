@@ -47,14 +47,13 @@ public final class ServiceChangeSum {
    */
   public List<ServiceChange> take() {
     List<ServiceChange> changes = new ArrayList<>(sums.size());
-    sums.forEach(
-        (id, sum) ->
-            changes.add(
-                new ServiceChange(
-                    id,
-                    List.copyOf(sum.added.values()),
-                    List.copyOf(sum.removed.values()),
-                    sum.instances)));
+    sums.forEach((id, sum) ->
+        changes.add(
+            new ServiceChange(
+                id,
+                List.copyOf(sum.added.values()),
+                List.copyOf(sum.removed.values()),
+                sum.instances)));
     sums.clear();
     return List.copyOf(changes);
   }

@@ -246,12 +246,11 @@ public record ServiceRecord(
   private static Map<String, @Nullable String> changes(
       Map<String, String> state, Map<String, String> target) {
     Map<String, @Nullable String> changes = new TreeMap<>();
-    target.forEach(
-        (key, value) -> {
-          if (!value.equals(state.get(key))) {
-            changes.put(key, value);
-          }
-        });
+    target.forEach((key, value) -> {
+      if (!value.equals(state.get(key))) {
+        changes.put(key, value);
+      }
+    });
     for (String key : state.keySet()) {
       boolean ours = key.startsWith(PREFIX) || key.startsWith(METADATA_PREFIX);
       if (ours && !target.containsKey(key)) {

@@ -163,13 +163,12 @@ public final class ServiceTracker {
 
   private List<ServiceChange> changes(Map<String, List<GossipInstance>> before) {
     List<ServiceChange> changes = new ArrayList<>();
-    before.forEach(
-        (id, was) -> {
-          List<GossipInstance> now = services.getOrDefault(id, List.of());
-          if (!looksLike(was, now)) {
-            changes.add(new ServiceChange(id, missing(now, was), missing(was, now), now));
-          }
-        });
+    before.forEach((id, was) -> {
+      List<GossipInstance> now = services.getOrDefault(id, List.of());
+      if (!looksLike(was, now)) {
+        changes.add(new ServiceChange(id, missing(now, was), missing(was, now), now));
+      }
+    });
     return List.copyOf(changes);
   }
 

@@ -93,9 +93,8 @@ public final class SharedAddresses {
         unmarked.add(each.key);
         if (each.isUp
             && there.entrySet().stream()
-                .anyMatch(
-                    other ->
-                        other.getValue() > each.markedBy && !other.getKey().equals(each.app))) {
+                .anyMatch(other ->
+                    other.getValue() > each.markedBy && !other.getKey().equals(each.app))) {
           doubted.add(each.key);
         }
       }

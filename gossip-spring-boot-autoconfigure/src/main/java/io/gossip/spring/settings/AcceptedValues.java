@@ -67,28 +67,26 @@ final class AcceptedValues {
     Map<String, String> inForce = source.values();
     values.entrySet().stream()
         .sorted(Comparator.comparing(each -> !each.getValue().equals(inForce.get(each.getKey()))))
-        .forEach(
-            each -> {
-              String reason = keys.whyRefused(each.getKey(), each.getValue());
-              if (reason == null) {
-                accepted.put(each.getKey(), each.getValue());
-              } else {
-                refused.put(each.getKey(), reason);
-              }
-            });
+        .forEach(each -> {
+          String reason = keys.whyRefused(each.getKey(), each.getValue());
+          if (reason == null) {
+            accepted.put(each.getKey(), each.getValue());
+          } else {
+            refused.put(each.getKey(), reason);
+          }
+        });
     for (BoundContext each : values.isEmpty() ? List.<BoundContext>of() : contexts) {
-      KeyReads.ignoring(
-          () -> {
-            ConfiguredValues configured = new ConfiguredValues(each.context.getEnvironment(), keys);
-            refused.putAll(
-                new FlagRules(configured, each, lastGood)
-                    .refusals(accepted, hasFollowedCluster ? this::lastGoodOf : lastGood::find));
-            refused.putAll(configured.refusals(accepted));
-            refused.putAll(each.trial.encrypted(accepted));
-            accepted.keySet().removeAll(refused.keySet());
-            refused.putAll(each.trial.refusals(accepted));
-            accepted.keySet().removeAll(refused.keySet());
-          });
+      KeyReads.ignoring(() -> {
+        ConfiguredValues configured = new ConfiguredValues(each.context.getEnvironment(), keys);
+        refused.putAll(
+            new FlagRules(configured, each, lastGood)
+                .refusals(accepted, hasFollowedCluster ? this::lastGoodOf : lastGood::find));
+        refused.putAll(configured.refusals(accepted));
+        refused.putAll(each.trial.encrypted(accepted));
+        accepted.keySet().removeAll(refused.keySet());
+        refused.putAll(each.trial.refusals(accepted));
+        accepted.keySet().removeAll(refused.keySet());
+      });
     }
     return new Choice(accepted, refused);
   }
@@ -218,12 +216,11 @@ final class AcceptedValues {
 
   private void accept(Map<String, String> values) {
     Choice choice = chooseWithLastGood(values);
-    choice.refusals.forEach(
-        (key, reason) -> {
-          if (!reason.equals(refusals.get(key))) {
-            log.warn("A setting of the cluster is not used here: {}", reason);
-          }
-        });
+    choice.refusals.forEach((key, reason) -> {
+      if (!reason.equals(refusals.get(key))) {
+        log.warn("A setting of the cluster is not used here: {}", reason);
+      }
+    });
     offered = values;
     refusals = choice.refusals;
     lastGood.takenLater.removeAll(refusals.keySet());
@@ -236,19 +233,17 @@ final class AcceptedValues {
     Map<String, String> candidates = new TreeMap<>(values);
     Map<String, String> reasons = refusedDeletions(values);
     reasons.keySet().forEach(key -> candidates.compute(key, (same, none) -> lastGoodOf(key)));
-    lateRefusals.forEach(
-        (key, late) -> {
-          reasons.put(key, late.reason());
-          String good = late.lastGood() != null ? late.lastGood() : lastGood.find(key);
-          candidates.compute(key, (same, refused) -> good);
-        });
+    lateRefusals.forEach((key, late) -> {
+      reasons.put(key, late.reason());
+      String good = late.lastGood() != null ? late.lastGood() : lastGood.find(key);
+      candidates.compute(key, (same, refused) -> good);
+    });
     Choice choice =
         new Fallbacks(candidates, this::choose, this::lastGoodOf)
-            .choose(
-                key ->
-                    lastGood.refusedKeys().contains(key)
-                        || (refusals.containsKey(key)
-                            && Objects.equals(offered.get(key), values.get(key))));
+            .choose(key ->
+                lastGood.refusedKeys().contains(key)
+                    || (refusals.containsKey(key)
+                        && Objects.equals(offered.get(key), values.get(key))));
     choice.refusals.forEach(reasons::putIfAbsent);
     return new Choice(choice.accepted, reasons);
   }
@@ -277,10 +272,9 @@ final class AcceptedValues {
         written.stream().map(key -> SettingKeys.parse(key).getParent()).collect(Collectors.toSet());
     return lateRefusals
         .values()
-        .removeIf(
-            late ->
-                written.contains(late.key())
-                    || (late.kind() == LateRefusal.Kind.SETTER
-                        && parents.contains(SettingKeys.parse(late.key()).getParent())));
+        .removeIf(late ->
+            written.contains(late.key())
+                || (late.kind() == LateRefusal.Kind.SETTER
+                    && parents.contains(SettingKeys.parse(late.key()).getParent())));
   }
 }

@@ -171,11 +171,10 @@ final class BoundContext {
         && Stream.concat(
                 targets().beans.stream().filter(PropertiesBean::isSingleton), handles.targets())
             .filter(each -> each.name().equals(bean))
-            .anyMatch(
-                each ->
-                    affectedBy(differences(bound, values)).values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(each::binds));
+            .anyMatch(each ->
+                affectedBy(differences(bound, values)).values().stream()
+                    .flatMap(List::stream)
+                    .anyMatch(each::binds));
   }
 
   /** Lets a write of the same value bring back a level that something else has changed. */
@@ -337,11 +336,10 @@ final class BoundContext {
     }
     return hasChangedSinceStart(key)
         && ClassUtils.getAllInterfacesForClassAsSet(type).stream()
-            .anyMatch(
-                each ->
-                    each.getName()
-                        .matches(
-                            "org\\.springframework\\..*(Configurer|Customizer|ServletContextInitializer|RouterFunction|HandlerMapping)"));
+            .anyMatch(each ->
+                each.getName()
+                    .matches(
+                        "org\\.springframework\\..*(Configurer|Customizer|ServletContextInitializer|RouterFunction|HandlerMapping)"));
   }
 
   /** Returns whether Spring reads a property before even the settings of the file are there. */
@@ -413,15 +411,14 @@ final class BoundContext {
     changed.values().stream()
         .flatMap(List::stream)
         .filter(LogLevels.LEVELS::isAncestorOf)
-        .forEach(
-            property ->
-                attempt(
-                    "Setting " + property,
-                    () ->
-                        binding.logLevels.follow(
-                            property,
-                            trial.binder(),
-                            context.getBeanProvider(LoggerGroups.class).getIfUnique())));
+        .forEach(property ->
+            attempt(
+                "Setting " + property,
+                () ->
+                    binding.logLevels.follow(
+                        property,
+                        trial.binder(),
+                        context.getBeanProvider(LoggerGroups.class).getIfUnique())));
   }
 
   /** What the application keeps out of Spring Cloud's refresh does not follow settings either. */

@@ -50,9 +50,8 @@ final class ChildrenWithoutSettings implements ApplicationListener<ApplicationCo
   List<String> olderReaders(String key, ConfigurationPropertyName property) {
     return children.values().stream()
         .filter(child -> parent.hasChangedSince(child.createdWith, key))
-        .flatMap(
-            child ->
-                readers(child, property).filter(child.context.getBeanFactory()::containsSingleton))
+        .flatMap(child ->
+            readers(child, property).filter(child.context.getBeanFactory()::containsSingleton))
         .toList();
   }
 
@@ -63,22 +62,15 @@ final class ChildrenWithoutSettings implements ApplicationListener<ApplicationCo
                 .filter(bean -> bean.declares(property))
                 .map(PropertiesBean::name),
             parent.targets().injectedBeans(property).stream()
-                .flatMap(
-                    bean ->
-                        child
-                            .binding
-                            .inspection()
-                            .copiers(bean, null, /* atLaunch= */ false)
-                            .stream()),
+                .flatMap(bean ->
+                    child.binding.inspection().copiers(bean, null, /* atLaunch= */ false).stream()),
             parent.targets().beans.stream()
                 .filter(bean -> parent.beans.has(bean, property))
-                .flatMap(
-                    bean ->
-                        parent
-                            .beans
-                            .copiers(
-                                bean, property, child.binding.inspection(), /* atLaunch= */ false)
-                            .stream()))
+                .flatMap(bean ->
+                    parent
+                        .beans
+                        .copiers(bean, property, child.binding.inspection(), /* atLaunch= */ false)
+                        .stream()))
         .flatMap(readers -> readers);
   }
 }

@@ -113,16 +113,15 @@ final class ConfiguredValues {
     Set<ConfigurationPropertyName> all =
         values.keySet().stream().map(SettingKeys::parse).collect(Collectors.toSet());
     Map<String, String> refusals = new HashMap<>();
-    values.forEach(
-        (key, value) -> {
-          ConfigurationPropertyName name = SettingKeys.parse(key);
-          Stream.of(
-                  Spellings.whyConfused(key, spellings.getOrDefault(name, key)),
-                  whyListIsLost(key, name, all))
-              .filter(Objects::nonNull)
-              .findFirst()
-              .ifPresent(reason -> refusals.put(key, reason));
-        });
+    values.forEach((key, value) -> {
+      ConfigurationPropertyName name = SettingKeys.parse(key);
+      Stream.of(
+              Spellings.whyConfused(key, spellings.getOrDefault(name, key)),
+              whyListIsLost(key, name, all))
+          .filter(Objects::nonNull)
+          .findFirst()
+          .ifPresent(reason -> refusals.put(key, reason));
+    });
     return refusals;
   }
 

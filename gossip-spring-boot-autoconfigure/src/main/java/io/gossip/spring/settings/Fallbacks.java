@@ -48,12 +48,11 @@ final class Fallbacks {
               .filter(suspects)
               .filter(key -> !reasons.containsKey(key))
               .toList();
-      failed.forEach(
-          (key, reason) -> {
-            if (first.isEmpty() || first.contains(key)) {
-              giveWay(key, reason);
-            }
-          });
+      failed.forEach((key, reason) -> {
+        if (first.isEmpty() || first.contains(key)) {
+          giveWay(key, reason);
+        }
+      });
     }
     if (reasons.size() > 1) {
       List<String> keys = reasons.keySet().stream().limit(MOST_TRIED_AGAIN).toList();

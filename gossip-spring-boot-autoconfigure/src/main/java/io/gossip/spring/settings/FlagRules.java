@@ -37,16 +37,15 @@ final class FlagRules {
   Map<String, String> refusals(
       Map<String, String> values, Function<String, @Nullable String> lastGood) {
     Map<String, String> refusals = new HashMap<>();
-    values.forEach(
-        (key, value) -> {
-          String need =
-              ConfiguredValues.isFlag(SettingKeys.parse(key))
-                  ? need(key, value, lastGood.apply(key))
-                  : null;
-          if (need != null) {
-            refusals.put(key, key + " needs " + need);
-          }
-        });
+    values.forEach((key, value) -> {
+      String need =
+          ConfiguredValues.isFlag(SettingKeys.parse(key))
+              ? need(key, value, lastGood.apply(key))
+              : null;
+      if (need != null) {
+        refusals.put(key, key + " needs " + need);
+      }
+    });
     refuseThroughPlaceholders(values, refusals);
     return refusals;
   }
@@ -57,19 +56,18 @@ final class FlagRules {
         values.keySet().stream().map(SettingKeys::parse).collect(Collectors.toSet());
     context
         .affectedBy(values.keySet())
-        .forEach(
-            (key, properties) -> {
-              for (ConfigurationPropertyName flag : properties) {
-                String value =
-                    ConfiguredValues.isFlag(flag) && !set.contains(flag)
-                        ? tried.get().bind(flag, Bindable.of(String.class)).orElse(null)
-                        : null;
-                String need = value == null ? null : need(flag.toString(), value, null);
-                if (need != null) {
-                  refusals.putIfAbsent(key, key + " is used by " + flag + ", which needs " + need);
-                }
-              }
-            });
+        .forEach((key, properties) -> {
+          for (ConfigurationPropertyName flag : properties) {
+            String value =
+                ConfiguredValues.isFlag(flag) && !set.contains(flag)
+                    ? tried.get().bind(flag, Bindable.of(String.class)).orElse(null)
+                    : null;
+            String need = value == null ? null : need(flag.toString(), value, null);
+            if (need != null) {
+              refusals.putIfAbsent(key, key + " is used by " + flag + ", which needs " + need);
+            }
+          }
+        });
   }
 
   private @Nullable String need(String key, String value, @Nullable String lastGood) {
@@ -130,9 +128,8 @@ final class FlagRules {
     }
     return Stream.of(FlagKind.INTEGER, FlagKind.LIST)
         .filter(each -> model != null && each.accepts(model) && !each.accepts(value))
-        .filter(
-            each ->
-                each == FlagKind.LIST ? !configured.isList(name) : kindOf(model) == FlagKind.NUMBER)
+        .filter(each ->
+            each == FlagKind.LIST ? !configured.isList(name) : kindOf(model) == FlagKind.NUMBER)
         .filter(each -> records.isRefused(key, value))
         .map(each -> each.need() + ", because another member has refused this value")
         .findFirst()
@@ -168,9 +165,8 @@ final class FlagRules {
 
   private boolean isInObject(ConfigurationPropertyName name) {
     return IntStream.range(2, name.getNumberOfElements())
-        .anyMatch(
-            length ->
-                FlagReads.kindsOf(name.chop(length), context.context.getBeanFactory())
-                    .contains(FlagKind.OBJECT));
+        .anyMatch(length ->
+            FlagReads.kindsOf(name.chop(length), context.context.getBeanFactory())
+                .contains(FlagKind.OBJECT));
   }
 }

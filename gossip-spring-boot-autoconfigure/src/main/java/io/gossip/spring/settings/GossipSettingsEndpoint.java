@@ -62,13 +62,9 @@ public final class GossipSettingsEndpoint {
         service.table.isFetched(),
         entries(),
         service.conflicts.stream()
-            .map(
-                each ->
-                    new SettingsDescriptor.Conflict(
-                        each.lost().key(),
-                        describe(each.lost()),
-                        describe(each.won()),
-                        each.isOwn()))
+            .map(each ->
+                new SettingsDescriptor.Conflict(
+                    each.lost().key(), describe(each.lost()), describe(each.won()), each.isOwn()))
             .toList(),
         keeper == null
             ? null
@@ -184,11 +180,10 @@ public final class GossipSettingsEndpoint {
       return List.of(); // it may be a map with numbers as keys
     }
     return held.stream()
-        .filter(
-            each -> {
-              ConfigurationPropertyName name = SettingKeys.parse(each);
-              return list.isAncestorOf(name) && name.isNumericIndex(list.getNumberOfElements());
-            })
+        .filter(each -> {
+          ConfigurationPropertyName name = SettingKeys.parse(each);
+          return list.isAncestorOf(name) && name.isNumericIndex(list.getNumberOfElements());
+        })
         .toList();
   }
 

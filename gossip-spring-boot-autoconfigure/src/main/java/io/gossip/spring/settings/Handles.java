@@ -88,9 +88,8 @@ final class Handles {
     Stream.of(beans.getBeanNamesForType(ClusterSettings.class, false, false))
         .flatMap(settings -> Stream.of(beans.getDependentBeans(settings)))
         .filter(beans::isCurrentlyInCreation)
-        .forEach(
-            bean ->
-                byOwner.computeIfAbsent(bean, any -> ConcurrentHashMap.newKeySet()).add(target));
+        .forEach(bean ->
+            byOwner.computeIfAbsent(bean, any -> ConcurrentHashMap.newKeySet()).add(target));
   }
 
   /** Returns what the handles are bound to that a bean has asked for, or that it is. */

@@ -61,16 +61,11 @@ final class LastGoodValues {
    */
   List<Setting> withoutRefused(List<Setting> writes, Predicate<String> isExempt) {
     return writes.stream()
-        .map(
-            write ->
-                isRefused(write) && !isExempt.test(write.key())
-                    ? new Setting(
-                        write.key(),
-                        find(write.key()),
-                        write.stamp(),
-                        write.writer(),
-                        write.proof())
-                    : write)
+        .map(write ->
+            isRefused(write) && !isExempt.test(write.key())
+                ? new Setting(
+                    write.key(), find(write.key()), write.stamp(), write.writer(), write.proof())
+                : write)
         .toList();
   }
 

@@ -47,19 +47,18 @@ record LateRefusal(String key, String bean, String reason, @Nullable String last
     Kind kind = keys.size() > 1 ? Kind.TOGETHER : Kind.ALONE;
     String cause = NestedExceptionUtils.getMostSpecificCause(failure).getClass().getSimpleName();
     return keys.stream()
-        .map(
-            key ->
-                new LateRefusal(
-                    key,
-                    bean,
-                    key
-                        + " is refused by bean "
-                        + bean
-                        + " ("
-                        + cause
-                        + "): see the log of that member, and send a value that it accepts",
-                    before.get(key),
-                    isBySetter ? Kind.SETTER : kind))
+        .map(key ->
+            new LateRefusal(
+                key,
+                bean,
+                key
+                    + " is refused by bean "
+                    + bean
+                    + " ("
+                    + cause
+                    + "): see the log of that member, and send a value that it accepts",
+                before.get(key),
+                isBySetter ? Kind.SETTER : kind))
         .toList();
   }
 }

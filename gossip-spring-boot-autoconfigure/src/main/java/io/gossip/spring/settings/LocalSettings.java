@@ -46,17 +46,16 @@ final class LocalSettings implements Settings {
           "there is room for " + MAX_KEYS + " settings: delete some");
     }
     List<TableEntry> writes = new ArrayList<>();
-    changes.forEach(
-        (key, value) ->
-            writes.add(
-                new TableEntry(
-                    TableName.SETTINGS,
-                    key,
-                    value,
-                    System.currentTimeMillis(),
-                    "local",
-                    List.of(),
-                    null)));
+    changes.forEach((key, value) ->
+        writes.add(
+            new TableEntry(
+                TableName.SETTINGS,
+                key,
+                value,
+                System.currentTimeMillis(),
+                "local",
+                List.of(),
+                null)));
     for (TableEntry write : writes) {
       if (!write.isValid()) {
         throw new SettingRefusedException(
@@ -64,10 +63,9 @@ final class LocalSettings implements Settings {
             "a cluster would not take the value of " + write.key() + ": send a shorter text");
       }
     }
-    writes.forEach(
-        write ->
-            entries.compute(
-                write.key(), (key, old) -> write.value() == null ? null : Setting.of(write)));
+    writes.forEach(write ->
+        entries.compute(
+            write.key(), (key, old) -> write.value() == null ? null : Setting.of(write)));
     return CompletableFuture.allOf();
   }
 

@@ -100,13 +100,12 @@ final class LocalUse {
       Set<String> inScope = new HashSet<>();
       scope
           .users(keys)
-          .forEach(
-              (bean, used) -> {
-                inScope.addAll(used);
-                used.forEach(key -> inspectRebuilt(context, scope, bean, key));
-                List<String> holders = scope.holders.of(bean);
-                used.forEach(key -> addCopiers(context, key, holders));
-              });
+          .forEach((bean, used) -> {
+            inScope.addAll(used);
+            used.forEach(key -> inspectRebuilt(context, scope, bean, key));
+            List<String> holders = scope.holders.of(bean);
+            used.forEach(key -> addCopiers(context, key, holders));
+          });
       keys.stream()
           .filter(key -> scope.mayUse(key) && !scope.have(key, context.values().get(key)))
           .forEach(key -> add(key, waiting()));
@@ -128,54 +127,52 @@ final class LocalUse {
         new ConfiguredValues(context.context.getEnvironment(), binding.keys);
     context
         .affectedBy(keys)
-        .forEach(
-            (key, properties) -> {
-              inspectOverrides(context, key);
-              inspectElement(context, key);
-              inspectWholeList(context, key);
-              for (ConfigurationPropertyName property : properties) {
-                inspectBeans(context, key, property);
-                String value = context.values().get(key);
-                if (value != null
-                    && context.isReadBeforeSettings(property)
-                    && !value.equalsIgnoreCase(configured.valueOf(SettingKeys.parse(key)))) {
-                  addObstacle(key, READ_BEFORE_SETTINGS);
-                }
-                if (value != null && ConfiguredValues.isFlag(property)) {
-                  inspectFlag(context, key, value, configured.valueOf(property));
-                }
-                if (value != null && binding.logLevels.isLost(property)) {
-                  add(key, LEVEL_LOST);
-                }
-                if (LogLevels.LEVELS.isAncestorOf(property)
-                    || (ConfiguredValues.isFlag(property)
-                        && configured.valueOf(property) != null
-                        && !binding.readAtStart.include(
-                            SettingKeys.parse(key),
-                            SettingKeys.parse(key).getNumberOfElements()))) {
-                  add(key, APPLIED);
-                }
-              }
-              if (!uses.containsKey(key)) {
-                inspectReads(context, key);
-              }
-              String thrown = context.listenerFailures.get(key);
-              if (thrown != null) {
-                addObstacle(
-                    key,
-                    new SettingUse(
-                        State.NEEDS_RESTART,
-                        "a listener of the change has thrown "
-                            + thrown
-                            + ": see the log, and set this or another value again"));
-              }
-              if (binding.isCopiedAtStart(key) && context.hasChangedSinceStart(key)) {
-                add(
-                    key,
-                    restart(
-                        "a bean has taken it from the environment during the start, and may keep the old value"));
-              }
-            });
+        .forEach((key, properties) -> {
+          inspectOverrides(context, key);
+          inspectElement(context, key);
+          inspectWholeList(context, key);
+          for (ConfigurationPropertyName property : properties) {
+            inspectBeans(context, key, property);
+            String value = context.values().get(key);
+            if (value != null
+                && context.isReadBeforeSettings(property)
+                && !value.equalsIgnoreCase(configured.valueOf(SettingKeys.parse(key)))) {
+              addObstacle(key, READ_BEFORE_SETTINGS);
+            }
+            if (value != null && ConfiguredValues.isFlag(property)) {
+              inspectFlag(context, key, value, configured.valueOf(property));
+            }
+            if (value != null && binding.logLevels.isLost(property)) {
+              add(key, LEVEL_LOST);
+            }
+            if (LogLevels.LEVELS.isAncestorOf(property)
+                || (ConfiguredValues.isFlag(property)
+                    && configured.valueOf(property) != null
+                    && !binding.readAtStart.include(
+                        SettingKeys.parse(key), SettingKeys.parse(key).getNumberOfElements()))) {
+              add(key, APPLIED);
+            }
+          }
+          if (!uses.containsKey(key)) {
+            inspectReads(context, key);
+          }
+          String thrown = context.listenerFailures.get(key);
+          if (thrown != null) {
+            addObstacle(
+                key,
+                new SettingUse(
+                    State.NEEDS_RESTART,
+                    "a listener of the change has thrown "
+                        + thrown
+                        + ": see the log, and set this or another value again"));
+          }
+          if (binding.isCopiedAtStart(key) && context.hasChangedSinceStart(key)) {
+            add(
+                key,
+                restart(
+                    "a bean has taken it from the environment during the start, and may keep the old value"));
+          }
+        });
   }
 
   private void inspectFlag(
@@ -299,15 +296,14 @@ final class LocalUse {
           context
               .beans
               .copiers(bean, property, context.inspection, /* atLaunch= */ true)
-              .forEach(
-                  copier ->
-                      add(
-                          key,
-                          new SettingUse(
-                              State.NEEDS_RESTART,
-                              "bean "
-                                  + copier
-                                  + " has read it at the start, and may keep the old value until the next one")));
+              .forEach(copier ->
+                  add(
+                      key,
+                      new SettingUse(
+                          State.NEEDS_RESTART,
+                          "bean "
+                              + copier
+                              + " has read it at the start, and may keep the old value until the next one")));
         }
       }
     }

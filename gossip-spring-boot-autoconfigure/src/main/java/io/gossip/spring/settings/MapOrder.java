@@ -59,12 +59,11 @@ public final class MapOrder extends AbstractBindHandler {
       first.forEach(key -> places.putIfAbsent(String.valueOf(key), places.size()));
       int depth = name.getNumberOfElements();
       namesBelow(name, context, /* ofSettings= */ false)
-          .forEach(
-              each -> {
-                for (int end = depth + 1; end <= each.getNumberOfElements(); end++) {
-                  places.putIfAbsent(PropertyNames.asWritten(each.chop(end), depth), places.size());
-                }
-              });
+          .forEach(each -> {
+            for (int end = depth + 1; end <= each.getNumberOfElements(); end++) {
+              places.putIfAbsent(PropertyNames.asWritten(each.chop(end), depth), places.size());
+            }
+          });
       sort(map, places);
       sort(heldBy(target), places); // which stays if there is no setter
     }
@@ -75,11 +74,10 @@ public final class MapOrder extends AbstractBindHandler {
       ConfigurationPropertyName name, BindContext context, boolean ofSettings) {
     return StreamSupport.stream(context.getSources().spliterator(), false)
         .filter(source -> SettingsSource.is(source.getUnderlyingSource()) == ofSettings)
-        .flatMap(
-            source ->
-                source instanceof IterableConfigurationPropertySource names
-                    ? names.stream()
-                    : Stream.empty())
+        .flatMap(source ->
+            source instanceof IterableConfigurationPropertySource names
+                ? names.stream()
+                : Stream.empty())
         .filter(name::isAncestorOf);
   }
 

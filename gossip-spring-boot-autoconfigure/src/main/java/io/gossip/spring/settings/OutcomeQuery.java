@@ -110,9 +110,8 @@ final class OutcomeQuery {
   private Map<NodeId, SettingUse> askMembers(GossipNode node, Setting write, Duration timeout) {
     List<Member> members =
         node.members().members().stream()
-            .filter(
-                member ->
-                    service == null || service.equalsIgnoreCase(ServiceRecord.serviceId(member)))
+            .filter(member ->
+                service == null || service.equalsIgnoreCase(ServiceRecord.serviceId(member)))
             .filter(member -> member.id().equals(node.id()) || !isShuttingDown(member))
             .toList();
     List<Member> open =

@@ -35,11 +35,10 @@ final class ParentsWithoutSettings {
   /** Returns whether one of their beans has a property. */
   boolean use(ConfigurationPropertyName property) {
     return parents.stream()
-        .anyMatch(
-            parent ->
-                !parent.targets.injectedBeans(property).isEmpty()
-                    || parent.targets.beans.stream()
-                        .anyMatch(bean -> bean.declares(property) && isInUse(parent, bean)));
+        .anyMatch(parent ->
+            !parent.targets.injectedBeans(property).isEmpty()
+                || parent.targets.beans.stream()
+                    .anyMatch(bean -> bean.declares(property) && isInUse(parent, bean)));
   }
 
   /** The child's own bean of the same name hides that of the parent. */

@@ -102,12 +102,11 @@ final class PropertiesBeans {
               .flatMap(other -> Stream.ofNullable(factory.getSingleton(other)))
               .toList(),
           others.stream()
-              .anyMatch(
-                  other ->
-                      !other.equals(maker)
-                          && !beans.containsKey(other)
-                          && !isTool(other)
-                          && !other.equals(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME)));
+              .anyMatch(other ->
+                  !other.equals(maker)
+                      && !beans.containsKey(other)
+                      && !isTool(other)
+                      && !other.equals(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME)));
     }
   }
 
@@ -130,11 +129,10 @@ final class PropertiesBeans {
     List<LateRefusal> refusals = new ArrayList<>();
     for (PropertiesBean bean : trial.targets().beans) {
       List<Change> changes = new ArrayList<>();
-      changed.forEach(
-          (key, properties) ->
-              properties.stream()
-                  .filter(bean::binds)
-                  .forEach(property -> changes.add(new Change(bean.name(), key, property))));
+      changed.forEach((key, properties) ->
+          properties.stream()
+              .filter(bean::binds)
+              .forEach(property -> changes.add(new Change(bean.name(), key, property))));
       LiveBean live = beans.get(bean.name());
       if (live != null && !changes.isEmpty() && mayChange.test(bean)) {
         refusals.addAll(follow(bean, live, changes, before));

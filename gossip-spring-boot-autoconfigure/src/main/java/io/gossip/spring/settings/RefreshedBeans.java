@@ -103,10 +103,9 @@ final class RefreshedBeans {
     onWholeRefresh(outdated::clear);
     builtWith = values;
     Stream.of(factory.getBeanDefinitionNames())
-        .filter(
-            name ->
-                SCOPE.equals(factory.getBeanDefinition(name).getScope())
-                    && !factory.getBeanDefinition(name).isAbstract())
+        .filter(name ->
+            SCOPE.equals(factory.getBeanDefinition(name).getScope())
+                && !factory.getBeanDefinition(name).isAbstract())
         .forEach(declared::add);
     // Before requests come, because a proxy must not get advice while other threads call it.
     for (String name : declared) {
@@ -138,10 +137,9 @@ final class RefreshedBeans {
   boolean have(String key, @Nullable String value) {
     return Objects.equals(builtWith.get(key), value)
         && postponed.entrySet().stream()
-            .allMatch(
-                each ->
-                    Objects.equals(each.getValue().get(key), value)
-                        || !affectedBy(Set.of(key)).containsKey(each.getKey()));
+            .allMatch(each ->
+                Objects.equals(each.getValue().get(key), value)
+                    || !affectedBy(Set.of(key)).containsKey(each.getKey()));
   }
 
   /** Destroys the replaced instances that still wait. */
@@ -160,11 +158,9 @@ final class RefreshedBeans {
     Map<String, Set<String>> direct = new HashMap<>();
     bound
         .affectedBy(keys)
-        .forEach(
-            (key, properties) ->
-                directUsers(key, properties)
-                    .forEach(
-                        bean -> direct.computeIfAbsent(bean, any -> new TreeSet<>()).add(key)));
+        .forEach((key, properties) ->
+            directUsers(key, properties)
+                .forEach(bean -> direct.computeIfAbsent(bean, any -> new TreeSet<>()).add(key)));
     for (String bean : declared) {
       for (String source : new BeanDependencies(factory).of(bean, direct.keySet())) {
         if (direct.containsKey(source)) {
@@ -275,12 +271,11 @@ final class RefreshedBeans {
     if (isStarting) {
       stale.keySet().retainAll(watched.reads().keySet());
     }
-    postponed.forEach(
-        (bean, held) ->
-            stale.put(
-                bean,
-                affectedBy(BoundContext.differences(held, bound.values()))
-                    .getOrDefault(bean, Set.of())));
+    postponed.forEach((bean, held) ->
+        stale.put(
+            bean,
+            affectedBy(BoundContext.differences(held, bound.values()))
+                .getOrDefault(bean, Set.of())));
     Predicate<String> stays =
         bean -> kept.whyKept(bean) != null || (!isStarting && kept.isSetUpAtLaunch(bean));
     stale.keySet().removeIf(stays);
@@ -328,12 +323,11 @@ final class RefreshedBeans {
       }
     }
     order.forEach(name -> bound.attempt("Building bean " + name, () -> factory.getBean(name)));
-    beans.forEach(
-        name ->
-            postponed.compute(
-                name,
-                (same, older) ->
-                    order.contains(name) ? null : Objects.requireNonNullElse(older, held)));
+    beans.forEach(name ->
+        postponed.compute(
+            name,
+            (same, older) ->
+                order.contains(name) ? null : Objects.requireNonNullElse(older, held)));
     busy.stream().filter(awaited::add).forEach(this::awaitJobs);
   }
 
@@ -384,12 +378,11 @@ final class RefreshedBeans {
     }
     watched
         .reads()
-        .forEach(
-            (bean, reads) -> {
-              if (reads.include(SettingKeys.parse(key), shortestRead.getOrDefault(bean, 0))) {
-                users.add(bean);
-              }
-            });
+        .forEach((bean, reads) -> {
+          if (reads.include(SettingKeys.parse(key), shortestRead.getOrDefault(bean, 0))) {
+            users.add(bean);
+          }
+        });
     return users;
   }
 

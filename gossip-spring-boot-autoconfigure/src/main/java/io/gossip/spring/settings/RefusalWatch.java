@@ -69,11 +69,8 @@ final class RefusalWatch {
     boolean hasEnded =
         byKey
             .values()
-            .removeIf(
-                each ->
-                    !thread.isRunning()
-                        || each.deadline - System.nanoTime() < 0
-                        || isDecided(each));
+            .removeIf(each ->
+                !thread.isRunning() || each.deadline - System.nanoTime() < 0 || isDecided(each));
     if (hasEnded) {
       askAboutRefused();
     }

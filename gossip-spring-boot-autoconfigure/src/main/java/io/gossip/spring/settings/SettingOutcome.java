@@ -90,12 +90,11 @@ public record SettingOutcome(
 
   private static Map<String, String> reasons(Map<NodeId, SettingUse> uses, State... states) {
     Map<String, String> found = new TreeMap<>();
-    uses.forEach(
-        (id, use) -> {
-          if (List.of(states).contains(use.state())) {
-            found.put(id.value(), use.detail());
-          }
-        });
+    uses.forEach((id, use) -> {
+      if (List.of(states).contains(use.state())) {
+        found.put(id.value(), use.detail());
+      }
+    });
     return Collections.unmodifiableMap(found);
   }
 }

@@ -53,10 +53,9 @@ final class SettingsWriter {
     try {
       table
           .whyReadOnly()
-          .ifPresent(
-              reason -> {
-                throw new SettingRefusedException(Reason.NOT_ALLOWED, reason);
-              });
+          .ifPresent(reason -> {
+            throw new SettingRefusedException(Reason.NOT_ALLOWED, reason);
+          });
       Map<String, @Nullable String> spelled = inHeldSpelling(changes);
       checkBrackets(spelled);
       checkValues(spelled);
@@ -89,28 +88,27 @@ final class SettingsWriter {
             .collect(Collectors.groupingBy(SettingKeys::parse));
     Map<String, @Nullable String> spelled = new LinkedHashMap<>();
     UnaryOperator<String> forNewKey = binding.spelling();
-    changes.forEach(
-        (key, value) -> {
-          String reason = binding.keys.whyRefused(key, "");
-          if (reason != null) {
-            throw new SettingRefusedException(Reason.NOT_ALLOWED, reason);
-          }
-          List<String> spellings =
-              held.computeIfAbsent(SettingKeys.parse(key), name -> List.of(forNewKey.apply(key)));
-          String confusion =
-              spellings.contains(key) ? null : Spellings.whyConfused(key, spellings.get(0));
-          if (confusion == null && value != null) {
-            confusion = Spellings.whyOtherLogger(key, spellings.get(0));
-          }
-          if (confusion != null) {
-            throw new SettingRefusedException(Reason.INVALID, confusion);
-          }
-          spellings.forEach(spelling -> spelled.putIfAbsent(spelling, null));
-          if (value != null && spelled.put(spellings.get(0), value) != null) {
-            throw new SettingRefusedException(
-                Reason.INVALID, key + " is given in two spellings: keep one");
-          }
-        });
+    changes.forEach((key, value) -> {
+      String reason = binding.keys.whyRefused(key, "");
+      if (reason != null) {
+        throw new SettingRefusedException(Reason.NOT_ALLOWED, reason);
+      }
+      List<String> spellings =
+          held.computeIfAbsent(SettingKeys.parse(key), name -> List.of(forNewKey.apply(key)));
+      String confusion =
+          spellings.contains(key) ? null : Spellings.whyConfused(key, spellings.get(0));
+      if (confusion == null && value != null) {
+        confusion = Spellings.whyOtherLogger(key, spellings.get(0));
+      }
+      if (confusion != null) {
+        throw new SettingRefusedException(Reason.INVALID, confusion);
+      }
+      spellings.forEach(spelling -> spelled.putIfAbsent(spelling, null));
+      if (value != null && spelled.put(spellings.get(0), value) != null) {
+        throw new SettingRefusedException(
+            Reason.INVALID, key + " is given in two spellings: keep one");
+      }
+    });
     return spelled;
   }
 
@@ -144,14 +142,13 @@ final class SettingsWriter {
     refusals.putAll(binding.accepted.choose(after).refusals());
     Map<String, String> known =
         refusals.isEmpty() ? refusals : binding.accepted.choose(before).refusals();
-    refusals.forEach(
-        (key, reason) -> {
-          if (changes.containsKey(key)) {
-            throw new SettingRefusedException(Reason.INVALID, reason);
-          }
-          if (!known.containsKey(key)) {
-            throw new SettingRefusedException(Reason.INVALID, "after this change, " + reason);
-          }
-        });
+    refusals.forEach((key, reason) -> {
+      if (changes.containsKey(key)) {
+        throw new SettingRefusedException(Reason.INVALID, reason);
+      }
+      if (!known.containsKey(key)) {
+        throw new SettingRefusedException(Reason.INVALID, "after this change, " + reason);
+      }
+    });
   }
 }

@@ -24,16 +24,14 @@ class GossipEventMetersTest {
   void aMemberThatJoinsWhileTheFirstViewIsReadIsCounted() throws InterruptedException {
     Thread delivery =
         new Thread(() -> listener.onEvent(new MembershipEvent.Joined(STOCK), ALONE), "delivery");
-    listener.begin(
-        () -> {
-          delivery.start();
-          await()
-              .until(
-                  () ->
-                      delivery.getState() == Thread.State.BLOCKED
-                          || delivery.getState() == Thread.State.TERMINATED);
-          return ALONE;
-        });
+    listener.begin(() -> {
+      delivery.start();
+      await()
+          .until(() ->
+              delivery.getState() == Thread.State.BLOCKED
+                  || delivery.getState() == Thread.State.TERMINATED);
+      return ALONE;
+    });
     delivery.join();
     assertThat(
             registry

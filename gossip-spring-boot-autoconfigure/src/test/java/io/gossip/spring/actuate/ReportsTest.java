@@ -114,11 +114,10 @@ class ReportsTest {
   @Test
   void anEventDuringAReportMakesTheReportOutdated() {
     Reports reports =
-        reports(
-            () -> {
-              state.set("a member has joined");
-              return newReport();
-            });
+        reports(() -> {
+          state.set("a member has joined");
+          return newReport();
+        });
     reports.current();
     reports.current();
     assertThat(asked).hasValue(2);

@@ -37,12 +37,11 @@ class BuiltSwitchesTest {
     for (HasAnnotations<?> each : annotated()) {
       assertThat(each.isAnnotatedWith(ConditionalOnProperty.class)).as("%s", each).isFalse();
       each.tryGetAnnotationOfType(ConditionalOnBooleanProperty.class)
-          .ifPresent(
-              on ->
-                  Stream.of(on.name(), on.value())
-                      .flatMap(Stream::of)
-                      .filter(name -> name.startsWith("gossip."))
-                      .forEach(name -> found.put(name, on.matchIfMissing())));
+          .ifPresent(on ->
+              Stream.of(on.name(), on.value())
+                  .flatMap(Stream::of)
+                  .filter(name -> name.startsWith("gossip."))
+                  .forEach(name -> found.put(name, on.matchIfMissing())));
     }
 
     assertThat(found).isEqualTo(BuiltSwitches.DEFAULTS);
@@ -54,10 +53,9 @@ class BuiltSwitchesTest {
         CLASSES.stream()
             .filter(type -> type.isAssignableTo(Condition.class))
             .filter(type -> !type.isAssignableTo(OnServerPort.class))
-            .filter(
-                type ->
-                    type.getMethodCallsFromSelf().stream()
-                        .noneMatch(call -> call.getTargetOwner().isEquivalentTo(AheadOfTime.class)))
+            .filter(type ->
+                type.getMethodCallsFromSelf().stream()
+                    .noneMatch(call -> call.getTargetOwner().isEquivalentTo(AheadOfTime.class)))
             .map(JavaClass::getSimpleName);
 
     assertThat(others)

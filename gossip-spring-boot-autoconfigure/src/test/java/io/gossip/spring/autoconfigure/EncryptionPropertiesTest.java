@@ -35,11 +35,10 @@ class EncryptionPropertiesTest {
   void withoutKeysNothingIsEncrypted() {
     runner
         .withPropertyValues("gossip.encryption.keys=")
-        .run(
-            context -> {
-              assertThat(context).doesNotHaveBean(GossipKeys.class);
-              assertThat(context.getBean(GossipNode.class).protection().seals()).isFalse();
-            });
+        .run(context -> {
+          assertThat(context).doesNotHaveBean(GossipKeys.class);
+          assertThat(context.getBean(GossipNode.class).protection().seals()).isFalse();
+        });
   }
 
   @Test
@@ -55,18 +54,17 @@ class EncryptionPropertiesTest {
     runner
         .withPropertyValues(
             "gossip.encryption.keys=" + KEY + "," + OTHER, "gossip.security.require=true")
-        .run(
-            context -> {
-              GossipNode node = context.getBean(GossipNode.class);
-              assertThat(node.protection().seals()).isTrue();
-              assertThat(node.protection().refusesPlain()).isTrue();
-              GossipKeys.State state = context.getBean(GossipKeys.class).state();
-              assertThat(state.settled()).isTrue();
-              assertThat(state.keys()).hasSize(2);
-              assertThat(node.state().get(MemberKeys.STATE_KEY))
-                  .isEqualTo(String.join(",", state.keys()));
-              assertThat(context.getBean(GossipProperties.class).toString()).doesNotContain(KEY);
-            });
+        .run(context -> {
+          GossipNode node = context.getBean(GossipNode.class);
+          assertThat(node.protection().seals()).isTrue();
+          assertThat(node.protection().refusesPlain()).isTrue();
+          GossipKeys.State state = context.getBean(GossipKeys.class).state();
+          assertThat(state.settled()).isTrue();
+          assertThat(state.keys()).hasSize(2);
+          assertThat(node.state().get(MemberKeys.STATE_KEY))
+              .isEqualTo(String.join(",", state.keys()));
+          assertThat(context.getBean(GossipProperties.class).toString()).doesNotContain(KEY);
+        });
   }
 
   @ParameterizedTest
@@ -84,21 +82,20 @@ class EncryptionPropertiesTest {
       String setting, String property, String rule) {
     runner
         .withPropertyValues("gossip.encryption.keys=" + KEY, "gossip.encryption." + setting)
-        .run(
-            context -> {
-              Throwable failure = context.getStartupFailure();
-              while (failure != null && !(failure instanceof InvalidGossipPropertyException)) {
-                failure = failure.getCause();
-              }
-              assertThat(failure)
-                  .isInstanceOfSatisfying(
-                      InvalidGossipPropertyException.class,
-                      problem -> {
-                        assertThat(problem.property()).isEqualTo("gossip.encryption." + property);
-                        assertThat(problem.rule()).startsWith(rule);
-                        assertThat(problem.getMessage()).doesNotContain(KEY).doesNotContain("AAEC");
-                      });
-            });
+        .run(context -> {
+          Throwable failure = context.getStartupFailure();
+          while (failure != null && !(failure instanceof InvalidGossipPropertyException)) {
+            failure = failure.getCause();
+          }
+          assertThat(failure)
+              .isInstanceOfSatisfying(
+                  InvalidGossipPropertyException.class,
+                  problem -> {
+                    assertThat(problem.property()).isEqualTo("gossip.encryption." + property);
+                    assertThat(problem.rule()).startsWith(rule);
+                    assertThat(problem.getMessage()).doesNotContain(KEY).doesNotContain("AAEC");
+                  });
+        });
   }
 
   @ParameterizedTest
@@ -109,12 +106,11 @@ class EncryptionPropertiesTest {
   void securitySettingsThatCannotBeAppliedFailTheStart(String setting, String property) {
     runner
         .withPropertyValues(setting)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining(property.endsWith("require") ? property : "ten.0.0.0/8"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining(property.endsWith("require") ? property : "ten.0.0.0/8"));
   }
 
   @Test
@@ -124,12 +120,11 @@ class EncryptionPropertiesTest {
             "gossip.encryption.keys=" + KEY,
             "gossip.security.require=true",
             "gossip.encryption.verify-incoming=false")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining("gossip.encryption.verify-incoming"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("gossip.encryption.verify-incoming"));
   }
 
   @Test
@@ -137,12 +132,11 @@ class EncryptionPropertiesTest {
     runner
         .withPropertyValues(
             "gossip.encryption.keys=" + KEY, "gossip.transport.max-packet-size=1300B")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContaining("gossip.transport.max-packet-size")
-                    .hasMessageContaining("1328B"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("gossip.transport.max-packet-size")
+                .hasMessageContaining("1328B"));
   }
 }

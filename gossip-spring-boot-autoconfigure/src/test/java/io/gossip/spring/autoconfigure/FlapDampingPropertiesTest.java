@@ -44,16 +44,15 @@ class FlapDampingPropertiesTest {
   void anInvalidValueIsNamedWithItsRule(String property, String value, String rule) {
     runner
         .withPropertyValues(PREFIX + property + "=" + value)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .isInstanceOfSatisfying(
-                        InvalidGossipPropertyException.class,
-                        problem -> {
-                          assertThat(problem.property()).isEqualTo(PREFIX + property);
-                          assertThat(problem.rule()).startsWith(rule);
-                        }));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .isInstanceOfSatisfying(
+                    InvalidGossipPropertyException.class,
+                    problem -> {
+                      assertThat(problem.property()).isEqualTo(PREFIX + property);
+                      assertThat(problem.rule()).startsWith(rule);
+                    }));
   }
 }

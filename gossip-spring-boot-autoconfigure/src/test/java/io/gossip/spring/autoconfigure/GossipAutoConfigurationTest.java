@@ -60,34 +60,32 @@ class GossipAutoConfigurationTest {
 
   @Test
   void anApplicationHasEverything() {
-    application.run(
-        context -> {
-          assertThat(context)
-              .hasSingleBean(GossipNode.class)
-              .hasSingleBean(GossipLifecycle.class)
-              .hasSingleBean(GossipDiscoveryClient.class)
-              .hasSingleBean(GossipReactiveDiscoveryClient.class)
-              .hasSingleBean(HeartbeatPublisher.class)
-              .hasSingleBean(GossipEventPublisher.class)
-              .hasSingleBean(GossipServiceRegistry.class)
-              .hasSingleBean(GossipAutoServiceRegistration.class)
-              .hasSingleBean(WebServerListener.class)
-              .hasSingleBean(RefreshListener.class)
-              .hasBean("gossipHealthIndicator")
-              .hasBean("gossipMeterBinder");
-          assertThat(loadBalances(context)).isTrue();
-        });
+    application.run(context -> {
+      assertThat(context)
+          .hasSingleBean(GossipNode.class)
+          .hasSingleBean(GossipLifecycle.class)
+          .hasSingleBean(GossipDiscoveryClient.class)
+          .hasSingleBean(GossipReactiveDiscoveryClient.class)
+          .hasSingleBean(HeartbeatPublisher.class)
+          .hasSingleBean(GossipEventPublisher.class)
+          .hasSingleBean(GossipServiceRegistry.class)
+          .hasSingleBean(GossipAutoServiceRegistration.class)
+          .hasSingleBean(WebServerListener.class)
+          .hasSingleBean(RefreshListener.class)
+          .hasBean("gossipHealthIndicator")
+          .hasBean("gossipMeterBinder");
+      assertThat(loadBalances(context)).isTrue();
+    });
   }
 
   @Test
   void theNodeRunsAndIsNamedAfterTheApplication() {
-    application.run(
-        context -> {
-          GossipNode node = context.getBean(GossipNode.class);
-          assertThat(node.isRunning()).isTrue();
-          assertThat(node.id().value()).matches("orders-[a-z2-7]{8}");
-          assertThat(node.phase()).isEqualTo(SwimReport.Phase.ALONE);
-        });
+    application.run(context -> {
+      GossipNode node = context.getBean(GossipNode.class);
+      assertThat(node.isRunning()).isTrue();
+      assertThat(node.id().value()).matches("orders-[a-z2-7]{8}");
+      assertThat(node.phase()).isEqualTo(SwimReport.Phase.ALONE);
+    });
   }
 
   @Test
@@ -101,90 +99,84 @@ class GossipAutoConfigurationTest {
   void withGossipSwitchedOffOnlyLocalMessagesRemain() {
     application
         .withPropertyValues("gossip.enabled=false")
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed().doesNotHaveBean(GossipNode.class);
-              assertThat(gossipBeans(context))
-                  .containsExactlyInAnyOrder(
-                      "gossipClusterMessages",
-                      "gossipMessageDelivery",
-                      "gossipClusterNumbers",
-                      "gossipSharedNumbers",
-                      "gossipKeyOwners",
-                      "gossipClusterSettings",
-                      "gossipSettingsAuthority",
-                      "gossipSettingsMeters",
-                      "gossipSettingsPlaceKeeper",
-                      "gossipSettingsService",
-                      "gossipSettingsStart",
-                      "gossip.settings-io.gossip.spring.settings.GossipSettingsProperties",
-                      "gossipClusterRevocations",
-                      "gossipFeignHosts",
-                      "gossipFlagProvider",
-                      "gossipFlagRefreshListener",
-                      "gossipFlagSettingsListener",
-                      "gossipFlags",
-                      "gossipOpenFeature");
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed().doesNotHaveBean(GossipNode.class);
+          assertThat(gossipBeans(context))
+              .containsExactlyInAnyOrder(
+                  "gossipClusterMessages",
+                  "gossipMessageDelivery",
+                  "gossipClusterNumbers",
+                  "gossipSharedNumbers",
+                  "gossipKeyOwners",
+                  "gossipClusterSettings",
+                  "gossipSettingsAuthority",
+                  "gossipSettingsMeters",
+                  "gossipSettingsPlaceKeeper",
+                  "gossipSettingsService",
+                  "gossipSettingsStart",
+                  "gossip.settings-io.gossip.spring.settings.GossipSettingsProperties",
+                  "gossipClusterRevocations",
+                  "gossipFeignHosts",
+                  "gossipFlagProvider",
+                  "gossipFlagRefreshListener",
+                  "gossipFlagSettingsListener",
+                  "gossipFlags",
+                  "gossipOpenFeature");
+        });
   }
 
   @Test
   void springCloudsDiscoverySwitchTurnsOffOnlyLookups() {
     application
         .withPropertyValues("spring.cloud.discovery.enabled=false")
-        .run(
-            context -> {
-              assertThat(context)
-                  .hasSingleBean(GossipNode.class)
-                  .hasSingleBean(GossipAutoServiceRegistration.class)
-                  .doesNotHaveBean(GossipDiscoveryClient.class)
-                  .doesNotHaveBean(GossipReactiveDiscoveryClient.class)
-                  .doesNotHaveBean(HeartbeatPublisher.class);
-              assertThat(loadBalances(context)).isFalse();
-            });
+        .run(context -> {
+          assertThat(context)
+              .hasSingleBean(GossipNode.class)
+              .hasSingleBean(GossipAutoServiceRegistration.class)
+              .doesNotHaveBean(GossipDiscoveryClient.class)
+              .doesNotHaveBean(GossipReactiveDiscoveryClient.class)
+              .doesNotHaveBean(HeartbeatPublisher.class);
+          assertThat(loadBalances(context)).isFalse();
+        });
   }
 
   @Test
   void theBlockingAndTheReactiveClientHaveTheirOwnSwitches() {
     application
         .withPropertyValues("spring.cloud.discovery.blocking.enabled=false")
-        .run(
-            context ->
-                assertThat(context)
-                    .doesNotHaveBean(GossipDiscoveryClient.class)
-                    .hasSingleBean(GossipReactiveDiscoveryClient.class)
-                    .hasSingleBean(HeartbeatPublisher.class));
+        .run(context ->
+            assertThat(context)
+                .doesNotHaveBean(GossipDiscoveryClient.class)
+                .hasSingleBean(GossipReactiveDiscoveryClient.class)
+                .hasSingleBean(HeartbeatPublisher.class));
     application
         .withPropertyValues("spring.cloud.discovery.reactive.enabled=false")
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(GossipDiscoveryClient.class)
-                    .doesNotHaveBean(GossipReactiveDiscoveryClient.class));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(GossipDiscoveryClient.class)
+                .doesNotHaveBean(GossipReactiveDiscoveryClient.class));
   }
 
   @Test
   void discoveryCanBeTurnedOffWithoutTheLoadBalancer() {
     application
         .withPropertyValues("gossip.discovery.enabled=false")
-        .run(
-            context -> {
-              assertThat(context)
-                  .doesNotHaveBean(GossipDiscoveryClient.class)
-                  .doesNotHaveBean(GossipReactiveDiscoveryClient.class);
-              assertThat(loadBalances(context)).isTrue();
-            });
+        .run(context -> {
+          assertThat(context)
+              .doesNotHaveBean(GossipDiscoveryClient.class)
+              .doesNotHaveBean(GossipReactiveDiscoveryClient.class);
+          assertThat(loadBalances(context)).isTrue();
+        });
   }
 
   @Test
   void theLoadBalancerCanBeTurnedOffWithoutDiscovery() {
     application
         .withPropertyValues("gossip.loadbalancer.enabled=false")
-        .run(
-            context -> {
-              assertThat(context).hasSingleBean(GossipDiscoveryClient.class);
-              assertThat(loadBalances(context)).isFalse();
-            });
+        .run(context -> {
+          assertThat(context).hasSingleBean(GossipDiscoveryClient.class);
+          assertThat(loadBalances(context)).isFalse();
+        });
   }
 
   @Test
@@ -192,105 +184,92 @@ class GossipAutoConfigurationTest {
     application
         .withPropertyValues(
             "gossip.discovery.heartbeat.enabled=false", "gossip.events.enabled=false")
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(GossipDiscoveryClient.class)
-                    .doesNotHaveBean(HeartbeatPublisher.class)
-                    .doesNotHaveBean(GossipEventPublisher.class));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(GossipDiscoveryClient.class)
+                .doesNotHaveBean(HeartbeatPublisher.class)
+                .doesNotHaveBean(GossipEventPublisher.class));
   }
 
   @Test
   void theEventHistoryIsKeptUnlessItIsTurnedOff() {
     ApplicationContextRunner exposing =
         application.withPropertyValues("management.endpoints.web.exposure.include=gossipevents");
-    exposing.run(
-        context -> {
-          assertThat(context).hasSingleBean(GossipEventsEndpoint.class);
-          assertThat(context.getBean(EventHistory.class).capacity()).isEqualTo(256);
-        });
+    exposing.run(context -> {
+      assertThat(context).hasSingleBean(GossipEventsEndpoint.class);
+      assertThat(context.getBean(EventHistory.class).capacity()).isEqualTo(256);
+    });
     exposing
         .withPropertyValues("gossip.events.history=0")
-        .run(
-            context ->
-                assertThat(context)
-                    .hasNotFailed()
-                    .doesNotHaveBean(EventHistory.class)
-                    .doesNotHaveBean(GossipEventsEndpoint.class));
+        .run(context ->
+            assertThat(context)
+                .hasNotFailed()
+                .doesNotHaveBean(EventHistory.class)
+                .doesNotHaveBean(GossipEventsEndpoint.class));
   }
 
   @Test
   void automaticRegistrationCanBeTurnedOffAndTheRegistryStays() {
     application
         .withPropertyValues("spring.cloud.service-registry.auto-registration.enabled=false")
-        .run(
-            context -> {
-              assertThat(context)
-                  .hasSingleBean(GossipServiceRegistry.class)
-                  .hasSingleBean(NoAutoServiceRegistration.class)
-                  .doesNotHaveBean(GossipAutoServiceRegistration.class);
-              GossipNode node = context.getBean(GossipNode.class);
-              assertThat(node.state()).isEmpty();
-              GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
-              GossipRegistration registration = context.getBean(GossipRegistration.class);
-              registry.register(registration);
-              assertThat(node.state()).containsEntry("service.id", "orders");
-              registry.deregister(registration);
-              assertThat(node.state()).isEmpty();
-            });
+        .run(context -> {
+          assertThat(context)
+              .hasSingleBean(GossipServiceRegistry.class)
+              .hasSingleBean(NoAutoServiceRegistration.class)
+              .doesNotHaveBean(GossipAutoServiceRegistration.class);
+          GossipNode node = context.getBean(GossipNode.class);
+          assertThat(node.state()).isEmpty();
+          GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
+          GossipRegistration registration = context.getBean(GossipRegistration.class);
+          registry.register(registration);
+          assertThat(node.state()).containsEntry("service.id", "orders");
+          registry.deregister(registration);
+          assertThat(node.state()).isEmpty();
+        });
   }
 
   @Test
   void anotherRegistryTakesPrecedenceOverTheGossipRegistry() {
     application
         .withUserConfiguration(OtherRegistry.class)
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              assertThat(context.getBean(ServiceRegistry.class))
-                  .isNotInstanceOf(GossipServiceRegistry.class);
-              assertThat(context.getBean(Registration.class))
-                  .isNotInstanceOf(GossipRegistration.class);
-              assertThat(context.getBean(AutoServiceRegistration.class))
-                  .isNotInstanceOf(GossipAutoServiceRegistration.class);
-              assertThat(context).hasSingleBean(GossipServiceRegistry.class);
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          assertThat(context.getBean(ServiceRegistry.class))
+              .isNotInstanceOf(GossipServiceRegistry.class);
+          assertThat(context.getBean(Registration.class)).isNotInstanceOf(GossipRegistration.class);
+          assertThat(context.getBean(AutoServiceRegistration.class))
+              .isNotInstanceOf(GossipAutoServiceRegistration.class);
+          assertThat(context).hasSingleBean(GossipServiceRegistry.class);
+        });
   }
 
   @Test
   void theZoneOfTheInstanceIsTheLoadBalancersZone() {
     application
         .withPropertyValues("gossip.instance.zone=eu-1a")
-        .run(
-            context -> {
-              assertThat(context.getBean(LoadBalancerZoneConfig.class).getZone())
-                  .isEqualTo("eu-1a");
-              assertThat(context.getBean(GossipNode.class).members().self().zone())
-                  .isEqualTo("eu-1a");
-            });
+        .run(context -> {
+          assertThat(context.getBean(LoadBalancerZoneConfig.class).getZone()).isEqualTo("eu-1a");
+          assertThat(context.getBean(GossipNode.class).members().self().zone()).isEqualTo("eu-1a");
+        });
   }
 
   @Test
   void aCallerMayPreferAnotherZoneThanItsOwn() {
     application
         .withPropertyValues("gossip.instance.zone=eu-1a", "spring.cloud.loadbalancer.zone=eu-1b")
-        .run(
-            context -> {
-              assertThat(context.getBean(LoadBalancerZoneConfig.class).getZone())
-                  .isEqualTo("eu-1b");
-              assertThat(context.getBean(GossipNode.class).members().self().zone())
-                  .isEqualTo("eu-1a");
-            });
+        .run(context -> {
+          assertThat(context.getBean(LoadBalancerZoneConfig.class).getZone()).isEqualTo("eu-1b");
+          assertThat(context.getBean(GossipNode.class).members().self().zone()).isEqualTo("eu-1a");
+        });
   }
 
   @Test
   void theLoadBalancersZoneIsTheZoneOfTheMember() {
     application
         .withPropertyValues("spring.cloud.loadbalancer.zone=eu-1b")
-        .run(
-            context ->
-                assertThat(context.getBean(GossipNode.class).members().self().zone())
-                    .isEqualTo("eu-1b"));
+        .run(context ->
+            assertThat(context.getBean(GossipNode.class).members().self().zone())
+                .isEqualTo("eu-1b"));
   }
 
   @Test
@@ -300,12 +279,11 @@ class GossipAutoConfigurationTest {
             AutoConfigurations.of(
                 GossipAutoConfiguration.class, GossipDiscoveryClientAutoConfiguration.class))
         .withClassLoader(new FilteredClassLoader(WebServerInitializedEvent.class))
-        .run(
-            context ->
-                assertThat(context)
-                    .hasNotFailed()
-                    .hasSingleBean(GossipDiscoveryClient.class)
-                    .doesNotHaveBean("gossipWebServerListener"));
+        .run(context ->
+            assertThat(context)
+                .hasNotFailed()
+                .hasSingleBean(GossipDiscoveryClient.class)
+                .doesNotHaveBean("gossipWebServerListener"));
   }
 
   @Test
@@ -313,10 +291,8 @@ class GossipAutoConfigurationTest {
     application
         .withPropertyValues("gossip.node-id=by-property")
         .withBean(GossipNodeCustomizer.class, () -> builder -> builder.id("by-customizer"))
-        .run(
-            context ->
-                assertThat(context.getBean(GossipNode.class).id().value())
-                    .isEqualTo("by-customizer"));
+        .run(context ->
+            assertThat(context.getBean(GossipNode.class).id().value()).isEqualTo("by-customizer"));
   }
 
   @Test
@@ -324,30 +300,27 @@ class GossipAutoConfigurationTest {
     application
         .withPropertyValues("gossip.seeds=127.0.0.1:1")
         .withBean(GossipConnectionDetails.class, () -> () -> List.of("127.0.0.1:2"))
-        .run(
-            context ->
-                assertThat(
-                        context
-                            .getBean(GossipNode.class)
-                            .report()
-                            .toCompletableFuture()
-                            .join()
-                            .swim()
-                            .seeds())
-                    .extracting(seed -> seed.seed().toString())
-                    .containsExactly("127.0.0.1:2"));
+        .run(context ->
+            assertThat(
+                    context
+                        .getBean(GossipNode.class)
+                        .report()
+                        .toCompletableFuture()
+                        .join()
+                        .swim()
+                        .seeds())
+                .extracting(seed -> seed.seed().toString())
+                .containsExactly("127.0.0.1:2"));
   }
 
   @Test
   void wrongSeedOfABeanNamesThatBean() {
     application
         .withBean(GossipConnectionDetails.class, () -> () -> List.of("127.0.0.1:abc"))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContainingAll(
-                        "from a GossipConnectionDetails bean", "127.0.0.1:abc"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("from a GossipConnectionDetails bean", "127.0.0.1:abc"));
   }
 
   @Test
@@ -374,23 +347,21 @@ class GossipAutoConfigurationTest {
   private void failsWith(Class<? extends Exception> type, String... properties) {
     application
         .withPropertyValues(properties)
-        .run(
-            context -> {
-              assertThat(context).hasFailed();
-              Throwable cause = context.getStartupFailure();
-              while (cause != null && !type.isInstance(cause)) {
-                cause = cause.getCause();
-              }
-              assertThat(cause).as(String.join(",", properties)).isInstanceOf(type);
-            });
+        .run(context -> {
+          assertThat(context).hasFailed();
+          Throwable cause = context.getStartupFailure();
+          while (cause != null && !type.isInstance(cause)) {
+            cause = cause.getCause();
+          }
+          assertThat(cause).as(String.join(",", properties)).isInstanceOf(type);
+        });
   }
 
   private static boolean loadBalances(AssertableApplicationContext context) {
     return context.getBeansOfType(LoadBalancerClientSpecification.class).values().stream()
-        .anyMatch(
-            specification ->
-                Arrays.asList(specification.getConfiguration())
-                    .contains(GossipLoadBalancerClientConfiguration.class));
+        .anyMatch(specification ->
+            Arrays.asList(specification.getConfiguration())
+                .contains(GossipLoadBalancerClientConfiguration.class));
   }
 
   private static List<String> gossipBeans(AssertableApplicationContext context) {

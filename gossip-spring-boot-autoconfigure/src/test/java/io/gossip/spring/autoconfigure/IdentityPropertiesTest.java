@@ -49,11 +49,10 @@ class IdentityPropertiesTest {
   void signsWithAKeyOfThisProcessUnlessAnotherOneIsConfigured() {
     runner
         .withPropertyValues("gossip.identity.sign=true")
-        .run(
-            context -> {
-              assertThat(signing(context).lasting()).isFalse();
-              assertThat(signing(context).verifyIncoming()).isTrue();
-            });
+        .run(context -> {
+          assertThat(signing(context).lasting()).isFalse();
+          assertThat(signing(context).verifyIncoming()).isTrue();
+        });
   }
 
   @Test
@@ -65,40 +64,34 @@ class IdentityPropertiesTest {
             "gossip.identity.sign=true",
             "gossip.identity.bundle=me",
             "gossip.identity.verify-incoming=false");
-    bundled.run(
-        first ->
-            bundled.run(
-                second -> {
-                  assertThat(signing(first).lasting()).isTrue();
-                  assertThat(signing(first).verifyIncoming()).isFalse();
-                  assertThat(signing(first).key().publicKey())
-                      .isEqualTo(signing(second).key().publicKey());
-                }));
+    bundled.run(first ->
+        bundled.run(second -> {
+          assertThat(signing(first).lasting()).isTrue();
+          assertThat(signing(first).verifyIncoming()).isFalse();
+          assertThat(signing(first).key().publicKey()).isEqualTo(signing(second).key().publicKey());
+        }));
   }
 
   @Test
   void applicationsThatSignFindEachOtherAndOneThatDoesNotCannotJoin() {
     ApplicationContextRunner signed = runner.withPropertyValues("gossip.identity.sign=true");
-    signed.run(
-        first -> {
-          GossipNode a = first.getBean(GossipNode.class);
-          String seed = "gossip.seeds=127.0.0.1:" + a.members().self().address().getPort();
-          signed
-              .withPropertyValues(seed)
-              .run(
-                  second -> {
-                    await().until(() -> a.members().members().size() == 2);
-                    runner
-                        .withPropertyValues(seed)
-                        .run(
-                            plain -> {
-                              GossipNode c = plain.getBean(GossipNode.class);
-                              await().until(() -> problem(c).contains("members that sign"));
-                              assertThat(a.members().members()).hasSize(2);
-                            });
-                    assertThat(a.protection().refusals().count(Refusals.Reason.UNSIGNED)).isZero();
-                  });
-        });
+    signed.run(first -> {
+      GossipNode a = first.getBean(GossipNode.class);
+      String seed = "gossip.seeds=127.0.0.1:" + a.members().self().address().getPort();
+      signed
+          .withPropertyValues(seed)
+          .run(second -> {
+            await().until(() -> a.members().members().size() == 2);
+            runner
+                .withPropertyValues(seed)
+                .run(plain -> {
+                  GossipNode c = plain.getBean(GossipNode.class);
+                  await().until(() -> problem(c).contains("members that sign"));
+                  assertThat(a.members().members()).hasSize(2);
+                });
+            assertThat(a.protection().refusals().count(Refusals.Reason.UNSIGNED)).isZero();
+          });
+    });
   }
 
   private static String problem(GossipNode node) throws Exception {
@@ -127,10 +120,9 @@ class IdentityPropertiesTest {
   void aMissingBundleIsNamedWithTheExistingOnes() {
     runner
         .withPropertyValues("gossip.identity.sign=true", "gossip.identity.bundle=nobody")
-        .run(
-            context ->
-                assertFailure(
-                    context, "gossip.identity.bundle", "must be one of spring.ssl.bundle.pem"));
+        .run(context ->
+            assertFailure(
+                context, "gossip.identity.bundle", "must be one of spring.ssl.bundle.pem"));
   }
 
   @Test
@@ -144,10 +136,8 @@ class IdentityPropertiesTest {
   void packetsTooSmallForSignedStateAreNamedAtTheStart() {
     runner
         .withPropertyValues("gossip.identity.sign=true", "gossip.transport.max-packet-size=1280B")
-        .run(
-            context ->
-                assertFailure(
-                    context, "gossip.transport.max-packet-size", "must be at least 1345B"));
+        .run(context ->
+            assertFailure(context, "gossip.transport.max-packet-size", "must be at least 1345B"));
   }
 
   private static void assertFailure(

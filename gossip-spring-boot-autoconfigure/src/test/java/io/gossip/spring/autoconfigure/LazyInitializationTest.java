@@ -14,10 +14,8 @@ class LazyInitializationTest {
 
   private final ApplicationContextRunner lazy =
       new ApplicationContextRunner()
-          .withInitializer(
-              context ->
-                  context.addBeanFactoryPostProcessor(
-                      new LazyInitializationBeanFactoryPostProcessor()))
+          .withInitializer(context ->
+              context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
           .withConfiguration(
               AutoConfigurations.of(
                   GossipAutoConfiguration.class, GossipLoadBalancerAutoConfiguration.class))
@@ -25,18 +23,16 @@ class LazyInitializationTest {
 
   @Test
   void checkpointsAreListenedForThoughNoBeanAsksForTheListener() {
-    lazy.run(
-        context ->
-            assertThat(context.getBeanFactory().getSingletonNames())
-                .contains("gossipCheckpointListener"));
+    lazy.run(context ->
+        assertThat(context.getBeanFactory().getSingletonNames())
+            .contains("gossipCheckpointListener"));
   }
 
   @ParameterizedTest
   @CsvSource({"feedback.phi-threshold, 0.5"})
   void anInvalidValueStopsTheStartAndNotTheFirstCall(String name, String value) {
     lazy.withPropertyValues("gossip.loadbalancer." + name + "=" + value)
-        .run(
-            context ->
-                assertThat(context).getFailure().hasStackTraceContaining("loadbalancer." + name));
+        .run(context ->
+            assertThat(context).getFailure().hasStackTraceContaining("loadbalancer." + name));
   }
 }

@@ -20,11 +20,10 @@ class LoadBalancerPropertiesTest {
             "gossip.bind.host=127.0.0.1",
             "gossip.bind.port=0",
             "gossip.loadbalancer." + name + "=" + value)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContainingAll("gossip.loadbalancer." + name, value, "must be"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll("gossip.loadbalancer." + name, value, "must be"));
   }
 }

@@ -71,13 +71,12 @@ class UnknownPropertiesTest {
         .withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
         .withPropertyValues(
             "gossip.bind.host=127.0.0.1", "gossip.bind.port=0", "gossip.heath.min-members=2")
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              await() // the check does not delay the start
-                  .atMost(Cluster.PATIENCE)
-                  .until(() -> output.getOut().contains("Property gossip.heath.min-members"));
-              assertThat(output).contains("did you mean gossip.health.min-members?");
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          await() // the check does not delay the start
+              .atMost(Cluster.PATIENCE)
+              .until(() -> output.getOut().contains("Property gossip.heath.min-members"));
+          assertThat(output).contains("did you mean gossip.health.min-members?");
+        });
   }
 }

@@ -69,19 +69,17 @@ class BackgroundTest {
 
   @Test
   void singleTaskIsTriedAgainOnlyIfItHasRunOutOfMemory() {
-    background.soon(
-        () -> {
-          done.add("wrong");
-          throw new IllegalStateException("as a test");
-        });
+    background.soon(() -> {
+      done.add("wrong");
+      throw new IllegalStateException("as a test");
+    });
     AtomicInteger attempts = new AtomicInteger();
-    background.soon(
-        () -> {
-          if (attempts.incrementAndGet() == 1) {
-            throw new OutOfMemoryError("as a test");
-          }
-          done.add("hungry");
-        });
+    background.soon(() -> {
+      if (attempts.incrementAndGet() == 1) {
+        throw new OutOfMemoryError("as a test");
+      }
+      done.add("hungry");
+    });
 
     await().until(() -> done.contains("hungry"));
     assertThat(done).containsExactly("wrong", "hungry");
@@ -103,15 +101,14 @@ class BackgroundTest {
 
   @Test
   void stopInterruptsTheCurrentTaskAndDropsTheOthers() {
-    background.soon(
-        () -> {
-          try {
-            done.add("begun");
-            new CountDownLatch(1).await();
-          } catch (InterruptedException e) {
-            done.add("interrupted");
-          }
-        });
+    background.soon(() -> {
+      try {
+        done.add("begun");
+        new CountDownLatch(1).await();
+      } catch (InterruptedException e) {
+        done.add("interrupted");
+      }
+    });
     background.soon(() -> done.add("dropped"));
     await().until(() -> !done.isEmpty());
 

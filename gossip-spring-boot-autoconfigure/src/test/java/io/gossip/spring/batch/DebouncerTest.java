@@ -41,11 +41,10 @@ class DebouncerTest {
             "test-busy", Duration.ofMillis(20), Duration.ofMillis(60), runs::incrementAndGet)) {
       await()
           .pollInterval(Duration.ofMillis(1))
-          .until(
-              () -> {
-                busy.trigger();
-                return runs.get() > 0;
-              });
+          .until(() -> {
+            busy.trigger();
+            return runs.get() > 0;
+          });
     }
   }
 

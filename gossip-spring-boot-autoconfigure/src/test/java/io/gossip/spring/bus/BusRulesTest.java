@@ -31,18 +31,16 @@ class BusRulesTest {
     record Application() {}
     new ApplicationContextRunner()
         .withUserConfiguration(Application.class)
-        .run(
-            context -> {
-              BusRules rules =
-                  new BusRules(
-                      GossipNode.builder().build(),
-                      SettingCheck.of(List.of("shop.*"), context, CodeInspection.create(context)),
-                      false);
-              rules.recordSet(Set.of("shop.max-items"));
-              assertThat(whyRefused(rules, "shop.max-items")).isNull();
-              assertThat(whyRefused(rules, "shop.maxItems"))
-                  .contains("set before as shop.max-items");
-              assertThat(whyRefused(rules, "shop.hosts[1]")).contains("set the whole list");
-            });
+        .run(context -> {
+          BusRules rules =
+              new BusRules(
+                  GossipNode.builder().build(),
+                  SettingCheck.of(List.of("shop.*"), context, CodeInspection.create(context)),
+                  false);
+          rules.recordSet(Set.of("shop.max-items"));
+          assertThat(whyRefused(rules, "shop.max-items")).isNull();
+          assertThat(whyRefused(rules, "shop.maxItems")).contains("set before as shop.max-items");
+          assertThat(whyRefused(rules, "shop.hosts[1]")).contains("set the whole list");
+        });
   }
 }

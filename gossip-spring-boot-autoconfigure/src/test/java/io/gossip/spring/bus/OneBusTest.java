@@ -50,14 +50,12 @@ class OneBusTest {
                   BusAutoConfiguration.class,
                   PathServiceMatcherAutoConfiguration.class))
           .withBean(SubtypeModule.class, () -> new SubtypeModule(PriceEvent.class))
-          .withInitializer(
-              context ->
-                  context.addApplicationListener(
-                      event -> {
-                        if (event instanceof PriceEvent price) {
-                          items.add(price.getItem());
-                        }
-                      }))
+          .withInitializer(context ->
+              context.addApplicationListener(event -> {
+                if (event instanceof PriceEvent price) {
+                  items.add(price.getItem());
+                }
+              }))
           .withPropertyValues(
               "spring.cloud.bus.id=shop",
               "gossip.bind.host=127.0.0.1",
@@ -67,25 +65,22 @@ class OneBusTest {
 
   @Test
   void eventOfAnInstanceWithTheSameBusIdArrivesAndIsNotSentOn() {
-    runner.run(
-        context -> {
-          receive(context, PRICE);
-          assertThat(items).containsExactly("apple");
-          assertThat(count(context, Outcome.SENT)).isZero();
-        });
+    runner.run(context -> {
+      receive(context, PRICE);
+      assertThat(items).containsExactly("apple");
+      assertThat(count(context, Outcome.SENT)).isZero();
+    });
   }
 
   @Test
   void unreadableAndUnknownEventsAreCounted() {
-    runner.run(
-        context -> {
-          receive(context, "noise", "null", "{'type':'PriceEvent'}");
-          receive(
-              context, "{'type':'java.io.File'}", "{'type':'AckRemoteApplicationEvent'}", PRICE);
-          assertThat(count(context, Outcome.FAILED)).isEqualTo(3);
-          assertThat(count(context, Outcome.UNKNOWN)).isEqualTo(2);
-          assertThat(items).containsExactly("apple");
-        });
+    runner.run(context -> {
+      receive(context, "noise", "null", "{'type':'PriceEvent'}");
+      receive(context, "{'type':'java.io.File'}", "{'type':'AckRemoteApplicationEvent'}", PRICE);
+      assertThat(count(context, Outcome.FAILED)).isEqualTo(3);
+      assertThat(count(context, Outcome.UNKNOWN)).isEqualTo(2);
+      assertThat(items).containsExactly("apple");
+    });
   }
 
   @ParameterizedTest
@@ -99,21 +94,20 @@ class OneBusTest {
                     .encodeToString(
                         UUID.randomUUID().toString().substring(4).getBytes(StandardCharsets.UTF_8)),
             "gossip.encryption.verify-incoming=" + refuses)
-        .run(
-            context -> {
-              receive(context, PRICE);
-              PriceEvent own = new PriceEvent(this, "shop", "**", "pear");
-              if (refuses) {
-                context.publishEvent(own);
-                assertThat(items).containsExactly("apple", "pear");
-              } else {
-                assertThatThrownBy(() -> context.publishEvent(own))
-                    .isInstanceOf(BusEventRefusedException.class)
-                    .hasMessageContaining("gossip.encryption.keys");
-                assertThat(items).isEmpty();
-                assertThat(count(context, Outcome.REFUSED)).isOne();
-              }
-            });
+        .run(context -> {
+          receive(context, PRICE);
+          PriceEvent own = new PriceEvent(this, "shop", "**", "pear");
+          if (refuses) {
+            context.publishEvent(own);
+            assertThat(items).containsExactly("apple", "pear");
+          } else {
+            assertThatThrownBy(() -> context.publishEvent(own))
+                .isInstanceOf(BusEventRefusedException.class)
+                .hasMessageContaining("gossip.encryption.keys");
+            assertThat(items).isEmpty();
+            assertThat(count(context, Outcome.REFUSED)).isOne();
+          }
+        });
   }
 
   @Test
@@ -128,51 +122,45 @@ class OneBusTest {
   void busSetsAtMostAThousandProperties() {
     runner
         .withPropertyValues("gossip.settings.keys=a.*")
-        .run(
-            context -> {
-              BusRules rules = context.getBean(BusRules.class);
-              IntStream.range(0, 1_000).forEach(i -> rules.recordSet(Set.of("a." + i)));
-              assertThat(rules.whyRefused(change("a.7"))).isNull();
-              assertThat(rules.whyRefused(change("a.new"))).contains("at most 1000");
-            });
+        .run(context -> {
+          BusRules rules = context.getBean(BusRules.class);
+          IntStream.range(0, 1_000).forEach(i -> rules.recordSet(Set.of("a." + i)));
+          assertThat(rules.whyRefused(change("a.7"))).isNull();
+          assertThat(rules.whyRefused(change("a.new"))).contains("at most 1000");
+        });
   }
 
   @Test
   void applicationWithAnotherBridgeKeepsItsBus() {
     runner
         .withBean(BusBridge.class, () -> event -> {})
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(BusBridge.class)
-                    .doesNotHaveBean(BusSender.class)
-                    .doesNotHaveBean(BusId.class)
-                    .doesNotHaveBean(EnvironmentGuard.class));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(BusBridge.class)
+                .doesNotHaveBean(BusSender.class)
+                .doesNotHaveBean(BusId.class)
+                .doesNotHaveBean(EnvironmentGuard.class));
   }
 
   @Test
   void withoutANodeEventsStayInTheApplicationAndKeepTheirRules() {
     runner
         .withPropertyValues("gossip.enabled=false")
-        .run(
-            context -> {
-              context.publishEvent(new PriceEvent(this, "shop", "**", "pear"));
+        .run(context -> {
+          context.publishEvent(new PriceEvent(this, "shop", "**", "pear"));
 
-              assertThat(items).containsExactly("pear");
-              assertThatThrownBy(() -> context.publishEvent(change("a.b")))
-                  .isInstanceOf(BusEventRefusedException.class);
-            });
+          assertThat(items).containsExactly("pear");
+          assertThatThrownBy(() -> context.publishEvent(change("a.b")))
+              .isInstanceOf(BusEventRefusedException.class);
+        });
   }
 
   @Test
   void startWithoutJacksonSaysWhatToAdd() {
     runner
         .withClassLoader(new FilteredClassLoader(JsonMapper.class))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContaining("spring-boot-starter-jackson"));
+        .run(context ->
+            assertThat(context).getFailure().hasMessageContaining("spring-boot-starter-jackson"));
   }
 
   private RemoteApplicationEvent change(String key) {

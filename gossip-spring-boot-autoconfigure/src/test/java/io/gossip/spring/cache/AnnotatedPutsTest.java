@@ -128,63 +128,60 @@ class AnnotatedPutsTest {
   @Test
   void eachAnnotationTellsAndTheAnnotatedMethodItselfDoesNot() {
     application(WithAdvisors.class)
-        .run(
-            context -> {
-              Prices prices = context.getBean(Prices.class);
-              CachePair others = listen(context);
+        .run(context -> {
+          Prices prices = context.getBean(Prices.class);
+          CachePair others = listen(context);
 
-              prices.warming("read");
-              cache(context.getBean(CacheManager.class), "prices").put("own", "old");
-              prices.byDefault("a");
-              prices.byManager("b");
-              prices.byResolver("c");
-              prices.byJCache("d", "new");
+          prices.warming("read");
+          cache(context.getBean(CacheManager.class), "prices").put("own", "old");
+          prices.byDefault("a");
+          prices.byManager("b");
+          prices.byResolver("c");
+          prices.byJCache("d", "new");
 
-              assertThat(
-                      others.published.stream()
-                          .flatMap(List::stream)
-                          .flatMap(each -> each.keys().stream()))
-                  .containsExactly("sa", "sb", "sc", "sd");
-            });
+          assertThat(
+                  others.published.stream()
+                      .flatMap(List::stream)
+                      .flatMap(each -> each.keys().stream()))
+              .containsExactly("sa", "sb", "sc", "sd");
+        });
   }
 
   @Test
   void putAtTheEndOfAFutureTellsAlsoIfAManagerKeepsTheCacheOfAnother() {
     application(WithAdvisors.class)
-        .run(
-            context -> {
-              CachePair others = listen(context);
-              CompletableFuture<String> price = new CompletableFuture<>();
+        .run(context -> {
+          CachePair others = listen(context);
+          CompletableFuture<String> price = new CompletableFuture<>();
 
-              CompletableFuture<String> stored = context.getBean(Prices.class).later("a", price);
-              price.complete("new");
+          CompletableFuture<String> stored = context.getBean(Prices.class).later("a", price);
+          price.complete("new");
 
-              assertThat(stored).isCompletedWithValue("new");
-              assertThat(others.published.stream().flatMap(List::stream).map(Eviction::keys))
-                  .containsExactly(List.of("sa"));
-            });
+          assertThat(stored).isCompletedWithValue("new");
+          assertThat(others.published.stream().flatMap(List::stream).map(Eviction::keys))
+              .containsExactly(List.of("sa"));
+        });
   }
 
   @Test
   void withoutAdvisorsEachCachePutStillTells() {
     application(WithoutAdvisors.class)
-        .run(
-            context -> {
-              Prices prices = context.getBean(Prices.class);
-              CachePair others = listen(context);
+        .run(context -> {
+          Prices prices = context.getBean(Prices.class);
+          CachePair others = listen(context);
 
-              prices.warming("read");
-              others.published.clear();
-              prices.byDefault("a");
-              prices.byManager("b");
-              prices.byResolver("c");
+          prices.warming("read");
+          others.published.clear();
+          prices.byDefault("a");
+          prices.byManager("b");
+          prices.byResolver("c");
 
-              assertThat(
-                      others.published.stream()
-                          .flatMap(List::stream)
-                          .flatMap(each -> each.keys().stream()))
-                  .containsExactly("sa", "sb", "sc");
-            });
+          assertThat(
+                  others.published.stream()
+                      .flatMap(List::stream)
+                      .flatMap(each -> each.keys().stream()))
+              .containsExactly("sa", "sb", "sc");
+        });
   }
 
   private static CachePair listen(ApplicationContext context) {

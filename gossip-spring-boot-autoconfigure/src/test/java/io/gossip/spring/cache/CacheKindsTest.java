@@ -78,11 +78,10 @@ class CacheKindsTest {
 
   private static void awaitCollection(WeakReference<?> reference) {
     await()
-        .until(
-            () -> {
-              System.gc();
-              return reference.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return reference.get() == null;
+        });
   }
 
   @Test
@@ -121,14 +120,13 @@ class CacheKindsTest {
   @ValueSource(strings = {"same", "text", "prefixed", "partly prefixed"})
   void evictionsOfOthersTouchOnlyTheLocalLevel(String keys) {
     TwoLevels levels =
-        new TwoLevels(
-            key ->
-                switch (keys) {
-                  case "same" -> key;
-                  case "text" -> key.toString();
-                  case "partly prefixed" -> key.equals(3) ? key : "prices::" + key;
-                  default -> "prices::" + key;
-                });
+        new TwoLevels(key ->
+            switch (keys) {
+              case "same" -> key;
+              case "text" -> key.toString();
+              case "partly prefixed" -> key.equals(3) ? key : "prices::" + key;
+              default -> "prices::" + key;
+            });
     Cache there = listed(levels);
     List<Object> all = List.of(1, List.of(2), 3);
     all.forEach(key -> levels.shared.put(key, "old"));

@@ -122,11 +122,10 @@ class CacheManagersTest {
   void annotationsThatUseAManagerThatIsNoBeanFailTheStart() {
     CacheInterceptor annotations = new CacheInterceptor();
     annotations.setCacheManager(new ConcurrentMapCacheManager());
-    assertThatThrownBy(
-            () ->
-                CacheNames.checkManagerOfAnnotations(
-                    Set.of("prices"),
-                    new StaticListableBeanFactory(Map.of("annotations", annotations))))
+    assertThatThrownBy(() ->
+            CacheNames.checkManagerOfAnnotations(
+                Set.of("prices"),
+                new StaticListableBeanFactory(Map.of("annotations", annotations))))
         .hasMessageContaining("CachingConfigurer");
   }
 }

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
@@ -113,12 +112,11 @@ class CachingApplicationsTest {
 
       await()
           .atMost(Cluster.PATIENCE)
-          .until(
-              () ->
-                  Cluster.node(reader).members().members().stream()
-                          .filter(member -> member.state().containsKey(EvictionReceiver.STATE_KEY))
-                          .count()
-                      == 2);
+          .until(() ->
+              Cluster.node(reader).members().members().stream()
+                      .filter(member -> member.state().containsKey(EvictionReceiver.STATE_KEY))
+                      .count()
+                  == 2);
       await("the clears at the second contact")
           .atMost(Cluster.PATIENCE)
           .until(() -> counts.clears(CacheCounts.Clear.MISSED) == 4);

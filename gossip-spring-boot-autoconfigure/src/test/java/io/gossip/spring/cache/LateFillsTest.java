@@ -110,12 +110,10 @@ class LateFillsTest {
   @MethodSource("managers")
   void callersShareALoadAndAFailedOneIsNotKept(CacheManager manager) {
     Prices prices = cached(manager);
-    assertThatThrownBy(
-            () ->
-                prices.sync(
-                    () -> {
-                      throw new IllegalStateException("down");
-                    }))
+    assertThatThrownBy(() ->
+            prices.sync(() -> {
+              throw new IllegalStateException("down");
+            }))
         .hasMessage("down");
     assertThat(prices.syncFuture(CompletableFuture.failedFuture(new IllegalStateException())))
         .isCompletedExceptionally();

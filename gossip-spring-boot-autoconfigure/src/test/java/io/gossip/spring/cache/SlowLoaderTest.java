@@ -28,14 +28,13 @@ class SlowLoaderTest {
     CompletableFuture<Void> isLoading = new CompletableFuture<>();
     CompletableFuture<String> row = new CompletableFuture<>();
     CaffeineCacheManager manager = new CaffeineCacheManager();
-    manager.setCacheLoader(
-        key -> {
-          if (key.equals("a")) {
-            isLoading.complete(null);
-            return row.join();
-          }
-          return "quick";
-        });
+    manager.setCacheLoader(key -> {
+      if (key.equals("a")) {
+        isLoading.complete(null);
+        return row.join();
+      }
+      return "quick";
+    });
     Cache slow = cache(proxy(caches, manager), "slow");
     Cache prices = cache(proxy(caches, manager), "prices");
     prices.put("b", "old");
@@ -50,11 +49,10 @@ class SlowLoaderTest {
                   new Eviction("slow", List.of("sa", "sb")),
                   new Eviction("prices", List.of("sb"))));
 
-      CompletableFuture.runAsync(
-          () ->
-              receiver.onMessage(
-                  new ReceivedMessage(
-                      new NodeId("other"), false, Eviction.MESSAGE, payload, Duration.ZERO)));
+      CompletableFuture.runAsync(() ->
+          receiver.onMessage(
+              new ReceivedMessage(
+                  new NodeId("other"), false, Eviction.MESSAGE, payload, Duration.ZERO)));
 
       await().until(() -> keys(prices).isEmpty());
     } finally {

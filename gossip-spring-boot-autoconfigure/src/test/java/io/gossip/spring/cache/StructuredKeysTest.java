@@ -140,12 +140,11 @@ class StructuredKeysTest {
             new TreeSet<>(List.of(1, 2)),
             new LineId(1, "a") {},
             new LineId(1, "a"));
-    equalKeys.forEach(
-        (stored, evicted) -> {
-          there.put(stored, 1);
-          here.evict(evicted);
-          assertThat(keys(there)).isEmpty();
-        });
+    equalKeys.forEach((stored, evicted) -> {
+      there.put(stored, 1);
+      here.evict(evicted);
+      assertThat(keys(there)).isEmpty();
+    });
   }
 
   @Test

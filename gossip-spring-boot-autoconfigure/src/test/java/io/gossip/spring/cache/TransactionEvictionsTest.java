@@ -36,14 +36,13 @@ class TransactionEvictionsTest {
   @Test
   void evictionsAreToldTogetherAfterTheCommitAndRepeatedHere() {
     cache.put("a", "old");
-    transaction.executeWithoutResult(
-        status -> {
-          cache.evict("a");
-          cache.evictIfPresent("b");
-          assertThat(keys(cache)).isEmpty();
-          cache.put("a", "old");
-          assertThat(pair.published).isEmpty();
-        });
+    transaction.executeWithoutResult(status -> {
+      cache.evict("a");
+      cache.evictIfPresent("b");
+      assertThat(keys(cache)).isEmpty();
+      cache.put("a", "old");
+      assertThat(pair.published).isEmpty();
+    });
     assertThat(keys(cache)).isEmpty();
     assertThat(pair.published).containsExactly(prices("sa", "sb"));
   }
@@ -51,14 +50,13 @@ class TransactionEvictionsTest {
   @Test
   void aRollbackTellsTooAndAnInnerTransactionTellsAtItsOwnEnd() {
     transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-    transaction.executeWithoutResult(
-        outer -> {
-          cache.evict("a");
-          transaction.executeWithoutResult(inner -> cache.evict("b"));
-          cache.clear();
-          cache.put("a", "never committed");
-          outer.setRollbackOnly();
-        });
+    transaction.executeWithoutResult(outer -> {
+      cache.evict("a");
+      transaction.executeWithoutResult(inner -> cache.evict("b"));
+      cache.clear();
+      cache.put("a", "never committed");
+      outer.setRollbackOnly();
+    });
     assertThat(keys(cache)).isEmpty();
     assertThat(pair.published).containsExactly(prices("sb"), prices());
   }
@@ -69,13 +67,12 @@ class TransactionEvictionsTest {
         List.of(new CaffeineCacheManager(), proxy(pair.here, new CaffeineCacheManager()))) {
       Cache aware =
           cache(proxy(pair.here, new TransactionAwareCacheManagerProxy(target)), "prices");
-      transaction.executeWithoutResult(
-          status -> {
-            aware.evict("a");
-            assertThat(aware.get("b")).isNull();
-            aware.put("b", "old");
-            pair.here.apply(new Eviction("prices", List.of("sb")));
-          });
+      transaction.executeWithoutResult(status -> {
+        aware.evict("a");
+        assertThat(aware.get("b")).isNull();
+        aware.put("b", "old");
+        pair.here.apply(new Eviction("prices", List.of("sb")));
+      });
       assertThat(keys(aware)).isEmpty();
     }
     assertThat(pair.published).containsExactly(prices("sa"), prices("sa"));
@@ -88,31 +85,28 @@ class TransactionEvictionsTest {
     CachePutTest.Prices prices =
         CachePutTest.prices(
             proxy(pair.here, isAware ? new TransactionAwareCacheManagerProxy(plain) : plain));
-    transaction.executeWithoutResult(
-        status -> {
-          prices.change("a", () -> "new");
-          assertThat(pair.published).isEmpty();
-        });
+    transaction.executeWithoutResult(status -> {
+      prices.change("a", () -> "new");
+      assertThat(pair.published).isEmpty();
+    });
     assertThat(pair.published).containsExactly(prices("sa"));
     assertThat(prices.read("a", "not loaded")).isEqualTo("new");
 
-    transaction.executeWithoutResult(
-        status -> {
-          prices.change("a", () -> "never committed");
-          status.setRollbackOnly();
-        });
+    transaction.executeWithoutResult(status -> {
+      prices.change("a", () -> "never committed");
+      status.setRollbackOnly();
+    });
     assertThat(prices.read("a", "new")).isEqualTo("new");
   }
 
   @Test
   void cachePutThatIsRolledBackToASavepointDoesNotStay() {
     CachePutTest.Prices prices = CachePutTest.prices(proxy(pair.here, new CaffeineCacheManager()));
-    transaction.executeWithoutResult(
-        status -> {
-          prices.change("a", () -> "never committed");
-          TransactionSynchronizationManager.getSynchronizations()
-              .forEach(each -> each.savepointRollback("savepoint"));
-        });
+    transaction.executeWithoutResult(status -> {
+      prices.change("a", () -> "never committed");
+      TransactionSynchronizationManager.getSynchronizations()
+          .forEach(each -> each.savepointRollback("savepoint"));
+    });
     assertThat(prices.read("a", "old")).isEqualTo("old");
   }
 

@@ -79,11 +79,10 @@ class ApplicationLifeTest {
     assertThat(changes.get(0).added()).hasSize(1);
     await()
         .atMost(Cluster.PATIENCE)
-        .until(
-            () ->
-                seen.of(MembersChangedEvent.class).stream()
-                    .flatMap(batch -> batch.services().stream())
-                    .anyMatch(change -> change.added().size() == 1));
+        .until(() ->
+            seen.of(MembersChangedEvent.class).stream()
+                .flatMap(batch -> batch.services().stream())
+                .anyMatch(change -> change.added().size() == 1));
     assertThat(stock.getBean(Recorder.class).registration)
         .extracting(event -> (Object) event.getClass())
         .containsExactly(InstancePreRegisteredEvent.class, InstanceRegisteredEvent.class);
@@ -96,9 +95,8 @@ class ApplicationLifeTest {
     Cluster.awaitMembers(stock, 2);
     await()
         .atMost(Cluster.PATIENCE)
-        .until(
-            () ->
-                instance(stock, jobs) != null && record(stock, jobs).status() == ServiceStatus.UP);
+        .until(() ->
+            instance(stock, jobs) != null && record(stock, jobs).status() == ServiceStatus.UP);
     assertThat(Cluster.instances(stock, "jobs")).isEmpty();
     assertThat(record(stock, jobs).port()).isZero();
   }
@@ -200,12 +198,11 @@ class ApplicationLifeTest {
     Recorder seen = shop.getBean(Recorder.class);
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(seen.of(MemberStatusChangedEvent.class))
-                    .filteredOn(event -> !event.local())
-                    .extracting(MemberStatusChangedEvent::to)
-                    .endsWith(ServiceStatus.UP, ServiceStatus.OUT_OF_SERVICE, ServiceStatus.UP));
+        .untilAsserted(() ->
+            assertThat(seen.of(MemberStatusChangedEvent.class))
+                .filteredOn(event -> !event.local())
+                .extracting(MemberStatusChangedEvent::to)
+                .endsWith(ServiceStatus.UP, ServiceStatus.OUT_OF_SERVICE, ServiceStatus.UP));
   }
 
   @Test
@@ -263,10 +260,9 @@ class ApplicationLifeTest {
     Recorder seen = shop.getBean(Recorder.class);
     await()
         .atMost(Cluster.PATIENCE)
-        .until(
-            () ->
-                !seen.of(MemberRestartedEvent.class).isEmpty()
-                    || seen.of(MemberJoinedEvent.class).size() == 2);
+        .until(() ->
+            !seen.of(MemberRestartedEvent.class).isEmpty()
+                || seen.of(MemberJoinedEvent.class).size() == 2);
   }
 
   @Test

@@ -106,14 +106,13 @@ class BesideAnotherRegistryTest {
     registry().list("prices", old.port());
     registry().pricesAnswered = new CompletableFuture<>();
     CompletableFuture<List<ServiceInstance>> shown =
-        CompletableFuture.supplyAsync(
-            () ->
-                isReactive
-                    ? shop.getBean(ReactiveDiscoveryClient.class)
-                        .getInstances("prices")
-                        .collectList()
-                        .block()
-                    : shop.getBean(DiscoveryClient.class).getInstances("prices"));
+        CompletableFuture.supplyAsync(() ->
+            isReactive
+                ? shop.getBean(ReactiveDiscoveryClient.class)
+                    .getInstances("prices")
+                    .collectList()
+                    .block()
+                : shop.getBean(DiscoveryClient.class).getInstances("prices"));
     await()
         .atMost(Cluster.PATIENCE)
         .until(() -> registry().pricesAnswered.getNumberOfDependents() > 0);

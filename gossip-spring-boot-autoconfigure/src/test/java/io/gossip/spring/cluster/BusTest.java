@@ -20,7 +20,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -139,14 +138,11 @@ class BusTest {
             "many",
             "shop.long",
             "x".repeat(256 * 1024))
-        .forEach(
-            (name, value) -> {
-              String before = sender.getEnvironment().getProperty(name);
-              assertThat(post("/busenv", Map.of("name", name, "value", value)))
-                  .as(name)
-                  .isEqualTo(400);
-              assertThat(sender.getEnvironment().getProperty(name)).isEqualTo(before);
-            });
+        .forEach((name, value) -> {
+          String before = sender.getEnvironment().getProperty(name);
+          assertThat(post("/busenv", Map.of("name", name, "value", value))).as(name).isEqualTo(400);
+          assertThat(sender.getEnvironment().getProperty(name)).isEqualTo(before);
+        });
     assertThat(published()).isEqualTo(published);
   }
 

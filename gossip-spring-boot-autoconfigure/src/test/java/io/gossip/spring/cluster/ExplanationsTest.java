@@ -160,10 +160,9 @@ class ExplanationsTest {
     assertThat(types(events(atStock, "?limit=10000"))).filteredOn("CONNECTED"::equals).hasSize(2);
     await()
         .atMost(Cluster.PATIENCE)
-        .until(
-            () ->
-                Cluster.node(shop).members().find(Cluster.node(stock).id()).isPresent()
-                    && Cluster.instances(shop, "stock").size() == 1);
+        .until(() ->
+            Cluster.node(shop).members().find(Cluster.node(stock).id()).isPresent()
+                && Cluster.instances(shop, "stock").size() == 1);
   }
 
   @Test

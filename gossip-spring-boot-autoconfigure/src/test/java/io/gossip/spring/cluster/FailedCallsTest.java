@@ -127,11 +127,10 @@ class FailedCallsTest {
     ExecutorService callers = Executors.newCachedThreadPool();
     await()
         .atMost(Cluster.PATIENCE)
-        .until(
-            () -> {
-              calls.add(callers.submit(call::get)); // each new call checks the waiting ones
-              return table.avoided() > 0;
-            });
+        .until(() -> {
+          calls.add(callers.submit(call::get)); // each new call checks the waiting ones
+          return table.avoided() > 0;
+        });
     assertThat(call("RestClient").get()).isEqualTo("two");
     await().atMost(Cluster.PATIENCE).until(() -> probes() > probes);
     assertThat(Cluster.instances(shop, "stock")).as("it is still a member").hasSize(2);

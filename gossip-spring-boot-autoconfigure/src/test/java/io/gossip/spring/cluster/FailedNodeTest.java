@@ -29,14 +29,13 @@ class FailedNodeTest {
 
       await()
           .atMost(Cluster.PATIENCE)
-          .untilAsserted(
-              () -> {
-                Health health = health(shop);
-                assertThat(health.getStatus()).isEqualTo(Status.DOWN);
-                assertThat(health.getDetails().get("reason"))
-                    .asString()
-                    .contains("OutOfMemoryError", "tries to start again");
-              });
+          .untilAsserted(() -> {
+            Health health = health(shop);
+            assertThat(health.getStatus()).isEqualTo(Status.DOWN);
+            assertThat(health.getDetails().get("reason"))
+                .asString()
+                .contains("OutOfMemoryError", "tries to start again");
+          });
 
       lacksMemory = false;
       await().atMost(Cluster.PATIENCE).until(() -> health(shop).getStatus().equals(Status.UP));

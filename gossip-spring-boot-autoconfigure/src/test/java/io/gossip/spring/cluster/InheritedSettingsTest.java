@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -410,16 +409,15 @@ class InheritedSettingsTest {
             "gossip.join.startup-timeout=0s",
             "gossip.shutdown.drain-delay=0s")
         .withPropertyValues(properties)
-        .run(
-            started -> {
-              ApplicationContext context = started.getSourceApplicationContext();
-              context.getBean(LocalService.class).container(8080, "");
-              if (client.starts) {
-                client.start(context);
-              }
-              AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
-              test.accept(context);
-            });
+        .run(started -> {
+          ApplicationContext context = started.getSourceApplicationContext();
+          context.getBean(LocalService.class).container(8080, "");
+          if (client.starts) {
+            client.start(context);
+          }
+          AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+          test.accept(context);
+        });
   }
 
   private static BuildProperties build() {

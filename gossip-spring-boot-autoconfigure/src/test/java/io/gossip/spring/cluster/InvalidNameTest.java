@@ -44,11 +44,10 @@ class InvalidNameTest {
         .containsExactly(PORT);
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(shop.getBean(LoadBalancerClient.class).choose("price_list"))
-                    .extracting(ServiceInstance::getPort)
-                    .isEqualTo(PORT));
+        .untilAsserted(() ->
+            assertThat(shop.getBean(LoadBalancerClient.class).choose("price_list"))
+                .extracting(ServiceInstance::getPort)
+                .isEqualTo(PORT));
 
     prices.stop();
     prices.start();

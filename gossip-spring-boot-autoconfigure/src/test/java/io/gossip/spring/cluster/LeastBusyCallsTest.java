@@ -87,18 +87,16 @@ class LeastBusyCallsTest {
   @Test
   void everyKindOfClientAvoidsAnInstanceThatFailsAndEndsItsCalls() {
     Shops.calls(shop)
-        .forEach(
-            (client, call) ->
-                assertThat(Stream.generate(call).limit(20)).as(client).containsOnly("good"));
+        .forEach((client, call) ->
+            assertThat(Stream.generate(call).limit(20)).as(client).containsOnly("good"));
     assertThat(called("stock"))
         .hasSize(2)
-        .allSatisfy(
-            each -> {
-              assertThat(each.underWay()).isZero();
-              assertThat(each.failed()).isLessThan(25);
-              assertThat(each.calls() - each.failed())
-                  .isEqualTo(each.instance().endsWith(":" + good) ? 100 : 0);
-            });
+        .allSatisfy(each -> {
+          assertThat(each.underWay()).isZero();
+          assertThat(each.failed()).isLessThan(25);
+          assertThat(each.calls() - each.failed())
+              .isEqualTo(each.instance().endsWith(":" + good) ? 100 : 0);
+        });
   }
 
   @Test
@@ -145,12 +143,11 @@ class LeastBusyCallsTest {
         .until(() -> idle.numbers().find("queue", busy.members().self()).isPresent());
     LeastBusy choice = shop.getBean(LeastBusy.class);
     assertThat(
-            Stream.generate(
-                    () ->
-                        choice.choose(
-                            shop.getBean(CallTable.class).of("any"),
-                            List.of(busy, idle),
-                            node -> node.members().self().identity()))
+            Stream.generate(() ->
+                    choice.choose(
+                        shop.getBean(CallTable.class).of("any"),
+                        List.of(busy, idle),
+                        node -> node.members().self().identity()))
                 .limit(200)
                 .filter(busy::equals))
         .hasSizeLessThan(20);

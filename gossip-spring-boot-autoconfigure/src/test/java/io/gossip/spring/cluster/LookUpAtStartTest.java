@@ -116,12 +116,13 @@ class LookUpAtStartTest {
   void eventLoopGoesOnWhileItsLookUpWaits() throws IOException {
     Scheduler loop = Schedulers.newSingle("loop");
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      shop(context -> {
-            GossipServices services = context.getBean(GossipServices.class);
-            CompletableFuture<?> waiting = reactiveLookUp(context).subscribeOn(loop).toFuture();
-            found.add(Mono.fromCallable(services::names).subscribeOn(loop).block());
-            found.add(waiting.isDone());
-          })
+      shop(
+              context -> {
+                GossipServices services = context.getBean(GossipServices.class);
+                CompletableFuture<?> waiting = reactiveLookUp(context).subscribeOn(loop).toFuture();
+                found.add(Mono.fromCallable(services::names).subscribeOn(loop).block());
+                found.add(waiting.isDone());
+              })
           .withPropertyValues("gossip.seeds=127.0.0.1:" + silent.getLocalPort())
           .withBean(Failing.class)
           .run(context -> assertThat(found).containsExactly(Set.of(), false));
@@ -134,23 +135,22 @@ class LookUpAtStartTest {
   @Test
   void listenerThatLooksUpDuringARestartWaitsForTheNewRun() {
     shop()
-        .run(
-            context -> {
-              GossipServices services = context.getBean(GossipServices.class);
-              assertThat(services.instances("stock")).hasSize(1);
-              try (ViewWatch watch =
-                  new ViewWatch(
-                      context.getBean(GossipNode.class),
-                      () -> found.add(services.instances("stock").size()))) {
-                for (int i = 0; i < 5; i++) {
-                  context.stop();
-                  int before = found.size();
-                  context.start();
-                  await().until(() -> found.size() > before);
-                }
-              }
-              assertThat(found).containsOnly(1);
-            });
+        .run(context -> {
+          GossipServices services = context.getBean(GossipServices.class);
+          assertThat(services.instances("stock")).hasSize(1);
+          try (ViewWatch watch =
+              new ViewWatch(
+                  context.getBean(GossipNode.class),
+                  () -> found.add(services.instances("stock").size()))) {
+            for (int i = 0; i < 5; i++) {
+              context.stop();
+              int before = found.size();
+              context.start();
+              await().until(() -> found.size() > before);
+            }
+          }
+          assertThat(found).containsOnly(1);
+        });
   }
 
   @Test
@@ -161,43 +161,42 @@ class LookUpAtStartTest {
 
   @Test
   void listenersThatAreCreatedLaterMissNothing() {
-    shop(context -> {
-          lookUp(context);
-          stock.messages().publish("news", "early");
-          GossipNode own = context.getBean(GossipNode.class);
-          await().atMost(Cluster.PATIENCE).until(() -> own.messages().stats().delivered() > 0);
-        })
-        .withBean(LateListener.class)
-        .run(
+    shop(
             context -> {
-              List<String> heard = context.getBean(LateListener.class).heard;
-              await()
-                  .atMost(Cluster.PATIENCE)
-                  .untilAsserted(
-                      () ->
-                          assertThat(heard)
-                              .containsExactlyInAnyOrder("bean", "event", "subscriber", "early"));
-            });
+              lookUp(context);
+              stock.messages().publish("news", "early");
+              GossipNode own = context.getBean(GossipNode.class);
+              await().atMost(Cluster.PATIENCE).until(() -> own.messages().stats().delivered() > 0);
+            })
+        .withBean(LateListener.class)
+        .run(context -> {
+          List<String> heard = context.getBean(LateListener.class).heard;
+          await()
+              .atMost(Cluster.PATIENCE)
+              .untilAsserted(() ->
+                  assertThat(heard)
+                      .containsExactlyInAnyOrder("bean", "event", "subscriber", "early"));
+        });
   }
 
   @Test
   void memberOffersNoServiceBeforeTheApplicationIsReady() {
     shop(this::lookUp)
         .withPropertyValues("gossip.instance.port=80")
-        .run(
-            context -> {
-              assertThat(found).hasSize(1);
-              assertThat(context.getBean(GossipServices.class).instances("shop")).isEmpty();
-            });
+        .run(context -> {
+          assertThat(found).hasSize(1);
+          assertThat(context.getBean(GossipServices.class).instances("shop")).isEmpty();
+        });
   }
 
   @Test
   void nodeLeavesIfTheContextFails() {
     List<GossipNode> own = new CopyOnWriteArrayList<>();
-    shop(context -> {
-          own.add(context.getBean(GossipNode.class));
-          lookUp(context);
-        })
+    shop(
+            context -> {
+              own.add(context.getBean(GossipNode.class));
+              lookUp(context);
+            })
         .withBean(Failing.class)
         .run(context -> assertThat(context).hasFailed());
     assertThat(found).hasSize(1);
@@ -208,12 +207,11 @@ class LookUpAtStartTest {
   @Test
   void lookUpDoesNotStartTheNodeOfAStoppedContext() {
     shop()
-        .run(
-            context -> {
-              context.stop();
-              lookUp(context);
-              assertThat(context.getBean(GossipNode.class).isRunning()).isFalse();
-            });
+        .run(context -> {
+          context.stop();
+          lookUp(context);
+          assertThat(context.getBean(GossipNode.class).isRunning()).isFalse();
+        });
   }
 
   @Test
@@ -224,10 +222,11 @@ class LookUpAtStartTest {
 
   @Test
   void revokedInstanceIsNotFound() {
-    shop(context -> {
-          lookUp(context);
-          found.add(context.getBean(GossipNode.class).members().members().size());
-        })
+    shop(
+            context -> {
+              lookUp(context);
+              found.add(context.getBean(GossipNode.class).members().members().size());
+            })
         .withBean(
             RevocationSource.class, () -> () -> List.of(Revocation.member("stock-1", Instant.MAX)))
         .run(context -> assertThat(found).containsExactly(2));
@@ -245,17 +244,17 @@ class LookUpAtStartTest {
 
   @Test
   void portInUseFailsTheLookUpWithItsCause() {
-    shop(context -> {
-          try {
-            lookUp(context);
-          } catch (PortInUseException e) {
-            found.add("port in use");
-          }
-        })
+    shop(
+            context -> {
+              try {
+                lookUp(context);
+              } catch (PortInUseException e) {
+                found.add("port in use");
+              }
+            })
         .withPropertyValues("gossip.bind.port=" + port(stock))
-        .run(
-            context ->
-                assertThat(context).getFailure().hasCauseInstanceOf(PortInUseException.class));
+        .run(context ->
+            assertThat(context).getFailure().hasCauseInstanceOf(PortInUseException.class));
     assertThat(found).containsExactly("port in use");
   }
 

@@ -78,10 +78,9 @@ class NotCalledTest {
 
     stock.close();
     await()
-        .untilAsserted(
-            () ->
-                assertThat(new Actuator(shop).get("/gossip/s1").toString())
-                    .contains("it has left the cluster"));
+        .untilAsserted(() ->
+            assertThat(new Actuator(shop).get("/gossip/s1").toString())
+                .contains("it has left the cluster"));
   }
 
   @Test
@@ -93,31 +92,26 @@ class NotCalledTest {
     Servers.stop(closed);
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () -> {
-              callFails();
-              assertThat(
-                      new Actuator(shop).get("/health/gossip").at("/details/problems").toString())
-                  .contains("Connection refused");
-            });
+        .untilAsserted(() -> {
+          callFails();
+          assertThat(new Actuator(shop).get("/health/gossip").at("/details/problems").toString())
+              .contains("Connection refused");
+        });
     assertThat(reason(stock)).isEmpty();
     await()
-        .untilAsserted(
-            () ->
-                assertThat(new Actuator(shop).text(HttpMethod.GET, "/prometheus", null))
-                    .contains(
-                        "kind=\"calls-fail\",member=\"" + Cluster.node(stock).id() + "\"} 1.0"));
+        .untilAsserted(() ->
+            assertThat(new Actuator(shop).text(HttpMethod.GET, "/prometheus", null))
+                .contains("kind=\"calls-fail\",member=\"" + Cluster.node(stock).id() + "\"} 1.0"));
 
     cluster.plain("stock", Servers.offering(servers.start("two")));
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () -> {
-              assertThat(Objects.requireNonNull(Shops.calls(shop).get("RestClient")).get())
-                  .isEqualTo("two");
-              assertThat(reason(stock))
-                  .contains("a call to it failed", "Connection refused", "avoided for");
-            });
+        .untilAsserted(() -> {
+          assertThat(Objects.requireNonNull(Shops.calls(shop).get("RestClient")).get())
+              .isEqualTo("two");
+          assertThat(reason(stock))
+              .contains("a call to it failed", "Connection refused", "avoided for");
+        });
   }
 
   @Test

@@ -87,20 +87,18 @@ class NothingStaleTest {
     AtomicBoolean goOn = new AtomicBoolean(true);
     CountDownLatch warm = new CountDownLatch(CALLS * calls.size());
     ExecutorService threads = Executors.newFixedThreadPool(calls.size());
-    calls.forEach(
-        (client, call) ->
-            threads.execute(
-                () -> {
-                  while (goOn.get()) {
-                    long begun = System.nanoTime();
-                    try {
-                      answers.add(new Answered(client, begun, call.get()));
-                      warm.countDown();
-                    } catch (RuntimeException e) {
-                      // without an answer, the picked instance is unknown
-                    }
-                  }
-                }));
+    calls.forEach((client, call) ->
+        threads.execute(() -> {
+          while (goOn.get()) {
+            long begun = System.nanoTime();
+            try {
+              answers.add(new Answered(client, begun, call.get()));
+              warm.countDown();
+            } catch (RuntimeException e) {
+              // without an answer, the picked instance is unknown
+            }
+          }
+        }));
     assertThat(warm.await(Cluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     Cluster.node(leaver).leave(); // closing the context would stop all event loops of Reactor
     Cluster.awaitInstances(shop, "stock", 1);

@@ -150,11 +150,10 @@ class ObservabilityFilesTest {
             "The application");
     assertThat(panels)
         .filteredOn(panel -> !panel.path("type").asString().equals("row"))
-        .allSatisfy(
-            panel -> {
-              assertThat(panel.path("description").asString()).isNotBlank();
-              assertThat(panel.at("/datasource/uid").asString()).isEqualTo("${datasource}");
-            });
+        .allSatisfy(panel -> {
+          assertThat(panel.path("description").asString()).isNotBlank();
+          assertThat(panel.at("/datasource/uid").asString()).isEqualTo("${datasource}");
+        });
   }
 
   @Test
@@ -205,11 +204,10 @@ class ObservabilityFilesTest {
         String expression = target.path("expr").asString();
         assertThat(PromQl.parse(expression).selectors())
             .as(expression)
-            .allSatisfy(
-                selector ->
-                    assertThat(selector.conditions())
-                        .extracting(PromQl.Condition::label)
-                        .contains(Observed.CLUSTER));
+            .allSatisfy(selector ->
+                assertThat(selector.conditions())
+                    .extracting(PromQl.Condition::label)
+                    .contains(Observed.CLUSTER));
       }
     }
   }

@@ -50,9 +50,8 @@ final class Observed implements AutoCloseable {
     Cluster.awaitMembers(application, 2);
     await()
         .atMost(Cluster.PATIENCE)
-        .until(
-            () ->
-                registry().find("gossip.service.instances").tag("service", "shop").gauge() != null);
+        .until(() ->
+            registry().find("gossip.service.instances").tag("service", "shop").gauge() != null);
   }
 
   private PrometheusMeterRegistry registry() {

@@ -130,14 +130,13 @@ class OperationsTest {
     assertThat(health.at("/details/members").asInt()).isEqualTo(2);
     assertThat(health.at("/details/seedsReachable").asString()).isEqualTo("1/1");
     await() // a pause of this process raises the score until pings are answered again
-        .untilAsserted(
-            () ->
-                assertThat(
-                        endpoints
-                            .get("/health")
-                            .at("/components/gossip/details/localHealthScore")
-                            .asInt())
-                    .isZero());
+        .untilAsserted(() ->
+            assertThat(
+                    endpoints
+                        .get("/health")
+                        .at("/components/gossip/details/localHealthScore")
+                        .asInt())
+                .isZero());
     JsonNode info = endpoints.get("/info").at("/gossip");
     assertThat(info.at("/members").asInt()).isEqualTo(2);
     assertThat(info.at("/node").asString()).isEqualTo(Cluster.node(stock).id().value());
@@ -162,26 +161,24 @@ class OperationsTest {
         .isEqualTo(1);
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        meters
-                            .get("gossip.service.instances")
-                            .tags("service", "stock", "status", "up")
-                            .gauge()
-                            .value())
-                    .isEqualTo(1));
+        .untilAsserted(() ->
+            assertThat(
+                    meters
+                        .get("gossip.service.instances")
+                        .tags("service", "stock", "status", "up")
+                        .gauge()
+                        .value())
+                .isEqualTo(1));
     assertThat(meters.get("gossip.member.events").tag("type", "joined").counter().count())
         .isEqualTo(1);
     assertThat(meters.getMeters())
         .extracting(Meter::getId)
         .filteredOn(id -> id.getName().startsWith("gossip."))
         .hasSizeGreaterThan(50)
-        .allSatisfy(
-            id ->
-                assertThat(id.getTags().toString())
-                    .doesNotContain(Cluster.node(stock).id().value())
-                    .doesNotContain(Cluster.node(shop).id().value()));
+        .allSatisfy(id ->
+            assertThat(id.getTags().toString())
+                .doesNotContain(Cluster.node(stock).id().value())
+                .doesNotContain(Cluster.node(shop).id().value()));
   }
 
   @Test
@@ -220,13 +217,12 @@ class OperationsTest {
             stock, Set.of("gossip.instance.weight", "gossip.instance.metadata.tier")));
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () -> {
-              ServiceRecord seen =
-                  ServiceRecord.read(Cluster.node(shop).members().find(node.id()).orElseThrow());
-              assertThat(Objects.requireNonNull(seen).weight()).isEqualTo(7);
-              assertThat(seen.metadata()).containsEntry("tier", "silver");
-            });
+        .untilAsserted(() -> {
+          ServiceRecord seen =
+              ServiceRecord.read(Cluster.node(shop).members().find(node.id()).orElseThrow());
+          assertThat(Objects.requireNonNull(seen).weight()).isEqualTo(7);
+          assertThat(seen.metadata()).containsEntry("tier", "silver");
+        });
     assertThat(node.members().self().generation()).isEqualTo(generation);
     assertThat(stock.getBean(ConfigurationPropertiesRebinder.class).getNeverRefreshable())
         .contains(GossipProperties.class.getName(), "com.zaxxer.hikari.HikariDataSource");

@@ -71,12 +71,11 @@ class RegisteredTwiceTest {
     Recorder seen = shop.getBean(Recorder.class);
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(seen.of(MemberStatusChangedEvent.class))
-                    .filteredOn(event -> !event.local())
-                    .extracting(MemberStatusChangedEvent::to)
-                    .endsWith(ServiceStatus.UP, ServiceStatus.LEAVING));
+        .untilAsserted(() ->
+            assertThat(seen.of(MemberStatusChangedEvent.class))
+                .filteredOn(event -> !event.local())
+                .extracting(MemberStatusChangedEvent::to)
+                .endsWith(ServiceStatus.UP, ServiceStatus.LEAVING));
   }
 
   @Test

@@ -27,7 +27,6 @@ import java.util.Objects;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -146,14 +145,13 @@ class RevocationTest {
 
     actuator.send(POST, PATH, entry("member", "stock-1", "1h"));
     soon()
-        .until(
-            () ->
-                Cluster.node(mailer)
-                    .members()
-                    .find(new NodeId("stock-1"))
-                    .orElseThrow()
-                    .state()
-                    .containsValue("OUT_OF_SERVICE"));
+        .until(() ->
+            Cluster.node(mailer)
+                .members()
+                .find(new NodeId("stock-1"))
+                .orElseThrow()
+                .state()
+                .containsValue("OUT_OF_SERVICE"));
     assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
 
     soon().until(() -> actuator.status(POST, PATH, entry("member", "stock-1", "PT0.2S")) == 200);

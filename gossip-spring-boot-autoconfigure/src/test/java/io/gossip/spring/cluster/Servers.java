@@ -25,16 +25,15 @@ final class Servers implements AutoCloseable {
         HttpServer.create()
             .host("127.0.0.1")
             .port(port)
-            .route(
-                routes ->
-                    routes.get(
-                        "/who",
-                        (request, response) ->
-                            response
-                                .status(status)
-                                .keepAlive(false) // so that a stop is noticed at once
-                                .header("Content-Type", "text/plain")
-                                .sendString(Mono.just(answer))))
+            .route(routes ->
+                routes.get(
+                    "/who",
+                    (request, response) ->
+                        response
+                            .status(status)
+                            .keepAlive(false) // so that a stop is noticed at once
+                            .header("Content-Type", "text/plain")
+                            .sendString(Mono.just(answer))))
             .bindNow();
     servers.add(server);
     return server;
@@ -45,11 +44,10 @@ final class Servers implements AutoCloseable {
     DisposableServer server =
         HttpServer.create()
             .host("127.0.0.1")
-            .handle(
-                (request, response) -> {
-                  Mono<String> value = Mono.just(request.requestHeaders().get(header, "none"));
-                  return request.receive().then().thenEmpty(response.sendString(value));
-                })
+            .handle((request, response) -> {
+              Mono<String> value = Mono.just(request.requestHeaders().get(header, "none"));
+              return request.receive().then().thenEmpty(response.sendString(value));
+            })
             .bindNow();
     servers.add(server);
     return server;

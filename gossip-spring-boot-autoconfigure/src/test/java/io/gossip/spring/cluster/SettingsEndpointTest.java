@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.spring.Cluster;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;

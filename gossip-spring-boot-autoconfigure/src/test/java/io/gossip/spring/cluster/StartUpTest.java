@@ -133,13 +133,12 @@ class StartUpTest {
   void withFailFastAStartWithoutTheClusterFailsAndSaysWhy() throws IOException {
     try (RefusingPort refusing = new RefusingPort()) {
       Throwable failure =
-          catchThrowable(
-              () ->
-                  cluster.plain(
-                      "shop",
-                      "gossip.seeds=127.0.0.1:" + refusing.number(),
-                      "gossip.join.fail-fast=true",
-                      "gossip.join.startup-timeout=2s")); // enough time for the seed to refuse
+          catchThrowable(() ->
+              cluster.plain(
+                  "shop",
+                  "gossip.seeds=127.0.0.1:" + refusing.number(),
+                  "gossip.join.fail-fast=true",
+                  "gossip.join.startup-timeout=2s")); // enough time for the seed to refuse
       SeedsUnreachableException cause = cause(failure, SeedsUnreachableException.class);
       assertThat(cause.seeds()).hasSize(1);
       assertThat(cause.seeds().get(0).problem()).isNotBlank();

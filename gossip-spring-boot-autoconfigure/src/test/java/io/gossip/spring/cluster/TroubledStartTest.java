@@ -64,11 +64,10 @@ class TroubledStartTest {
     seedless = start("seedless", seed(refusingPort.number()));
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(output.getAll().lines())
-                    .filteredOn(line -> line.contains("has found no other member yet"))
-                    .hasSize(TROUBLED));
+        .untilAsserted(() ->
+            assertThat(output.getAll().lines())
+                .filteredOn(line -> line.contains("has found no other member yet"))
+                .hasSize(TROUBLED));
   }
 
   private static ConfigurableApplicationContext start(String application, String... properties) {

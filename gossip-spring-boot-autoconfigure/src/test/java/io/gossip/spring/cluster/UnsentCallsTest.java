@@ -64,12 +64,11 @@ class UnsentCallsTest {
     RestClient client =
         shop(1, true)
             .getBean(RestClient.Builder.class)
-            .requestInterceptor(
-                (request, body, execution) -> {
-                  request.getHeaders().add("Token", "secret");
-                  sent.add(List.copyOf(request.getHeaders().getOrEmpty("Token")));
-                  return execution.execute(request, body);
-                })
+            .requestInterceptor((request, body, execution) -> {
+              request.getHeaders().add("Token", "secret");
+              sent.add(List.copyOf(request.getHeaders().getOrEmpty("Token")));
+              return execution.execute(request, body);
+            })
             .build();
     for (int i = 0; i < 2; i++) {
       client.post().uri("http://stock/").body("apple").retrieve().toBodilessEntity();

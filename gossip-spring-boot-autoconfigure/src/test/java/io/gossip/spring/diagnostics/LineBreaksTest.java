@@ -105,15 +105,14 @@ class LineBreaksTest {
   void settingThatIsNoLogLevelIsRefused() {
     application("gossip.settings.keys", "logging.level.*")
         .withBean(LoggingRebinder.class)
-        .run(
-            context -> {
-              ClusterSettings settings = context.getBean(ClusterSettings.class);
-              assertThatThrownBy(() -> settings.update(Map.of("logging.level.com.example", TEXT)))
-                  .isInstanceOf(SettingRefusedException.class)
-                  .hasMessageContainingAll("logging.level.com.example", "TRACE, DEBUG");
-              settings.update(Map.of("logging.level.com.example", "debug"));
-              assertThat(settings.values()).containsValue("debug");
-            });
+        .run(context -> {
+          ClusterSettings settings = context.getBean(ClusterSettings.class);
+          assertThatThrownBy(() -> settings.update(Map.of("logging.level.com.example", TEXT)))
+              .isInstanceOf(SettingRefusedException.class)
+              .hasMessageContainingAll("logging.level.com.example", "TRACE, DEBUG");
+          settings.update(Map.of("logging.level.com.example", "debug"));
+          assertThat(settings.values()).containsValue("debug");
+        });
   }
 
   @Test
@@ -151,12 +150,11 @@ class LineBreaksTest {
             "gossip.cluster-name=test-" + UUID.randomUUID(),
             "gossip.bind.host=127.0.0.1",
             "gossip.bind.port=0")
-        .withInitializer(
-            context ->
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .addFirst(new MapPropertySource("text", Map.of(property, value))));
+        .withInitializer(context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .addFirst(new MapPropertySource("text", Map.of(property, value))));
   }
 
   record ParsesLimit(Environment environment) {

@@ -19,12 +19,11 @@ class LookUpThreadsTest {
     Disposable lookUp =
         LookUpThreads.run(() -> "instances", /* keepsThread= */ false)
             .flux()
-            .subscribe(
-                instances -> {
-                  calling.complete(true);
-                  cancelled.join();
-                  interrupted.complete(Thread.interrupted());
-                });
+            .subscribe(instances -> {
+              calling.complete(true);
+              cancelled.join();
+              interrupted.complete(Thread.interrupted());
+            });
     calling.join();
 
     lookUp.dispose();

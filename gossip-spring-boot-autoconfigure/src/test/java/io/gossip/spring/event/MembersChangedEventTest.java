@@ -86,20 +86,18 @@ class MembersChangedEventTest {
     members(4).forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member), view()));
     assertThat(batches())
         .singleElement()
-        .satisfies(
-            batch -> {
-              assertThat(batch.isCut()).isTrue();
-              assertThat(batch.changes()).hasSize(3);
-            });
+        .satisfies(batch -> {
+          assertThat(batch.isCut()).isTrue();
+          assertThat(batch.changes()).hasSize(3);
+        });
     endBatch(publisher);
     assertThat(batches())
         .hasSize(2)
         .last()
-        .satisfies(
-            batch -> {
-              assertThat(batch.isCut()).isFalse();
-              assertThat(batch.changes()).hasSize(1);
-            });
+        .satisfies(batch -> {
+          assertThat(batch.isCut()).isFalse();
+          assertThat(batch.changes()).hasSize(1);
+        });
   }
 
   @Test

@@ -156,9 +156,8 @@ class FlagReadingTest {
     for (String asked : List.of("new-checkout", "newCheckout", "new_checkout")) {
       assertThat(users)
           .as(asked)
-          .filteredOn(
-              user ->
-                  flags.getBooleanEvaluation(asked, false, new ImmutableContext(user)).getValue())
+          .filteredOn(user ->
+              flags.getBooleanEvaluation(asked, false, new ImmutableContext(user)).getValue())
           .isEqualTo(
               users.stream().filter(user -> Percentage.bucket(stored, user) < 250_000).toList());
     }

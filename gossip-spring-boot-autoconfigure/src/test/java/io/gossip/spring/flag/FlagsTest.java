@@ -32,12 +32,11 @@ class FlagsTest {
   private final ApplicationContextRunner runner =
       new ApplicationContextRunner()
           .withConfiguration(AutoConfigurations.of(GossipFlagsAutoConfiguration.class))
-          .withInitializer(
-              context ->
-                  context
-                      .getEnvironment()
-                      .getPropertySources()
-                      .addFirst(new MapPropertySource("changed", changed)))
+          .withInitializer(context ->
+              context
+                  .getEnvironment()
+                  .getPropertySources()
+                  .addFirst(new MapPropertySource("changed", changed)))
           .withPropertyValues(
               "gossip.enabled=false",
               "feature.gift=on",
@@ -53,64 +52,58 @@ class FlagsTest {
 
   @Test
   void readsEachType() {
-    withClient(
-        flags -> {
-          assertThat(flags.getBooleanDetails("gift", false))
-              .extracting("value", "variant", "reason", "errorCode")
-              .containsExactly(true, "on", "STATIC", null);
-          assertThat(flags.getStringValue("quarter", "")).isEqualTo("25%");
-          assertThat(flags.getIntegerValue("limit", 0)).isEqualTo(12);
-          assertThat(flags.getLongValue("large", 0L)).isEqualTo(9007199254740993L);
-          assertThat(flags.getDoubleValue("rate", 0.0)).isEqualTo(0.5);
-          assertThat(flags.getObjectValue("box", new Value()).asStructure().asObjectMap())
-              .isEqualTo(Map.of("zip", "007", "open", true, "sizes", List.of(1, 2.5, "2.50")));
-          assertThat(flags.getObjectValue("box.sizes", new Value()).asList()).hasSize(3);
-        });
+    withClient(flags -> {
+      assertThat(flags.getBooleanDetails("gift", false))
+          .extracting("value", "variant", "reason", "errorCode")
+          .containsExactly(true, "on", "STATIC", null);
+      assertThat(flags.getStringValue("quarter", "")).isEqualTo("25%");
+      assertThat(flags.getIntegerValue("limit", 0)).isEqualTo(12);
+      assertThat(flags.getLongValue("large", 0L)).isEqualTo(9007199254740993L);
+      assertThat(flags.getDoubleValue("rate", 0.0)).isEqualTo(0.5);
+      assertThat(flags.getObjectValue("box", new Value()).asStructure().asObjectMap())
+          .isEqualTo(Map.of("zip", "007", "open", true, "sizes", List.of(1, 2.5, "2.50")));
+      assertThat(flags.getObjectValue("box.sizes", new Value()).asList()).hasSize(3);
+    });
   }
 
   @Test
   void errorsReturnTheDefaultWithTheirCode() {
-    withClient(
-        flags -> {
-          assertThat(flags.getBooleanDetails("none", true))
-              .extracting("value", "reason", "errorCode")
-              .containsExactly(true, "ERROR", ErrorCode.FLAG_NOT_FOUND);
-          assertThat(flags.getObjectDetails("", new Value()).getErrorCode())
-              .isEqualTo(ErrorCode.FLAG_NOT_FOUND);
-          assertThat(
-                  List.of(
-                      flags.getBooleanDetails("limit", false),
-                      flags.getIntegerDetails("rate", 0),
-                      flags.getIntegerDetails("large", 0),
-                      flags.getDoubleDetails("gift", 0.0),
-                      flags.getStringDetails("box", ""),
-                      flags.getObjectDetails("gift", new Value())))
-              .extracting("errorCode")
-              .containsOnly(ErrorCode.TYPE_MISMATCH);
-          assertThat(flags.getBooleanDetails("quarter", false).getErrorCode())
-              .isEqualTo(ErrorCode.TARGETING_KEY_MISSING);
-          for (String wrong : List.of("101%", "-1%", "0,5%", "%", "0.00001%")) {
-            changed.put("feature.quarter", wrong);
-            assertThat(flags.getBooleanDetails("quarter", false).getErrorCode())
-                .isEqualTo(ErrorCode.PARSE_ERROR);
-          }
-        });
+    withClient(flags -> {
+      assertThat(flags.getBooleanDetails("none", true))
+          .extracting("value", "reason", "errorCode")
+          .containsExactly(true, "ERROR", ErrorCode.FLAG_NOT_FOUND);
+      assertThat(flags.getObjectDetails("", new Value()).getErrorCode())
+          .isEqualTo(ErrorCode.FLAG_NOT_FOUND);
+      assertThat(
+              List.of(
+                  flags.getBooleanDetails("limit", false),
+                  flags.getIntegerDetails("rate", 0),
+                  flags.getIntegerDetails("large", 0),
+                  flags.getDoubleDetails("gift", 0.0),
+                  flags.getStringDetails("box", ""),
+                  flags.getObjectDetails("gift", new Value())))
+          .extracting("errorCode")
+          .containsOnly(ErrorCode.TYPE_MISMATCH);
+      assertThat(flags.getBooleanDetails("quarter", false).getErrorCode())
+          .isEqualTo(ErrorCode.TARGETING_KEY_MISSING);
+      for (String wrong : List.of("101%", "-1%", "0,5%", "%", "0.00001%")) {
+        changed.put("feature.quarter", wrong);
+        assertThat(flags.getBooleanDetails("quarter", false).getErrorCode())
+            .isEqualTo(ErrorCode.PARSE_ERROR);
+      }
+    });
   }
 
   @Test
   void onlyAPercentageBetweenNoneAndAllNeedsATargetingKey() {
-    withClient(
-        flags -> {
-          assertThat(
-                  flags
-                      .getBooleanDetails("quarter", false, new ImmutableContext("ada"))
-                      .getReason())
-              .isEqualTo("SPLIT");
-          changed.put("feature.quarter", "100%");
-          assertThat(flags.getBooleanValue("quarter", false)).isTrue();
-          changed.put("feature.quarter", "0 %");
-          assertThat(flags.getBooleanValue("quarter", true)).isFalse();
-        });
+    withClient(flags -> {
+      assertThat(flags.getBooleanDetails("quarter", false, new ImmutableContext("ada")).getReason())
+          .isEqualTo("SPLIT");
+      changed.put("feature.quarter", "100%");
+      assertThat(flags.getBooleanValue("quarter", false)).isTrue();
+      changed.put("feature.quarter", "0 %");
+      assertThat(flags.getBooleanValue("quarter", true)).isFalse();
+    });
   }
 
   @Test
@@ -134,20 +127,18 @@ class FlagsTest {
   @Test
   void handlersAreToldOnceWhichFlagsHaveChanged() {
     List<List<String>> told = new CopyOnWriteArrayList<>();
-    runner.run(
-        context -> {
-          context
-              .getBean(Client.class)
-              .onProviderConfigurationChanged(event -> told.add(event.getFlagsChanged()));
-          changed.putAll(
-              Map.of("feature.gift", "off", "feature.limit", "12", "feature.box.zip", "1"));
-          context.publishEvent(new EnvironmentChangeEvent(changed.keySet()));
-          context.publishEvent(new EnvironmentChangeEvent(changed.keySet()));
-          await().until(() -> !told.isEmpty());
-          changed.remove("feature.gift");
-          context.publishEvent(new SettingsChangedEvent(Set.of("feature.gift")));
-          await().until(() -> told.size() > 1);
-        });
+    runner.run(context -> {
+      context
+          .getBean(Client.class)
+          .onProviderConfigurationChanged(event -> told.add(event.getFlagsChanged()));
+      changed.putAll(Map.of("feature.gift", "off", "feature.limit", "12", "feature.box.zip", "1"));
+      context.publishEvent(new EnvironmentChangeEvent(changed.keySet()));
+      context.publishEvent(new EnvironmentChangeEvent(changed.keySet()));
+      await().until(() -> !told.isEmpty());
+      changed.remove("feature.gift");
+      context.publishEvent(new SettingsChangedEvent(Set.of("feature.gift")));
+      await().until(() -> told.size() > 1);
+    });
     assertThat(told).containsExactly(List.of("box", "box.zip", "gift"), List.of("gift"));
   }
 
@@ -156,44 +147,39 @@ class FlagsTest {
     List<List<String>> told = new CopyOnWriteArrayList<>();
     runner
         .withPropertyValues("feature.sale=${shop.sale:off}")
-        .run(
-            context -> {
-              context
-                  .getBean(Client.class)
-                  .onProviderConfigurationChanged(event -> told.add(event.getFlagsChanged()));
-              changed.put("shop.sale", "on");
-              context.publishEvent(new SettingsChangedEvent(Set.of("shop.sale")));
-              await().until(() -> !told.isEmpty());
-            });
+        .run(context -> {
+          context
+              .getBean(Client.class)
+              .onProviderConfigurationChanged(event -> told.add(event.getFlagsChanged()));
+          changed.put("shop.sale", "on");
+          context.publishEvent(new SettingsChangedEvent(Set.of("shop.sale")));
+          await().until(() -> !told.isEmpty());
+        });
     assertThat(told).containsExactly(List.of("sale"));
   }
 
   @Test
   void contextsDisturbNeitherEachOtherNorTheGlobalInstance() {
-    withClient(
-        flags -> {
-          runner
-              .withPropertyValues("feature.limit=3")
-              .run(
-                  other ->
-                      assertThat(other.getBean(Client.class).getIntegerValue("limit", 0))
-                          .isEqualTo(3));
-          assertThat(flags.getIntegerValue("limit", 0)).isEqualTo(12);
-          assertThat(OpenFeatureAPI.getInstance().getProvider())
-              .isNotInstanceOf(GossipFlagProvider.class);
-        });
+    withClient(flags -> {
+      runner
+          .withPropertyValues("feature.limit=3")
+          .run(other ->
+              assertThat(other.getBean(Client.class).getIntegerValue("limit", 0)).isEqualTo(3));
+      assertThat(flags.getIntegerValue("limit", 0)).isEqualTo(12);
+      assertThat(OpenFeatureAPI.getInstance().getProvider())
+          .isNotInstanceOf(GossipFlagProvider.class);
+    });
   }
 
   @Test
   void applicationWithItsOwnInstanceGetsOnlyTheProvider() {
     runner
         .withBean(OpenFeatureAPI.class, OpenFeatureAPI::createIsolated)
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(OpenFeatureAPI.class)
-                    .hasSingleBean(GossipFlagProvider.class)
-                    .doesNotHaveBean(Client.class));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(OpenFeatureAPI.class)
+                .hasSingleBean(GossipFlagProvider.class)
+                .doesNotHaveBean(Client.class));
   }
 
   @Test

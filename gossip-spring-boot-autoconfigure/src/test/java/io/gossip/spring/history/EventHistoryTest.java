@@ -150,13 +150,12 @@ class EventHistoryTest {
     history.onResync(VIEW, 7);
     assertThat(all())
         .singleElement()
-        .satisfies(
-            each -> {
-              assertThat(each.transition().type()).isEqualTo(TransitionType.RESYNC);
-              assertThat(each.transition().member()).isEqualTo("self");
-              assertThat(each.transition().reason())
-                  .isEqualTo("7 events came too fast and were dropped; 1 member");
-            });
+        .satisfies(each -> {
+          assertThat(each.transition().type()).isEqualTo(TransitionType.RESYNC);
+          assertThat(each.transition().member()).isEqualTo("self");
+          assertThat(each.transition().reason())
+              .isEqualTo("7 events came too fast and were dropped; 1 member");
+        });
   }
 
   @Test
@@ -188,11 +187,10 @@ class EventHistoryTest {
   void theHistoryDoesNotKeepMembersInMemory() {
     WeakReference<Member> gone = new WeakReference<>(failedWithState());
     await()
-        .until(
-            () -> {
-              System.gc(); // the JVM may ignore this request
-              return gone.get() == null;
-            });
+        .until(() -> {
+          System.gc(); // the JVM may ignore this request
+          return gone.get() == null;
+        });
     assertThat(all()).hasSize(1);
   }
 
@@ -207,17 +205,16 @@ class EventHistoryTest {
     CountDownLatch done = new CountDownLatch(1);
     AtomicReference<@Nullable Throwable> trouble = new AtomicReference<>();
     Thread reader =
-        new Thread(
-            () -> {
-              while (done.getCount() > 0) {
-                List<Long> seen = sequences();
-                for (int i = 1; i < seen.size(); i++) {
-                  if (seen.get(i) != seen.get(i - 1) - 1) {
-                    trouble.set(new AssertionError(seen));
-                  }
-                }
+        new Thread(() -> {
+          while (done.getCount() > 0) {
+            List<Long> seen = sequences();
+            for (int i = 1; i < seen.size(); i++) {
+              if (seen.get(i) != seen.get(i - 1) - 1) {
+                trouble.set(new AssertionError(seen));
               }
-            });
+            }
+          }
+        });
     reader.setUncaughtExceptionHandler((thread, thrown) -> trouble.set(thrown));
     reader.start();
     for (int i = 0; i < 20_000; i++) {

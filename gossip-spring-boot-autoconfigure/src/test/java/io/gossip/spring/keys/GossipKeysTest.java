@@ -19,14 +19,13 @@ class GossipKeysTest {
         .withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
         .withPropertyValues(
             "gossip.bind.host=127.0.0.1", "gossip.bind.port=0", "gossip.encryption.keys=" + key())
-        .run(
-            context -> {
-              GossipKeys keys = context.getBean(GossipKeys.class);
-              String old = keys.state().keys().get(0);
-              keys.change(List.of(Key.ofBase64(key())));
+        .run(context -> {
+          GossipKeys keys = context.getBean(GossipKeys.class);
+          String old = keys.state().keys().get(0);
+          keys.change(List.of(Key.ofBase64(key())));
 
-              assertThatThrownBy(() -> keys.remove(old)).hasMessageContaining("is being removed");
-            });
+          assertThatThrownBy(() -> keys.remove(old)).hasMessageContaining("is being removed");
+        });
   }
 
   private static String key() {

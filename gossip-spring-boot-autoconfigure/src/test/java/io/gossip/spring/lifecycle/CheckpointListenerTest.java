@@ -31,44 +31,41 @@ class CheckpointListenerTest {
   void anApplicationRestoredFromACheckpointIsANewMember() {
     runner
         .withPropertyValues("gossip.identity.sign=true")
-        .run(
-            context -> {
-              GossipNode node = context.getBean(GossipNode.class);
-              NodeId id = node.id();
-              Signing signing = Objects.requireNonNull(node.protection().signing());
+        .run(context -> {
+          GossipNode node = context.getBean(GossipNode.class);
+          NodeId id = node.id();
+          Signing signing = Objects.requireNonNull(node.protection().signing());
 
-              restore(context.getBean(CheckpointListener.class), context::stop, context::start);
+          restore(context.getBean(CheckpointListener.class), context::stop, context::start);
 
-              assertThat(node.id()).isNotEqualTo(id);
-              assertThat(node.members().self().id()).isEqualTo(node.id());
-              assertThat(Objects.requireNonNull(node.protection().signing()).key().publicKey())
-                  .isNotEqualTo(signing.key().publicKey());
-              assertThat(context.getBean(LocalService.class).record().instanceId())
-                  .isEqualTo(node.id().value());
-            });
+          assertThat(node.id()).isNotEqualTo(id);
+          assertThat(node.members().self().id()).isEqualTo(node.id());
+          assertThat(Objects.requireNonNull(node.protection().signing()).key().publicKey())
+              .isNotEqualTo(signing.key().publicKey());
+          assertThat(context.getBean(LocalService.class).record().instanceId())
+              .isEqualTo(node.id().value());
+        });
   }
 
   @Test
   void aNodeIdFromThePropertiesIsKept() {
     runner
         .withPropertyValues("gossip.node-id=orders-1")
-        .run(
-            context -> {
-              restore(context.getBean(CheckpointListener.class), context::stop, context::start);
-              assertThat(context.getBean(GossipNode.class).id()).isEqualTo(new NodeId("orders-1"));
-            });
+        .run(context -> {
+          restore(context.getBean(CheckpointListener.class), context::stop, context::start);
+          assertThat(context.getBean(GossipNode.class).id()).isEqualTo(new NodeId("orders-1"));
+        });
   }
 
   @Test
   void aNameFromTheApplicationStays() {
     runner
         .withBean(GossipNodeCustomizer.class, () -> node -> node.id("orders-frontend"))
-        .run(
-            context -> {
-              restore(context.getBean(CheckpointListener.class), context::stop, context::start);
-              assertThat(context.getBean(GossipNode.class).id())
-                  .isEqualTo(new NodeId("orders-frontend"));
-            });
+        .run(context -> {
+          restore(context.getBean(CheckpointListener.class), context::stop, context::start);
+          assertThat(context.getBean(GossipNode.class).id())
+              .isEqualTo(new NodeId("orders-frontend"));
+        });
   }
 
   /** Stops, restores and starts the application, as Spring and a JVM with checkpoints do. */

@@ -106,13 +106,12 @@ class CallFailureTest {
     List<Socket> sockets = new ArrayList<>();
     try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Throwable thrown =
-          catchThrowable(
-              () -> {
-                for (int i = 0; i < 100; i++) { // until its backlog is full
-                  sockets.add(new Socket());
-                  sockets.get(i).connect(full.getLocalSocketAddress(), 200);
-                }
-              });
+          catchThrowable(() -> {
+            for (int i = 0; i < 100; i++) { // until its backlog is full
+              sockets.add(new Socket());
+              sockets.get(i).connect(full.getLocalSocketAddress(), 200);
+            }
+          });
 
       assertThat(CallFailure.of(thrown)).isEqualTo(CallFailure.UNREACHABLE);
     } finally {

@@ -68,25 +68,23 @@ class DecorationsTest {
   @Test
   void roundRobinGoesRoundAndFollowsTheView() {
     VIEW.set(Members.view(SELF, NEAR, FAR));
-    runner.run(
-        context -> {
-          assertThat(picks(context, 4)).containsExactlyInAnyOrder("near", "far", "near", "far");
-          VIEW.set(Members.view(SELF, FAR));
-          assertThat(picks(context, 4)).containsOnly("far");
-          VIEW.set(Members.view(SELF));
-          assertThat(context.getBean(LoadBalancerClient.class).choose("stock")).isNull();
-        });
+    runner.run(context -> {
+      assertThat(picks(context, 4)).containsExactlyInAnyOrder("near", "far", "near", "far");
+      VIEW.set(Members.view(SELF, FAR));
+      assertThat(picks(context, 4)).containsOnly("far");
+      VIEW.set(Members.view(SELF));
+      assertThat(context.getBean(LoadBalancerClient.class).choose("stock")).isNull();
+    });
   }
 
   @Test
   void suspectsArePickedOnlyWhenNothingElseIsAlive() {
     VIEW.set(Members.view(SELF, Members.suspected(NEAR), FAR));
-    runner.run(
-        context -> {
-          assertThat(picks(context, 4)).containsOnly("far");
-          VIEW.set(Members.view(SELF, Members.suspected(NEAR)));
-          assertThat(picks(context, 4)).containsOnly("near");
-        });
+    runner.run(context -> {
+      assertThat(picks(context, 4)).containsOnly("far");
+      VIEW.set(Members.view(SELF, Members.suspected(NEAR)));
+      assertThat(picks(context, 4)).containsOnly("near");
+    });
   }
 
   @Test
@@ -100,12 +98,11 @@ class DecorationsTest {
     VIEW.set(Members.view(SELF, NEAR, FAR));
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=zone-preference")
-        .run(
-            context -> {
-              assertThat(picks(context, 4)).containsOnly("near");
-              VIEW.set(Members.view(SELF, FAR));
-              assertThat(picks(context, 4)).containsOnly("far");
-            });
+        .run(context -> {
+          assertThat(picks(context, 4)).containsOnly("near");
+          VIEW.set(Members.view(SELF, FAR));
+          assertThat(picks(context, 4)).containsOnly("far");
+        });
   }
 
   @Test
@@ -126,16 +123,13 @@ class DecorationsTest {
             Members.with(Members.serving("light", "stock", 83), "service.weight", "33")));
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=weighted")
-        .run(
-            context -> {
-              List<String> picks = picks(context, 233);
-              assertThat(picks).filteredOn("light"::equals).hasSize(33);
-              for (int i = 21; i < picks.size(); i++) {
-                assertThat(picks.subList(i - 21, i))
-                    .filteredOn("light"::equals)
-                    .hasSizeBetween(2, 4);
-              }
-            });
+        .run(context -> {
+          List<String> picks = picks(context, 233);
+          assertThat(picks).filteredOn("light"::equals).hasSize(33);
+          for (int i = 21; i < picks.size(); i++) {
+            assertThat(picks.subList(i - 21, i)).filteredOn("light"::equals).hasSizeBetween(2, 4);
+          }
+        });
   }
 
   @Test
@@ -144,22 +138,21 @@ class DecorationsTest {
     VIEW.set(Members.view(SELF, heavy, Members.suspected(FAR)));
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=weighted")
-        .run(
-            context -> {
-              NarrowedList first =
-                  (NarrowedList) Objects.requireNonNull(supplier(context).get().blockFirst());
-              NarrowedList second =
-                  (NarrowedList) Objects.requireNonNull(supplier(context).get().blockFirst());
-              assertThat(second.size()).isEqualTo(1_000_001);
-              assertThat(second.preferred()).isSameAs(first.preferred()).hasSize(1);
+        .run(context -> {
+          NarrowedList first =
+              (NarrowedList) Objects.requireNonNull(supplier(context).get().blockFirst());
+          NarrowedList second =
+              (NarrowedList) Objects.requireNonNull(supplier(context).get().blockFirst());
+          assertThat(second.size()).isEqualTo(1_000_001);
+          assertThat(second.preferred()).isSameAs(first.preferred()).hasSize(1);
 
-              VIEW.set(Members.view(SELF, Members.suspected(heavy), FAR));
-              assertThat(picks(context, 4)).containsOnly("far");
-              VIEW.set(Members.view(SELF, Members.with(NEAR, "service.weight", "3"), FAR));
-              assertThat(picks(context, 8)).filteredOn("near"::equals).hasSize(6);
-              VIEW.set(Members.view(SELF));
-              assertThat(context.getBean(LoadBalancerClient.class).choose("stock")).isNull();
-            });
+          VIEW.set(Members.view(SELF, Members.suspected(heavy), FAR));
+          assertThat(picks(context, 4)).containsOnly("far");
+          VIEW.set(Members.view(SELF, Members.with(NEAR, "service.weight", "3"), FAR));
+          assertThat(picks(context, 8)).filteredOn("near"::equals).hasSize(6);
+          VIEW.set(Members.view(SELF));
+          assertThat(context.getBean(LoadBalancerClient.class).choose("stock")).isNull();
+        });
   }
 
   @Test
@@ -167,15 +160,13 @@ class DecorationsTest {
     VIEW.set(Members.view(SELF, NEAR, Members.suspected(Members.with(FAR, "meta.hint", "green"))));
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=hint")
-        .run(
-            context -> {
-              Request<HintRequestContext> green =
-                  new DefaultRequest<>(new HintRequestContext("green"));
-              assertThat(supplier(context).get(green).blockFirst())
-                  .extracting(ServiceInstance::getInstanceId)
-                  .containsExactly("far");
-              assertThat(picks(context, 4)).containsOnly("near");
-            });
+        .run(context -> {
+          Request<HintRequestContext> green = new DefaultRequest<>(new HintRequestContext("green"));
+          assertThat(supplier(context).get(green).blockFirst())
+              .extracting(ServiceInstance::getInstanceId)
+              .containsExactly("far");
+          assertThat(picks(context, 4)).containsOnly("near");
+        });
   }
 
   @Test
@@ -185,14 +176,13 @@ class DecorationsTest {
         .withPropertyValues(
             "spring.cloud.loadbalancer.configurations=hint",
             "spring.cloud.loadbalancer.hint.default=blue")
-        .run(
-            context -> {
-              LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
-              for (int i = 0; i < 4; i++) {
-                int port = client.execute("stock", ServiceInstance::getPort);
-                assertThat(port).isEqualTo(81);
-              }
-            });
+        .run(context -> {
+          LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
+          for (int i = 0; i < 4; i++) {
+            int port = client.execute("stock", ServiceInstance::getPort);
+            assertThat(port).isEqualTo(81);
+          }
+        });
   }
 
   @Test
@@ -212,18 +202,16 @@ class DecorationsTest {
     for (String configuration : List.of("default", "weighted", "zone-preference")) {
       ApplicationContextRunner configured =
           runner.withPropertyValues("spring.cloud.loadbalancer.configurations=" + configuration);
-      configured.run(
-          context -> {
-            assertThat(supplier(context).get().blockFirst()).as(configuration).hasSize(2);
-            assertThat(picks(context, 4)).as(configuration).containsOnly("far");
-          });
+      configured.run(context -> {
+        assertThat(supplier(context).get().blockFirst()).as(configuration).hasSize(2);
+        assertThat(picks(context, 4)).as(configuration).containsOnly("far");
+      });
       configured
           .withPropertyValues("gossip.loadbalancer.avoid-in-lists=true")
-          .run(
-              context ->
-                  assertThat(supplier(context).get().blockFirst())
-                      .extracting(ServiceInstance::getInstanceId)
-                      .containsExactly("far"));
+          .run(context ->
+              assertThat(supplier(context).get().blockFirst())
+                  .extracting(ServiceInstance::getInstanceId)
+                  .containsExactly("far"));
     }
   }
 
@@ -232,17 +220,16 @@ class DecorationsTest {
     VIEW.set(Members.view(SELF, NEAR, FAR));
     runner
         .withPropertyValues(SESSIONS)
-        .run(
-            context -> {
-              for (String header :
-                  List.of(
-                      "sc-lb-instance-id=far",
-                      "JSESSIONID=a==; sc-lb-instance-id=far",
-                      "sc-lb-instance-id=\"far\";flag; JSESSIONID=a")) {
-                assertThat(forCookies(context, header)).as(header).containsExactly("far");
-              }
-              assertThat(forCookies(context, "my-sc-lb-instance-id=far")).hasSize(2);
-            });
+        .run(context -> {
+          for (String header :
+              List.of(
+                  "sc-lb-instance-id=far",
+                  "JSESSIONID=a==; sc-lb-instance-id=far",
+                  "sc-lb-instance-id=\"far\";flag; JSESSIONID=a")) {
+            assertThat(forCookies(context, header)).as(header).containsExactly("far");
+          }
+          assertThat(forCookies(context, "my-sc-lb-instance-id=far")).hasSize(2);
+        });
   }
 
   @Test
@@ -251,14 +238,13 @@ class DecorationsTest {
     VIEW.set(Members.view(SELF, NEAR, draining));
     runner
         .withPropertyValues(SESSIONS)
-        .run(
-            context -> {
-              assertThat(forCookies(context, "sc-lb-instance-id=far")).containsExactly("far");
-              assertThat(forCookies(context, "sc-lb-instance-id=gone")).containsExactly("near");
-              assertThat(picks(context, 4)).containsOnly("near");
-              VIEW.set(Members.view(SELF, draining));
-              assertThat(picks(context, 2)).containsOnly("far");
-            });
+        .run(context -> {
+          assertThat(forCookies(context, "sc-lb-instance-id=far")).containsExactly("far");
+          assertThat(forCookies(context, "sc-lb-instance-id=gone")).containsExactly("near");
+          assertThat(picks(context, 4)).containsOnly("near");
+          VIEW.set(Members.view(SELF, draining));
+          assertThat(picks(context, 2)).containsOnly("far");
+        });
   }
 
   @Test
@@ -266,12 +252,10 @@ class DecorationsTest {
     VIEW.set(Members.view(SELF, NEAR, FAR));
     runner
         .withPropertyValues(SESSIONS)
-        .run(
-            context ->
-                assertThat(
-                        forCookies(
-                            context, "sc-lb-instance-id-shop=near; sc-lb-instance-id-stock=far"))
-                    .containsExactly("far"));
+        .run(context ->
+            assertThat(
+                    forCookies(context, "sc-lb-instance-id-shop=near; sc-lb-instance-id-stock=far"))
+                .containsExactly("far"));
   }
 
   @Test
@@ -285,12 +269,11 @@ class DecorationsTest {
           .withPropertyValues(
               SESSIONS + ", weighted,zone-preference",
               "gossip.loadbalancer.zone-spill-over=" + spillsOver)
-          .run(
-              context -> {
-                assertThat(picks(context, 4))
-                    .containsExactlyInAnyOrder("near", "heavy", "heavy", "heavy");
-                assertThat(forCookies(context, "sc-lb-instance-id=far")).containsExactly("far");
-              });
+          .run(context -> {
+            assertThat(picks(context, 4))
+                .containsExactlyInAnyOrder("near", "heavy", "heavy", "heavy");
+            assertThat(forCookies(context, "sc-lb-instance-id=far")).containsExactly("far");
+          });
     }
   }
 
@@ -305,18 +288,16 @@ class DecorationsTest {
             Members.with(Members.serving("mint", "stock", 84), "meta.hint", "green")));
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=hint")
-        .run(
-            context -> {
-              LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
-              assertThat(List.of("blue", "green", "blue", "green"))
-                  .map(
-                      hint ->
-                          Objects.requireNonNull(
-                                  client.choose(
-                                      "stock", new DefaultRequest<>(new HintRequestContext(hint))))
-                              .getInstanceId())
-                  .containsExactlyInAnyOrder("near", "far", "lime", "mint");
-            });
+        .run(context -> {
+          LoadBalancerClient client = context.getBean(LoadBalancerClient.class);
+          assertThat(List.of("blue", "green", "blue", "green"))
+              .map(hint ->
+                  Objects.requireNonNull(
+                          client.choose(
+                              "stock", new DefaultRequest<>(new HintRequestContext(hint))))
+                      .getInstanceId())
+              .containsExactlyInAnyOrder("near", "far", "lime", "mint");
+        });
   }
 
   @Test
@@ -331,16 +312,15 @@ class DecorationsTest {
   void healthChecksHaveAListOfTheirOwn() {
     runner
         .withPropertyValues("spring.cloud.loadbalancer.configurations=health-check")
-        .run(
-            context -> {
-              assertThat(supplier(context).getClass().getSimpleName())
-                  .isNotEqualTo(GossipServiceInstanceListSupplier.class.getSimpleName());
-              assertThat(
-                      context
-                          .getBean(LoadBalancerClientFactory.class)
-                          .getInstances("stock", GossipServiceInstanceListSupplier.class))
-                  .isEmpty();
-            });
+        .run(context -> {
+          assertThat(supplier(context).getClass().getSimpleName())
+              .isNotEqualTo(GossipServiceInstanceListSupplier.class.getSimpleName());
+          assertThat(
+                  context
+                      .getBean(LoadBalancerClientFactory.class)
+                      .getInstances("stock", GossipServiceInstanceListSupplier.class))
+              .isEmpty();
+        });
   }
 
   @Test
@@ -350,12 +330,11 @@ class DecorationsTest {
         .withPropertyValues(
             "spring.cloud.loadbalancer.configurations=health-check",
             "spring.cloud.loadbalancer.health-check.path.stock=")
-        .run(
-            context -> {
-              assertThat(picks(context, 2)).containsOnly("near");
-              VIEW.set(Members.view(SELF, FAR));
-              await().untilAsserted(() -> assertThat(picks(context, 2)).containsOnly("far"));
-            });
+        .run(context -> {
+          assertThat(picks(context, 2)).containsOnly("near");
+          VIEW.set(Members.view(SELF, FAR));
+          await().untilAsserted(() -> assertThat(picks(context, 2)).containsOnly("far"));
+        });
   }
 
   @Test

@@ -395,11 +395,10 @@ final class Fleet {
       return session == null
           ? get()
           : get()
-              .map(
-                  all ->
-                      all.stream().anyMatch(isOfSession)
-                          ? all.stream().filter(isOfSession).toList()
-                          : all);
+              .map(all ->
+                  all.stream().anyMatch(isOfSession)
+                      ? all.stream().filter(isOfSession).toList()
+                      : all);
     }
   }
 }

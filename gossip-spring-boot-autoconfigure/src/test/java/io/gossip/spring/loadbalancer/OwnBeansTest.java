@@ -52,80 +52,73 @@ class OwnBeansTest {
   void ownBalancerIsInjectedByItsClassAndHearsOfEachCall() {
     Caller.with(OwnBalancer.class)
         .withUserConfiguration(Client.class)
-        .run(
-            context -> {
-              for (int i = 0; i < 3; i++) {
-                call(context.getBean(WebClient.Builder.class), answer()).block();
-              }
-              Balancer own = bean(context, Statistics.class).balancer();
-              assertThat(own.completed).hasSize(3);
-              assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
-                  .isSameAs(own);
-            });
+        .run(context -> {
+          for (int i = 0; i < 3; i++) {
+            call(context.getBean(WebClient.Builder.class), answer()).block();
+          }
+          Balancer own = bean(context, Statistics.class).balancer();
+          assertThat(own.completed).hasSize(3);
+          assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
+              .isSameAs(own);
+        });
   }
 
   @Test
   void theDefaultBalancerIsStillSpringCloudsRoundRobin() {
     Caller.with()
-        .run(
-            context ->
-                assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
-                    .isInstanceOf(RoundRobinLoadBalancer.class));
+        .run(context ->
+            assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
+                .isInstanceOf(RoundRobinLoadBalancer.class));
   }
 
   @Test
   void aWrapperAroundTheDefaultBalancerStays() {
     Caller.with(Wrapping.class)
-        .run(
-            context ->
-                assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
-                    .isInstanceOfSatisfying(
-                        Wrapper.class,
-                        wrapper ->
-                            assertThat(wrapper.inner()).isInstanceOf(GossipLoadBalancer.class)));
+        .run(context ->
+            assertThat(context.getBean(LoadBalancerClientFactory.class).getInstance("stock"))
+                .isInstanceOfSatisfying(
+                    Wrapper.class,
+                    wrapper -> assertThat(wrapper.inner()).isInstanceOf(GossipLoadBalancer.class)));
   }
 
   @Test
   void aSpyOfABeanThatGetsAProxyCanBeStubbed() {
     Caller.with()
         .withBean(FilterSpies.class)
-        .run(
-            context -> {
-              ExchangeFilterFunction filter =
-                  context.getBean(ReactorLoadBalancerExchangeFilterFunction.class);
-              ClientResponse stubbed = ClientResponse.create(HttpStatus.OK).body("stubbed").build();
-              doReturn(Mono.just(stubbed)).when(filter).filter(any(), any());
+        .run(context -> {
+          ExchangeFilterFunction filter =
+              context.getBean(ReactorLoadBalancerExchangeFilterFunction.class);
+          ClientResponse stubbed = ClientResponse.create(HttpStatus.OK).body("stubbed").build();
+          doReturn(Mono.just(stubbed)).when(filter).filter(any(), any());
 
-              assertThat(call(WebClient.builder().filter(filter), answer()).block())
-                  .isEqualTo("stubbed");
-              verify(filter).filter(any(), any());
-            });
+          assertThat(call(WebClient.builder().filter(filter), answer()).block())
+              .isEqualTo("stubbed");
+          verify(filter).filter(any(), any());
+        });
   }
 
   @Test
   void cancelledCallEndsWithOwnBalancerAndWithAFilterThatIsInjected() {
     Caller.with(OwnBalancer.class)
         .withUserConfiguration(Client.class)
-        .run(
-            context -> {
-              assertThatCancellationEndsTheCall(context, context.getBean(WebClient.Builder.class));
-              assertThatCancellationEndsTheCall(
-                  context,
-                  WebClient.builder()
-                      .filter(context.getBean(ReactorLoadBalancerExchangeFilterFunction.class)));
-            });
+        .run(context -> {
+          assertThatCancellationEndsTheCall(context, context.getBean(WebClient.Builder.class));
+          assertThatCancellationEndsTheCall(
+              context,
+              WebClient.builder()
+                  .filter(context.getBean(ReactorLoadBalancerExchangeFilterFunction.class)));
+        });
   }
 
   @Test
   void ownFilterStaysAndItsCancelledCallEnds() {
     Caller.with(OwnBalancer.class)
         .withUserConfiguration(Client.class, OwnFilter.class)
-        .run(
-            context -> {
-              assertThat(context.getBean("filter"))
-                  .isExactlyInstanceOf(ReactorLoadBalancerExchangeFilterFunction.class);
-              assertThatCancellationEndsTheCall(context, context.getBean(WebClient.Builder.class));
-            });
+        .run(context -> {
+          assertThat(context.getBean("filter"))
+              .isExactlyInstanceOf(ReactorLoadBalancerExchangeFilterFunction.class);
+          assertThatCancellationEndsTheCall(context, context.getBean(WebClient.Builder.class));
+        });
   }
 
   @Test
@@ -139,10 +132,9 @@ class OwnBeansTest {
   @Test
   void cacheManagersKeepTheirClasses() {
     Caller.with()
-        .run(
-            context ->
-                assertThat(context.getBean(LoadBalancerCacheManager.class))
-                    .isExactlyInstanceOf(CaffeineBasedLoadBalancerCacheManager.class));
+        .run(context ->
+            assertThat(context.getBean(LoadBalancerCacheManager.class))
+                .isExactlyInstanceOf(CaffeineBasedLoadBalancerCacheManager.class));
     DefaultLoadBalancerCacheManager own =
         new DefaultLoadBalancerCacheManager(new LoadBalancerCacheProperties());
     Caller.with(UsesCache.class)
@@ -155,10 +147,9 @@ class OwnBeansTest {
   @ValueSource(strings = {"default.a", "default.e", "default.i", "default.m"})
   void conditionalListOfTheApplicationDoesNotBackOff(String name) {
     Caller.with(name, ConditionalList.class)
-        .run(
-            context ->
-                assertThat(bean(context, ServiceInstanceListSupplier.class))
-                    .isInstanceOf(OneInstance.class));
+        .run(context ->
+            assertThat(bean(context, ServiceInstanceListSupplier.class))
+                .isInstanceOf(OneInstance.class));
   }
 
   private static void assertThatCancellationEndsTheCall(

@@ -103,20 +103,19 @@ class ZoneSpillOverTest {
   @CsvSource({"1, 30, 0", "1, 30, 30", "1, 30, 1000", "1, 50, 1000", "2, 60, 30", "2, 90, 1000"})
   void aZoneThatIsTooSmallIsNotOverloadedAgainAndAgain(int near, int rate, int callsBefore) {
     Fleet fleet = fleet(near, 2 * near);
-    fleet.servers.forEach(
-        server -> {
-          double[] freeAt = new double[4]; // four workers; a call waits a second for one
-          server.replies =
-              order -> {
-                Arrays.sort(freeAt);
-                double wait = Math.max(0, freeAt[0] - fleet.seconds());
-                if (wait > 1) {
-                  return new Reply(Call.End.FAILED, 1000);
-                }
-                freeAt[0] = fleet.seconds() + wait + 0.2;
-                return Reply.after(1000 * wait + 200);
-              };
-        });
+    fleet.servers.forEach(server -> {
+      double[] freeAt = new double[4]; // four workers; a call waits a second for one
+      server.replies =
+          order -> {
+            Arrays.sort(freeAt);
+            double wait = Math.max(0, freeAt[0] - fleet.seconds());
+            if (wait > 1) {
+              return new Reply(Call.End.FAILED, 1000);
+            }
+            freeAt[0] = fleet.seconds() + wait + 0.2;
+            return Reply.after(1000 * wait + 200);
+          };
+    });
     fleet.steadily(5, callsBefore);
     fleet.steadily(rate, 30 * rate);
     fleet.steadily(rate, 600 * rate);
@@ -131,10 +130,9 @@ class ZoneSpillOverTest {
   void soDoesOneWhoseQueuesHoldOnlySomeRequests() {
     Fleet fleet = fleet(2, 2);
     fleet.atRandom(80, 1000);
-    fleet.servers.forEach(
-        server ->
-            server.replies =
-                order -> fleet.random.nextInt(10) < 3 ? Reply.QUICK : server.inOneThread(50));
+    fleet.servers.forEach(server ->
+        server.replies =
+            order -> fleet.random.nextInt(10) < 3 ? Reply.QUICK : server.inOneThread(50));
 
     fleet.atRandom(80, 16_000);
     assertThat(fleet.failed).isZero();

@@ -149,15 +149,14 @@ class UnusedMessagesTest {
                 GossipMetricsAutoConfiguration.class))
         .withBean(SimpleMeterRegistry.class)
         .withPropertyValues("gossip.bind.host=127.0.0.1", "gossip.bind.port=0")
-        .run(
-            shop -> {
-              shop.getBeanProvider(MeterBinder.class)
-                  .forEach(binder -> binder.bindTo(shop.getBean(MeterRegistry.class)));
+        .run(shop -> {
+          shop.getBeanProvider(MeterBinder.class)
+              .forEach(binder -> binder.bindTo(shop.getBean(MeterRegistry.class)));
 
-              shop.getBean(ClusterMessages.class);
+          shop.getBean(ClusterMessages.class);
 
-              assertThat(counters(shop)).hasSize(7);
-            });
+          assertThat(counters(shop)).hasSize(7);
+        });
   }
 
   private ConfigurableApplicationContext withoutBus(Class<?> listener) {

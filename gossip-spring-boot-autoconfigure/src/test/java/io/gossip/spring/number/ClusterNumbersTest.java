@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -44,53 +43,50 @@ class ClusterNumbersTest {
 
   @Test
   void numbersOfOtherMembersAreInBeanEndpointAndMetersUntilTheyLeave() {
-    runner.run(
-        context -> {
-          context.getBean(NumberMeters.class).bindTo(registry);
-          assertThat(registry.getMeters()).isEmpty();
-          ClusterNumbers numbers = context.getBean(ClusterNumbers.class);
-          numbers.set("queue", 2);
-          Gauge sum =
-              registry.get("gossip.numbers").tags("name", "queue", "aggregate", "sum").gauge();
-          try (GossipNode orders = join(context, "orders", "queue", "jobs")) {
-            await().atMost(Cluster.PATIENCE).until(() -> sum.value() == 10 && hasMeters("jobs"));
-            assertThat(numbers.of("queue", "ORDERS").sum()).isEqualTo(8);
-            var endpoint = new GossipNumbersEndpoint(context.getBean(SharedNumbers.class));
-            assertThat(json(endpoint.numbers("queue", null, "1")))
-                .contains(
-                    "count:2,members:2,sum:10.0,average:5.0,min:2.0,max:8.0",
-                    "top:[{member:orders,service:orders,value:8.0")
-                .doesNotContain("jobs", "value:2.0");
-            assertThat(json(endpoint.numbers(null, "none", null))).contains("numbers:[]");
-            assertThat(endpoint.numbers(null, null, "-1").getStatus()).isEqualTo(400);
-            orders.leave().toCompletableFuture().join();
-          }
-          await().atMost(Cluster.PATIENCE).until(() -> sum.value() == 2 && !hasMeters("jobs"));
-        });
+    runner.run(context -> {
+      context.getBean(NumberMeters.class).bindTo(registry);
+      assertThat(registry.getMeters()).isEmpty();
+      ClusterNumbers numbers = context.getBean(ClusterNumbers.class);
+      numbers.set("queue", 2);
+      Gauge sum = registry.get("gossip.numbers").tags("name", "queue", "aggregate", "sum").gauge();
+      try (GossipNode orders = join(context, "orders", "queue", "jobs")) {
+        await().atMost(Cluster.PATIENCE).until(() -> sum.value() == 10 && hasMeters("jobs"));
+        assertThat(numbers.of("queue", "ORDERS").sum()).isEqualTo(8);
+        var endpoint = new GossipNumbersEndpoint(context.getBean(SharedNumbers.class));
+        assertThat(json(endpoint.numbers("queue", null, "1")))
+            .contains(
+                "count:2,members:2,sum:10.0,average:5.0,min:2.0,max:8.0",
+                "top:[{member:orders,service:orders,value:8.0")
+            .doesNotContain("jobs", "value:2.0");
+        assertThat(json(endpoint.numbers(null, "none", null))).contains("numbers:[]");
+        assertThat(endpoint.numbers(null, null, "-1").getStatus()).isEqualTo(400);
+        orders.leave().toCompletableFuture().join();
+      }
+      await().atMost(Cluster.PATIENCE).until(() -> sum.value() == 2 && !hasMeters("jobs"));
+    });
   }
 
   @Test
   void namesOfOtherMembersGetLimitedMetersAndDoNotDisplaceOwnOnes() {
-    runner.run(
-        context -> {
-          context.getBean(NumberMeters.class).bindTo(registry);
-          context.getBean(ClusterNumbers.class).set("z", 1);
-          assertThat(registry.get("gossip.numbers.omitted").gauge().value()).isZero();
-          List<GossipNode> others = new ArrayList<>();
-          try {
-            for (int i = 0; i < 8; i++) {
-              others.add(join(context, "other" + i, "a" + i, "b" + i, "c" + i, "d" + i));
-            }
-            await()
-                .atMost(Cluster.PATIENCE)
-                .ignoreExceptions()
-                .until(() -> registry.get("gossip.numbers.omitted").gauge().value() == 1);
-            assertThat(registry.find("gossip.numbers.age").meters()).hasSize(32);
-            assertThat(hasMeters("z")).isTrue();
-          } finally {
-            others.forEach(GossipNode::stop);
-          }
-        });
+    runner.run(context -> {
+      context.getBean(NumberMeters.class).bindTo(registry);
+      context.getBean(ClusterNumbers.class).set("z", 1);
+      assertThat(registry.get("gossip.numbers.omitted").gauge().value()).isZero();
+      List<GossipNode> others = new ArrayList<>();
+      try {
+        for (int i = 0; i < 8; i++) {
+          others.add(join(context, "other" + i, "a" + i, "b" + i, "c" + i, "d" + i));
+        }
+        await()
+            .atMost(Cluster.PATIENCE)
+            .ignoreExceptions()
+            .until(() -> registry.get("gossip.numbers.omitted").gauge().value() == 1);
+        assertThat(registry.find("gossip.numbers.age").meters()).hasSize(32);
+        assertThat(hasMeters("z")).isTrue();
+      } finally {
+        others.forEach(GossipNode::stop);
+      }
+    });
   }
 
   @Test
@@ -98,31 +94,28 @@ class ClusterNumbersTest {
     CompletableFuture<Double> blocking = new CompletableFuture<>();
     alone
         .withPropertyValues("gossip.numbers.my_queue.size=orders.waiting", "gossip.numbers.off=")
-        .run(
-            context -> {
-              ClusterNumbers numbers = context.getBean(ClusterNumbers.class);
-              numbers.set("blocked", blocking::join);
-              Gauge.builder("orders.waiting", () -> 3).register(registry);
-              assertThat(numbers.names()).containsExactly("blocked", "my_queue.size");
-              await().until(() -> numbers.of("my_queue.size", "shop").sum() == 3);
-              context.stop();
-              assertThat(numbers.of("my_queue.size").count()).isZero();
-              context.start();
-              await().until(() -> numbers.of("my_queue.size").sum() == 3);
-            });
+        .run(context -> {
+          ClusterNumbers numbers = context.getBean(ClusterNumbers.class);
+          numbers.set("blocked", blocking::join);
+          Gauge.builder("orders.waiting", () -> 3).register(registry);
+          assertThat(numbers.names()).containsExactly("blocked", "my_queue.size");
+          await().until(() -> numbers.of("my_queue.size", "shop").sum() == 3);
+          context.stop();
+          assertThat(numbers.of("my_queue.size").count()).isZero();
+          context.start();
+          await().until(() -> numbers.of("my_queue.size").sum() == 3);
+        });
     blocking.complete(0d);
   }
 
   @Test
   void aChildContextUsesTheNumbersOfItsParent() {
-    alone.run(
-        parent ->
-            alone
-                .withParent(parent)
-                .run(
-                    child ->
-                        assertThat(child.getBean(ClusterNumbers.class))
-                            .isSameAs(parent.getBean(ClusterNumbers.class))));
+    alone.run(parent ->
+        alone
+            .withParent(parent)
+            .run(child ->
+                assertThat(child.getBean(ClusterNumbers.class))
+                    .isSameAs(parent.getBean(ClusterNumbers.class))));
   }
 
   @Test
@@ -142,13 +135,12 @@ class ClusterNumbersTest {
   }
 
   private static void fails(ApplicationContextRunner application, String words) {
-    application.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .rootCause()
-                .isInstanceOf(InvalidGossipPropertyException.class)
-                .hasMessageContaining(words));
+    application.run(context ->
+        assertThat(context)
+            .getFailure()
+            .rootCause()
+            .isInstanceOf(InvalidGossipPropertyException.class)
+            .hasMessageContaining(words));
   }
 
   private boolean hasMeters(String name) {

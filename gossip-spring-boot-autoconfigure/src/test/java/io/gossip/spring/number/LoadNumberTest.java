@@ -16,13 +16,11 @@ class LoadNumberTest {
   @ValueSource(booleans = {false, true})
   void wrongNameStopsTheStartAndNotTheFirstCall(boolean isLazy) {
     new ApplicationContextRunner()
-        .withInitializer(
-            context -> {
-              if (isLazy) {
-                context.addBeanFactoryPostProcessor(
-                    new LazyInitializationBeanFactoryPostProcessor());
-              }
-            })
+        .withInitializer(context -> {
+          if (isLazy) {
+            context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+          }
+        })
         .withConfiguration(
             AutoConfigurations.of(
                 GossipAutoConfiguration.class, GossipLoadBalancerAutoConfiguration.class))
@@ -30,12 +28,10 @@ class LoadNumberTest {
             "gossip.bind.host=127.0.0.1",
             "gossip.bind.port=0",
             "gossip.loadbalancer.load-number=my queue")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .rootCause()
-                    .hasMessageContainingAll(
-                        "gossip.loadbalancer.load-number", "my queue", "must be"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll("gossip.loadbalancer.load-number", "my queue", "must be"));
   }
 }

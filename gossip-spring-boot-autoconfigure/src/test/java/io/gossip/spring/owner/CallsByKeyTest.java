@@ -84,45 +84,42 @@ class CallsByKeyTest {
 
   @Test
   void callsWithoutAKeyTakeTurnsBetweenThoseWithOne() {
-    runner.run(
-        context -> {
-          List<String> chosen = new ArrayList<>();
-          for (int i = 0; i < 4; i++) {
-            choose(context, request("X-User", "ada"));
-            chosen.add(choose(context, request("X-User", "")));
-          }
-          assertThat(chosen).doesNotHaveDuplicates();
-        });
+    runner.run(context -> {
+      List<String> chosen = new ArrayList<>();
+      for (int i = 0; i < 4; i++) {
+        choose(context, request("X-User", "ada"));
+        chosen.add(choose(context, request("X-User", "")));
+      }
+      assertThat(chosen).doesNotHaveDuplicates();
+    });
   }
 
   @Test
   void onlyTheKeysOfAnOwnerWithAClosedPortGoToTheirNextOwners() {
-    runner.run(
-        context -> {
-          assertOwnersAreChosen(context);
-          ServiceCalls calls = context.getBean(CallTable.class).of("my-carts");
-          calls.portIsClosed(fleet[0].identity(), /* wasRefused= */ true);
-          List<String> chosen =
-              KEYS.stream().map(key -> choose(context, request("X-User", key))).toList();
-          calls.portIsOpen(fleet[0].identity());
-          assertOwnersAreChosen(context);
-          view.set(Members.view(SELF, fleet[1], fleet[2], fleet[3]));
-          assertThat(KEYS).map(key -> owner(context, key)).isEqualTo(chosen);
-        });
+    runner.run(context -> {
+      assertOwnersAreChosen(context);
+      ServiceCalls calls = context.getBean(CallTable.class).of("my-carts");
+      calls.portIsClosed(fleet[0].identity(), /* wasRefused= */ true);
+      List<String> chosen =
+          KEYS.stream().map(key -> choose(context, request("X-User", key))).toList();
+      calls.portIsOpen(fleet[0].identity());
+      assertOwnersAreChosen(context);
+      view.set(Members.view(SELF, fleet[1], fleet[2], fleet[3]));
+      assertThat(KEYS).map(key -> owner(context, key)).isEqualTo(chosen);
+    });
   }
 
   @Test
   void retryStaysWithAnOwnerThatAcceptsConnections() {
-    runner.run(
-        context -> {
-          ServiceInstance owner =
-              new GossipServiceInstance(
-                  context.getBean(KeyOwners.class).of("my-carts").owner("ada").orElseThrow());
-          Request<?> retry =
-              new DefaultRequest<>(new RetryableRequestContext(owner, request("X-User", "ada")));
-          assertThat(context.getBean(LoadBalancerClient.class).choose("my-carts", retry))
-              .isEqualTo(owner);
-        });
+    runner.run(context -> {
+      ServiceInstance owner =
+          new GossipServiceInstance(
+              context.getBean(KeyOwners.class).of("my-carts").owner("ada").orElseThrow());
+      Request<?> retry =
+          new DefaultRequest<>(new RetryableRequestContext(owner, request("X-User", "ada")));
+      assertThat(context.getBean(LoadBalancerClient.class).choose("my-carts", retry))
+          .isEqualTo(owner);
+    });
   }
 
   @Test
@@ -135,14 +132,13 @@ class CallsByKeyTest {
                 new CallKey(
                     "MY-CARTS",
                     request -> Objects.requireNonNull(request.getHeaders()).getFirst("From")))
-        .run(
-            context -> {
-              for (String key : KEYS) {
-                assertThat(choose(context, request("From", key))).isEqualTo(owner(context, key));
-                assertThat(choose(context, request("Cookie", "user=" + key + "==; theme=dark")))
-                    .isEqualTo(owner(context, key + "=="));
-              }
-            });
+        .run(context -> {
+          for (String key : KEYS) {
+            assertThat(choose(context, request("From", key))).isEqualTo(owner(context, key));
+            assertThat(choose(context, request("Cookie", "user=" + key + "==; theme=dark")))
+                .isEqualTo(owner(context, key + "=="));
+          }
+        });
   }
 
   @Test
@@ -154,14 +150,11 @@ class CallsByKeyTest {
                 new CallKey(
                     "my-carts",
                     request -> Objects.requireNonNull(request.getCookies()).getFirst("user")))
-        .run(
-            context ->
-                assertThat(KEYS)
-                    .allSatisfy(
-                        key ->
-                            assertThat(
-                                    choose(context, request("Cookie", "theme=dark; user=" + key)))
-                                .isEqualTo(owner(context, key))));
+        .run(context ->
+            assertThat(KEYS)
+                .allSatisfy(key ->
+                    assertThat(choose(context, request("Cookie", "theme=dark; user=" + key)))
+                        .isEqualTo(owner(context, key))));
   }
 
   @Test
@@ -175,19 +168,17 @@ class CallsByKeyTest {
   void listOfHeadersStopsTheStart() {
     runner
         .withPropertyValues("gossip.owners.header.my-carts=X-A, X-B")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContaining(
-                        "gossip.owners.header.my-carts must be the name of one header"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContaining(
+                    "gossip.owners.header.my-carts must be the name of one header"));
   }
 
   private static void assertOwnersAreChosen(ApplicationContext context) {
     assertThat(KEYS)
-        .allSatisfy(
-            key ->
-                assertThat(choose(context, request("x-user", key))).isEqualTo(owner(context, key)));
+        .allSatisfy(key ->
+            assertThat(choose(context, request("x-user", key))).isEqualTo(owner(context, key)));
   }
 
   private static String owner(ApplicationContext context, String key) {
@@ -220,10 +211,9 @@ class CallsByKeyTest {
       return ServiceInstanceListSuppliers.from(
           "my-carts",
           discovery.getInstances("my-carts").stream()
-              .map(
-                  each ->
-                      new DefaultServiceInstance(
-                          each.getInstanceId(), "my-carts", each.getHost(), each.getPort(), true))
+              .map(each ->
+                  new DefaultServiceInstance(
+                      each.getInstanceId(), "my-carts", each.getHost(), each.getPort(), true))
               .toArray(ServiceInstance[]::new));
     }
   }

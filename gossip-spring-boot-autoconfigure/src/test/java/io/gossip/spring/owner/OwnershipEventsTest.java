@@ -66,15 +66,11 @@ class OwnershipEventsTest {
     void awaitChanges(String... sizes) {
       await()
           .atMost(Cluster.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(events)
-                      .map(
-                          each ->
-                              each.before().instances().size()
-                                  + " to "
-                                  + each.after().instances().size())
-                      .containsExactly(sizes));
+          .untilAsserted(() ->
+              assertThat(events)
+                  .map(each ->
+                      each.before().instances().size() + " to " + each.after().instances().size())
+                  .containsExactly(sizes));
     }
   }
 

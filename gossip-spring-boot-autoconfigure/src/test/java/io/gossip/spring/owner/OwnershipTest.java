@@ -82,12 +82,11 @@ class OwnershipTest {
     Ownership before = among(fleet);
     Ownership after = among(Arrays.copyOfRange(fleet, 1, 500));
     keys(20_000)
-        .forEach(
-            key -> {
-              List<GossipInstance> owners = before.owners(key, 2);
-              assertThat(after.owner(key))
-                  .contains(owners.get(owners.get(0).member().equals(fleet[0]) ? 1 : 0));
-            });
+        .forEach(key -> {
+          List<GossipInstance> owners = before.owners(key, 2);
+          assertThat(after.owner(key))
+              .contains(owners.get(owners.get(0).member().equals(fleet[0]) ? 1 : 0));
+        });
   }
 
   @Test

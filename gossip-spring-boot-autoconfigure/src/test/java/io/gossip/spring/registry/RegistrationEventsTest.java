@@ -45,26 +45,24 @@ class RegistrationEventsTest {
         .withBean(ServiceRegistry.class, () -> mock(ServiceRegistry.class))
         .withPropertyValues(
             "spring.cloud.service-registry.auto-registration.enabled=" + registersByItself)
-        .run(
-            context -> {
-              context.getBean(ServiceAnnouncer.class).announce();
+        .run(context -> {
+          context.getBean(ServiceAnnouncer.class).announce();
 
-              assertThat(heard).isEmpty();
-              assertThat(context.getBean(LocalService.class).isAnnounced())
-                  .isEqualTo(registersByItself);
-            });
+          assertThat(heard).isEmpty();
+          assertThat(context.getBean(LocalService.class).isAnnounced())
+              .isEqualTo(registersByItself);
+        });
   }
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
   void oneThatCastsToTheClassOfAClientThatIsSwitchedOffDoesNotStopTheStart(CapturedOutput output) {
     withListener(event -> heard.add(((String) event.getSource()).getClass()))
-        .run(
-            context -> {
-              context.getBean(ServiceAnnouncer.class).announce();
+        .run(context -> {
+          context.getBean(ServiceAnnouncer.class).announce();
 
-              assertThat(context.getBean(LocalService.class).isAnnounced()).isTrue();
-            });
+          assertThat(context.getBean(LocalService.class).isAnnounced()).isTrue();
+        });
 
     assertThat(output)
         .contains("A listener of InstancePreRegisteredEvent", "A listener of InstanceRegistered");
@@ -76,12 +74,11 @@ class RegistrationEventsTest {
             event -> {
               throw new IllegalStateException("no licence");
             })
-        .run(
-            context -> {
-              assertThatIllegalStateException()
-                  .isThrownBy(context.getBean(ServiceAnnouncer.class)::announce);
-              assertThat(context.getBean(LocalService.class).isAnnounced()).isFalse();
-            });
+        .run(context -> {
+          assertThatIllegalStateException()
+              .isThrownBy(context.getBean(ServiceAnnouncer.class)::announce);
+          assertThat(context.getBean(LocalService.class).isAnnounced()).isFalse();
+        });
   }
 
   private ApplicationContextRunner withListener(Consumer<ApplicationEvent> action) {

@@ -43,23 +43,21 @@ class RevocationFilterTest {
   @Test
   void listIsInjectedAndCastByItsClass() {
     revoking(OwnList.class, UsesList.class)
-        .run(
-            context -> {
-              assertThatOnlyTheGoodInstanceIsListed(context);
-              assertThat(bean(context, ServiceInstanceListSupplier.class))
-                  .isSameAs(bean(context, UsesList.class).list());
-            });
+        .run(context -> {
+          assertThatOnlyTheGoodInstanceIsListed(context);
+          assertThat(bean(context, ServiceInstanceListSupplier.class))
+              .isSameAs(bean(context, UsesList.class).list());
+        });
     assertThat(callbacks.names()).containsExactly("initialized", "refreshed", "destroyed");
   }
 
   @Test
   void listOfAFinalClassIsInjectedByItsClassWithAWarning(CapturedOutput log) {
     revoking(FinalList.class, UsesList.class)
-        .run(
-            context -> {
-              assertThatOnlyTheGoodInstanceIsListed(context);
-              assertThat(bean(context, UsesList.class).list()).isInstanceOf(FinalList.class);
-            });
+        .run(context -> {
+          assertThatOnlyTheGoodInstanceIsListed(context);
+          assertThat(bean(context, UsesList.class).list()).isInstanceOf(FinalList.class);
+        });
     assertThat(callbacks.names()).containsExactly("initialized", "refreshed", "destroyed");
     assertThat(log).contains("sees revoked instances", FinalList.class.getName());
   }
@@ -80,19 +78,17 @@ class RevocationFilterTest {
   @Test
   void listInACircularReferenceIsFiltered() {
     revoking(CircularList.class, UsesList.class)
-        .run(
-            context ->
-                assertThat(bean(context, UsesList.class).list().get().blockFirst()).hasSize(1));
+        .run(context ->
+            assertThat(bean(context, UsesList.class).list().get().blockFirst()).hasSize(1));
   }
 
   @Test
   void withoutRevocationAListHasNoProxy() {
     caller(OwnList.class)
         .withBean(Callbacks.class, () -> callbacks)
-        .run(
-            context ->
-                assertThat(bean(context, ServiceInstanceListSupplier.class))
-                    .isExactlyInstanceOf(OwnList.class));
+        .run(context ->
+            assertThat(bean(context, ServiceInstanceListSupplier.class))
+                .isExactlyInstanceOf(OwnList.class));
   }
 
   @Test
@@ -100,14 +96,13 @@ class RevocationFilterTest {
     revoking(FinalList.class)
         .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
         .withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
-        .run(
-            context -> {
-              LoadBalancerClientFactory services = context.getBean(LoadBalancerClientFactory.class);
-              GenericApplicationContext stock = services.buildContext("stock");
-              services.registerBeans("stock", stock);
-              stock.refreshForAotProcessing(new RuntimeHints());
-              assertThat(stock.getBeanNamesForType(ServiceInstanceListSupplier.class)).hasSize(1);
-            });
+        .run(context -> {
+          LoadBalancerClientFactory services = context.getBean(LoadBalancerClientFactory.class);
+          GenericApplicationContext stock = services.buildContext("stock");
+          services.registerBeans("stock", stock);
+          stock.refreshForAotProcessing(new RuntimeHints());
+          assertThat(stock.getBeanNamesForType(ServiceInstanceListSupplier.class)).hasSize(1);
+        });
   }
 
   private static ApplicationContextRunner caller(Class<?>... configurations) {

@@ -76,38 +76,35 @@ class RevocationSourceTest {
   @Test
   void revokedInstanceIsNeverReadyAndALiftLeavesItsOwnRefusal() {
     issuer.add(Revocation.member("a", LATER));
-    runner.run(
-        context -> {
-          ready(context);
-          assertThat(isReady(context)).isFalse();
-          assertThat(context.getBean(LocalService.class).statusCause())
-              .isEqualTo("member a is revoked until " + LATER);
+    runner.run(context -> {
+      ready(context);
+      assertThat(isReady(context)).isFalse();
+      assertThat(context.getBean(LocalService.class).statusCause())
+          .isEqualTo("member a is revoked until " + LATER);
 
-          AvailabilityChangeEvent.publish(
-              context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
-          issuer.clear();
-          context.stop();
-          context.start();
-          assertThat(revocations(context).whyRefusing()).isEmpty();
-          assertThat(isReady(context)).isFalse();
-        });
+      AvailabilityChangeEvent.publish(
+          context.getSourceApplicationContext(), ReadinessState.REFUSING_TRAFFIC);
+      issuer.clear();
+      context.stop();
+      context.start();
+      assertThat(revocations(context).whyRefusing()).isEmpty();
+      assertThat(isReady(context)).isFalse();
+    });
   }
 
   @Test
   void firstMemberThatSeesAChangeMakesTheOthersAsk() {
-    runner.run(
-        slow ->
-            runner
-                .withPropertyValues(
-                    "gossip.node-id=b",
-                    "gossip.revocation.interval=1s",
-                    "gossip.seeds=127.0.0.1:" + Cluster.port(slow))
-                .run(
-                    quick -> {
-                      Cluster.awaitMembers(quick, 2);
-                      issuer.add(Revocation.member("a", LATER));
-                      soon().until(() -> revocations(slow).whyRefusing().isPresent());
-                    }));
+    runner.run(slow ->
+        runner
+            .withPropertyValues(
+                "gossip.node-id=b",
+                "gossip.revocation.interval=1s",
+                "gossip.seeds=127.0.0.1:" + Cluster.port(slow))
+            .run(quick -> {
+              Cluster.awaitMembers(quick, 2);
+              issuer.add(Revocation.member("a", LATER));
+              soon().until(() -> revocations(slow).whyRefusing().isPresent());
+            }));
   }
 
   @Test
@@ -118,12 +115,11 @@ class RevocationSourceTest {
     storing.run(context -> assertThat(context).hasNotFailed());
     isDown = true;
 
-    storing.run(
-        context -> {
-          assertThat(revocations(context).list().entries()).isEqualTo(issuer);
-          assertThat(context.getBean(RevocationHealthIndicator.class).health().toString())
-              .contains("UP", "issuer is down");
-        });
+    storing.run(context -> {
+      assertThat(revocations(context).list().entries()).isEqualTo(issuer);
+      assertThat(context.getBean(RevocationHealthIndicator.class).health().toString())
+          .contains("UP", "issuer is down");
+    });
   }
 
   @Test
@@ -132,14 +128,13 @@ class RevocationSourceTest {
     runner.run(context -> assertThat(revocations(context).whyRefusing()).isEmpty());
     runner
         .withPropertyValues("gossip.revocation.when-stale=refuse")
-        .run(
-            context -> {
-              ready(context);
-              assertThat(isReady(context)).isFalse();
-              isDown = false;
-              revocations(context).refresh();
-              soon().until(() -> isReady(context));
-            });
+        .run(context -> {
+          ready(context);
+          assertThat(isReady(context)).isFalse();
+          isDown = false;
+          revocations(context).refresh();
+          soon().until(() -> isReady(context));
+        });
   }
 
   @Test
@@ -169,12 +164,11 @@ class RevocationSourceTest {
     runner
         .withBean(SslBundles.class, () -> bundles)
         .withPropertyValues("gossip.ssl.bundle=own")
-        .run(
-            context -> {
-              assertThat(revocations(context).whyRefusing()).isPresent();
-              bundles.updateBundle("own", bundle(certificate().ecp256().buildSelfSigned()));
-              soon().until(() -> revocations(context).whyRefusing().isEmpty());
-            });
+        .run(context -> {
+          assertThat(revocations(context).whyRefusing()).isPresent();
+          bundles.updateBundle("own", bundle(certificate().ecp256().buildSelfSigned()));
+          soon().until(() -> revocations(context).whyRefusing().isEmpty());
+        });
   }
 
   @Test
@@ -182,12 +176,11 @@ class RevocationSourceTest {
     Path file = Files.writeString(folder.resolve("list"), "gossip-revocations 1\nsig");
     keyHolder()
         .withPropertyValues("gossip.revocation.file=" + file)
-        .run(
-            context -> {
-              assertThat(revocations(context).list().confirmedAt()).isEmpty();
-              Files.delete(file);
-              soon().until(() -> revocations(context).list().isComplete());
-            });
+        .run(context -> {
+          assertThat(revocations(context).list().confirmedAt()).isEmpty();
+          Files.delete(file);
+          soon().until(() -> revocations(context).list().isComplete());
+        });
   }
 
   @Test
@@ -205,63 +198,55 @@ class RevocationSourceTest {
 
   @Test
   void droppedMessagesOfARevokedMemberDoNotMakeTheSourceBeAsked() {
-    runner.run(
-        context -> {
-          issuer.add(Revocation.member("c", LATER));
-          SourcePoller poller = context.getBean(RevocationMonitor.class).poller();
-          poller.onMissed(new MissedMessages(MissedMessages.Reason.REVOKED, new NodeId("b"), 1));
-          await()
-              .during(Duration.ofMillis(700))
-              .until(() -> revocations(context).list().entries().isEmpty());
-        });
+    runner.run(context -> {
+      issuer.add(Revocation.member("c", LATER));
+      SourcePoller poller = context.getBean(RevocationMonitor.class).poller();
+      poller.onMissed(new MissedMessages(MissedMessages.Reason.REVOKED, new NodeId("b"), 1));
+      await()
+          .during(Duration.ofMillis(700))
+          .until(() -> revocations(context).list().entries().isEmpty());
+    });
   }
 
   @Test
   void setUpsThatWouldEnforceNothingFailTheStart() {
     bare.withPropertyValues("gossip.revocation.when-stale=refuse")
         .run(context -> assertThat(context).getFailure().hasMessageContaining("when-stale needs"));
-    bare.run(
-        parent -> {
-          assertThat(parent.getBeansOfType(RevocationMonitor.class)).isEmpty();
-          runner
-              .withParent(parent)
-              .run(
-                  child ->
-                      assertThat(child).getFailure().hasMessageContaining("move it to the parent"));
-        });
+    bare.run(parent -> {
+      assertThat(parent.getBeansOfType(RevocationMonitor.class)).isEmpty();
+      runner
+          .withParent(parent)
+          .run(child ->
+              assertThat(child).getFailure().hasMessageContaining("move it to the parent"));
+    });
   }
 
   @Test
   void beanExistsWithGossipSwitchedOff() {
     runner
         .withPropertyValues("gossip.enabled=false")
-        .run(
-            context -> {
-              revocations(context).refresh();
-              assertThat(revocations(context).list().entries()).isEmpty();
-            });
+        .run(context -> {
+          revocations(context).refresh();
+          assertThat(revocations(context).list().entries()).isEmpty();
+        });
   }
 
   @Test
   void signerWhoseClockIsBehindSignsAndNamesTheClocks() throws Exception {
     keyHolder()
         .withPropertyValues("gossip.cluster-name=clocks")
-        .run(
-            context -> {
-              var endpoint =
-                  new GossipRevocationsEndpoint(context.getBean(RevocationMonitor.class));
-              try (GossipNode other = startTwoHoursAhead(Cluster.port(context))) {
-                Cluster.awaitMembers(context, 2);
+        .run(context -> {
+          var endpoint = new GossipRevocationsEndpoint(context.getBean(RevocationMonitor.class));
+          try (GossipNode other = startTwoHoursAhead(Cluster.port(context))) {
+            Cluster.awaitMembers(context, 2);
 
-                var answer = endpoint.revoke("member", other.id().value(), "1h");
+            var answer = endpoint.revoke("member", other.id().value(), "1h");
 
-                assertThat(answer.getStatus()).isEqualTo(202);
-                assertThat(answer.getBody())
-                    .asString()
-                    .contains("no effect", "clock of b", "stored");
-                assertThat(revocations(context).list().entries()).hasSize(1);
-              }
-            });
+            assertThat(answer.getStatus()).isEqualTo(202);
+            assertThat(answer.getBody()).asString().contains("no effect", "clock of b", "stored");
+            assertThat(revocations(context).list().entries()).hasSize(1);
+          }
+        });
   }
 
   /** A node starts with a generation above the one that it shows. */

@@ -71,11 +71,10 @@ record DatabaseServer(Process process, String url) implements AutoCloseable {
     await()
         .atMost(Duration.ofMinutes(1))
         .ignoreExceptionsInstanceOf(SQLException.class)
-        .untilAsserted(
-            () -> {
-              assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
-              DriverManager.getConnection(url).close();
-            });
+        .untilAsserted(() -> {
+          assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+          DriverManager.getConnection(url).close();
+        });
     return new DatabaseServer(process, url);
   }
 

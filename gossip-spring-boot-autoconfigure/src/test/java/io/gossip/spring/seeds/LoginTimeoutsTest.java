@@ -29,13 +29,12 @@ class LoginTimeoutsTest {
       pool.setJdbcUrl(url);
       var properties = new GossipSeedTableProperties(true, "seeds", false, url, "user", null);
 
-      assertThatThrownBy(
-              () ->
-                  assertThat(
-                          isOfPool
-                              ? UnpooledConnections.open(pool)
-                              : ApplicationDatabase.connectByUrl(properties))
-                      .isNull())
+      assertThatThrownBy(() ->
+              assertThat(
+                      isOfPool
+                          ? UnpooledConnections.open(pool)
+                          : ApplicationDatabase.connectByUrl(properties))
+                  .isNull())
           .isInstanceOf(SQLException.class);
     }
   }

@@ -66,12 +66,10 @@ class SeedSourceBeansTest {
             "gossip.join.fail-fast=true", "gossip.join.startup-timeout=30s");
     strict
         .withBean(DataSource.class, () -> database)
-        .run(
-            first ->
-                strict
-                    .withPropertyValues("gossip.seed-table.url=" + url)
-                    .run(
-                        second -> assertThat(Cluster.node(second).members().members()).hasSize(2)));
+        .run(first ->
+            strict
+                .withPropertyValues("gossip.seed-table.url=" + url)
+                .run(second -> assertThat(Cluster.node(second).members().members()).hasSize(2)));
   }
 
   @Test
@@ -102,15 +100,14 @@ class SeedSourceBeansTest {
               "gossip.seed-registry.enabled=true",
               "management.endpoints.web.exposure.include=gossiptargets");
       await().atMost(Cluster.PATIENCE).until(() -> Cluster.node(alone).phase() == Phase.ALONE);
-      assertThatThrownBy(
-              () ->
-                  RestClient.builder()
-                      .requestFactory(new SimpleClientHttpRequestFactory())
-                      .build()
-                      .get()
-                      .uri(Cluster.management(alone, "/actuator/gossiptargets"))
-                      .retrieve()
-                      .toBodilessEntity())
+      assertThatThrownBy(() ->
+              RestClient.builder()
+                  .requestFactory(new SimpleClientHttpRequestFactory())
+                  .build()
+                  .get()
+                  .uri(Cluster.management(alone, "/actuator/gossiptargets"))
+                  .retrieve()
+                  .toBodilessEntity())
           .hasMessageContainingAll("503", "has not joined");
     }
   }
@@ -142,15 +139,14 @@ class SeedSourceBeansTest {
     pool.setSchema("SHOP");
     withTable
         .withBean(DataSource.class, () -> pool)
-        .run(
-            context -> {
-              await()
-                  .atMost(Cluster.PATIENCE)
-                  .until(() -> Cluster.node(context).phase() == Phase.ALONE);
-              assertThat(pool.isRunning()).isFalse();
-              assertThat(new SeedTable(pool::getConnection, "shop.gossip_seeds", "default").list())
-                  .hasSize(1);
-            });
+        .run(context -> {
+          await()
+              .atMost(Cluster.PATIENCE)
+              .until(() -> Cluster.node(context).phase() == Phase.ALONE);
+          assertThat(pool.isRunning()).isFalse();
+          assertThat(new SeedTable(pool::getConnection, "shop.gossip_seeds", "default").list())
+              .hasSize(1);
+        });
   }
 
   @Test
@@ -161,11 +157,10 @@ class SeedSourceBeansTest {
         withTable.withPropertyValues("spring.datasource.url=jdbc:h2:mem:shop");
 
     shop.withBean("gossipDataSource", DataSource.class, () -> seeds)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContaining("@Bean(defaultCandidate = false)"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContaining("@Bean(defaultCandidate = false)"));
     shop.withBean(
             "gossipDataSource",
             DataSource.class,
@@ -178,44 +173,36 @@ class SeedSourceBeansTest {
   void tableThatMustNotBeCreatedIsReportedWithItsScript(CapturedOutput output) {
     withTable
         .withPropertyValues("gossip.seed-table.url=" + url, "gossip.seed-table.create=false")
-        .run(
-            context ->
-                await()
-                    .untilAsserted(
-                        () ->
-                            assertThat(output)
-                                .contains("Create the table with classpath:" + SeedTable.SCRIPT)));
+        .run(context ->
+            await()
+                .untilAsserted(() ->
+                    assertThat(output)
+                        .contains("Create the table with classpath:" + SeedTable.SCRIPT)));
   }
 
   @Test
   void urlWithoutADriverIsReportedWithoutItsPassword(CapturedOutput output) {
     withTable
         .withPropertyValues("gossip.seed-table.url=jdbc:none:x?password=hidden")
-        .run(
-            context ->
-                await()
-                    .untilAsserted(
-                        () ->
-                            assertThat(output)
-                                .contains("No JDBC driver")
-                                .doesNotContain("hidden")));
+        .run(context ->
+            await()
+                .untilAsserted(
+                    () -> assertThat(output).contains("No JDBC driver").doesNotContain("hidden")));
   }
 
   @Test
   void tableWithoutADatabaseFailsTheStart() {
-    withTable.run(
-        context ->
-            assertThat(context).getFailure().hasMessageContaining("set gossip.seed-table.url"));
+    withTable.run(context ->
+        assertThat(context).getFailure().hasMessageContaining("set gossip.seed-table.url"));
   }
 
   @Test
   void registryThatIsSwitchedOffFailsTheStartUnlessThereAreOtherSeeds() {
     ApplicationContextRunner off = runner.withPropertyValues("gossip.seed-registry.enabled=true");
-    off.run(
-        context ->
-            assertThat(context)
-                .getFailure()
-                .hasMessageContaining("set gossip.seeds or gossip.seed-table.enabled"));
+    off.run(context ->
+        assertThat(context)
+            .getFailure()
+            .hasMessageContaining("set gossip.seeds or gossip.seed-table.enabled"));
     off.withPropertyValues("gossip.seeds=127.0.0.1:1")
         .run(context -> assertThat(context).hasNotFailed());
     off.withBean(SeedSource.class, () -> List::of)
@@ -227,12 +214,10 @@ class SeedSourceBeansTest {
     List<String> seeds = new CopyOnWriteArrayList<>();
     runner
         .withBean(GossipConnectionDetails.class, () -> () -> seeds)
-        .run(
-            early ->
-                runner.run(
-                    late -> {
-                      seeds.add("127.0.0.1:" + Cluster.port(late));
-                      Cluster.awaitMembers(early, 2);
-                    }));
+        .run(early ->
+            runner.run(late -> {
+              seeds.add("127.0.0.1:" + Cluster.port(late));
+              Cluster.awaitMembers(early, 2);
+            }));
   }
 }

@@ -150,15 +150,14 @@ abstract class SeedTableContract {
         };
     List<GossipNode> nodes =
         IntStream.range(0, 20)
-            .mapToObj(
-                i ->
-                    GossipNode.builder()
-                        .id("m" + i)
-                        .cluster(name)
-                        .bindHost(InetAddress.getLoopbackAddress())
-                        .bindPort(0)
-                        .seedSources(List.of(new SeedTable(together, name, "shop")))
-                        .build())
+            .mapToObj(i ->
+                GossipNode.builder()
+                    .id("m" + i)
+                    .cluster(name)
+                    .bindHost(InetAddress.getLoopbackAddress())
+                    .bindPort(0)
+                    .seedSources(List.of(new SeedTable(together, name, "shop")))
+                    .build())
             .toList();
     try {
       nodes.forEach(GossipNode::start);

@@ -140,41 +140,36 @@ class BusyBeanTest {
   @Test
   void newCallsGetTheNewBeanAndTheOldOneEndsAfterItsCall() {
     local(Beans.class)
-        .run(
-            context -> {
-              Reports reports = context.getBean(Reports.class);
-              List<String> closed = context.getBean(Beans.class).closed;
+        .run(context -> {
+          Reports reports = context.getBean(Reports.class);
+          List<String> closed = context.getBean(Beans.class).closed;
 
-              String longCall =
-                  reports.write(
-                      () -> {
-                        assertThat(
-                                CompletableFuture.supplyAsync(
-                                    () -> set(context, "shop.zone", "CET")))
-                            .succeedsWithin(Cluster.PATIENCE)
-                            .returns(1, SettingOutcome::applied);
-                        assertThat(reports.write(() -> {})).isEqualTo("CET");
-                        assertThat(closed).isEmpty();
-                        assertThat(context.getBean(ScheduledTaskHolder.class).getScheduledTasks())
-                            .hasSize(1);
-                      });
+          String longCall =
+              reports.write(() -> {
+                assertThat(CompletableFuture.supplyAsync(() -> set(context, "shop.zone", "CET")))
+                    .succeedsWithin(Cluster.PATIENCE)
+                    .returns(1, SettingOutcome::applied);
+                assertThat(reports.write(() -> {})).isEqualTo("CET");
+                assertThat(closed).isEmpty();
+                assertThat(context.getBean(ScheduledTaskHolder.class).getScheduledTasks())
+                    .hasSize(1);
+              });
 
-              assertThat(longCall).isEqualTo("UTC");
-              await().atMost(Cluster.PATIENCE).until(() -> closed.equals(List.of("UTC")));
-              context.close();
-              assertThat(closed).containsExactly("UTC", "CET");
-            });
+          assertThat(longCall).isEqualTo("UTC");
+          await().atMost(Cluster.PATIENCE).until(() -> closed.equals(List.of("UTC")));
+          context.close();
+          assertThat(closed).containsExactly("UTC", "CET");
+        });
   }
 
   @Test
   void refusedValueLeavesTheScopeHealthy() {
     local(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.zone", "Berln").refused()).isNotEmpty();
+        .run(context -> {
+          assertThat(set(context, "shop.zone", "Berln").refused()).isNotEmpty();
 
-              assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
-            });
+          assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
+        });
   }
 
   @Test
@@ -183,12 +178,11 @@ class BusyBeanTest {
       @Bean
       @RefreshScope
       Import job(@Value("${shop.zone:UTC}") String zone, StringWriter runs, Semaphore end) {
-        return new Import(
-            () -> {
-              runs.append(zone);
-              end.acquireUninterruptibly();
-              end.release();
-            });
+        return new Import(() -> {
+          runs.append(zone);
+          end.acquireUninterruptibly();
+          end.release();
+        });
       }
     }
     StringWriter runs = new StringWriter();
@@ -196,25 +190,24 @@ class BusyBeanTest {
     local(Beans.class, Jobs.class)
         .withBean(StringWriter.class, () -> runs)
         .withBean(Semaphore.class, () -> end)
-        .run(
-            context -> {
-              await().atMost(Cluster.PATIENCE).until(end::hasQueuedThreads);
+        .run(context -> {
+          await().atMost(Cluster.PATIENCE).until(end::hasQueuedThreads);
 
-              SettingOutcome duringJob = set(context, "shop.zone", "CET");
-              String other = context.getBean(Reports.class).write(() -> {});
-              end.release();
+          SettingOutcome duringJob = set(context, "shop.zone", "CET");
+          String other = context.getBean(Reports.class).write(() -> {});
+          end.release();
 
-              assertThat(duringJob.waiting()).containsExactly("local");
-              assertThat(other).isEqualTo("CET");
-              assertThat(
-                      settings(context)
-                          .awaitApplied("shop.zone", "CET", null, Cluster.PATIENCE)
-                          .applied())
-                  .isOne();
-              await()
-                  .atMost(Cluster.PATIENCE)
-                  .untilAsserted(() -> assertThat(runs).hasToString("UTCCET"));
-            });
+          assertThat(duringJob.waiting()).containsExactly("local");
+          assertThat(other).isEqualTo("CET");
+          assertThat(
+                  settings(context)
+                      .awaitApplied("shop.zone", "CET", null, Cluster.PATIENCE)
+                      .applied())
+              .isOne();
+          await()
+              .atMost(Cluster.PATIENCE)
+              .untilAsserted(() -> assertThat(runs).hasToString("UTCCET"));
+        });
   }
 
   @Test
@@ -228,65 +221,61 @@ class BusyBeanTest {
       }
     }
     local(Pools.class)
-        .run(
-            context -> {
-              ThreadPoolTaskExecutor pool = context.getBean(ThreadPoolTaskExecutor.class);
-              CompletableFuture<String> end = new CompletableFuture<>();
-              pool.execute(end::join);
-              CompletableFuture<String> queued = CompletableFuture.supplyAsync(end::join, pool);
+        .run(context -> {
+          ThreadPoolTaskExecutor pool = context.getBean(ThreadPoolTaskExecutor.class);
+          CompletableFuture<String> end = new CompletableFuture<>();
+          pool.execute(end::join);
+          CompletableFuture<String> queued = CompletableFuture.supplyAsync(end::join, pool);
 
-              set(context, "pool.core-pool-size", "2");
-              end.complete("done");
+          set(context, "pool.core-pool-size", "2");
+          end.complete("done");
 
-              assertThat(queued).succeedsWithin(Cluster.PATIENCE).isEqualTo("done");
-              assertThat(pool.getCorePoolSize()).isEqualTo(2);
-            });
+          assertThat(queued).succeedsWithin(Cluster.PATIENCE).isEqualTo("done");
+          assertThat(pool.getCorePoolSize()).isEqualTo(2);
+        });
   }
 
   @Test
   void replacedConnectionPoolClosesAfterItsLastTransaction() {
     withDatabase()
-        .run(
-            context -> {
-              HikariDataSource old = context.getBean("scopedTarget.pool", HikariDataSource.class);
-              try (Connection transaction = context.getBean(DataSource.class).getConnection()) {
-                set(context, "pool.maximum-pool-size", "2");
+        .run(context -> {
+          HikariDataSource old = context.getBean("scopedTarget.pool", HikariDataSource.class);
+          try (Connection transaction = context.getBean(DataSource.class).getConnection()) {
+            set(context, "pool.maximum-pool-size", "2");
 
-                assertThat(old.isClosed()).isFalse();
-                assertThat(transaction.isValid(1)).isTrue();
-              }
-              await().atMost(Cluster.PATIENCE).until(old::isClosed);
-            });
+            assertThat(old.isClosed()).isFalse();
+            assertThat(transaction.isValid(1)).isTrue();
+          }
+          await().atMost(Cluster.PATIENCE).until(old::isClosed);
+        });
   }
 
   @Test
   void whatACallHasReturnedStaysOpenUntilTheApplicationStops() {
     local(Feeds.class)
-        .run(
-            context -> {
-              ServerSocket answer = context.getBean(Feed.class).open();
+        .run(context -> {
+          ServerSocket answer = context.getBean(Feed.class).open();
 
-              set(context, "shop.port", "0");
+          set(context, "shop.port", "0");
 
-              assertThat(answer.isClosed()).isFalse();
-              context.close();
-              assertThat(answer.isClosed()).isTrue();
-            });
+          assertThat(answer.isClosed()).isFalse();
+          context.close();
+          assertThat(answer.isClosed()).isTrue();
+        });
   }
 
   @Test
   void oldBeanGivesWayIfTheNewOneNeedsItsPort() {
     local(Feeds.class)
-        .run(
-            context -> {
-              ServerSocket old = context.getBean(Feed.class).open();
+        .run(context -> {
+          ServerSocket old = context.getBean(Feed.class).open();
 
-              assertThat(set(context, "shop.port", String.valueOf(old.getLocalPort())).applied())
-                  .isOne();
+          assertThat(set(context, "shop.port", String.valueOf(old.getLocalPort())).applied())
+              .isOne();
 
-              assertThat(old.isClosed()).isTrue();
-              assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
-            });
+          assertThat(old.isClosed()).isTrue();
+          assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
+        });
   }
 
   @Test
@@ -298,41 +287,35 @@ class BusyBeanTest {
       }
     }
     local(Feeds.class, Copy.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.port", "0").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.port", "0").needRestart()).containsKey("local"));
   }
 
   @Test
   void transactionKeepsThePoolWithWhichItHasBegun() {
     withDatabase()
-        .run(
-            context -> {
-              HikariDataSource pool = context.getBean(HikariDataSource.class);
-              try (Connection connection = pool.getConnection()) {
-                TransactionSynchronizationManager.bindResource(pool, connection);
+        .run(context -> {
+          HikariDataSource pool = context.getBean(HikariDataSource.class);
+          try (Connection connection = pool.getConnection()) {
+            TransactionSynchronizationManager.bindResource(pool, connection);
 
-                CompletableFuture.runAsync(() -> set(context, "pool.maximum-pool-size", "2"))
-                    .join();
+            CompletableFuture.runAsync(() -> set(context, "pool.maximum-pool-size", "2")).join();
 
-                assertThat(TransactionSynchronizationManager.unbindResource(pool))
-                    .isSameAs(connection);
-              }
-              assertThat(pool.getMaximumPoolSize()).isEqualTo(2);
-            });
+            assertThat(TransactionSynchronizationManager.unbindResource(pool)).isSameAs(connection);
+          }
+          assertThat(pool.getMaximumPoolSize()).isEqualTo(2);
+        });
   }
 
   @Test
   void urlWithWhichThePoolGetsNoConnectionIsRefused() {
     withDatabase()
-        .run(
-            context -> {
-              assertThat(set(context, "pool.jdbc-url", "jdbc:h3:mem:").refused())
-                  .containsKey("local");
+        .run(context -> {
+          assertThat(set(context, "pool.jdbc-url", "jdbc:h3:mem:").refused()).containsKey("local");
 
-              assertThat(context.getBean(HikariDataSource.class).getJdbcUrl())
-                  .isEqualTo("jdbc:h2:mem:");
-            });
+          assertThat(context.getBean(HikariDataSource.class).getJdbcUrl())
+              .isEqualTo("jdbc:h2:mem:");
+        });
   }
 
   @Test
@@ -351,20 +334,19 @@ class BusyBeanTest {
     Semaphore failure = new Semaphore(0);
     local(Pools.class)
         .withBean(Semaphore.class, () -> failure)
-        .run(
-            context -> {
-              CompletableFuture<SettingOutcome> write =
-                  CompletableFuture.supplyAsync(() -> set(context, "pool.url", "jdbc:h3:mem:"));
-              try {
-                await().atMost(Cluster.PATIENCE).until(failure::hasQueuedThreads);
-                await()
-                    .atMost(Cluster.PATIENCE)
-                    .untilAsserted(() -> context.getBean(DataSource.class).getConnection().close());
-              } finally {
-                failure.release();
-              }
-              assertThat(write.join().refused()).containsKey("local");
-            });
+        .run(context -> {
+          CompletableFuture<SettingOutcome> write =
+              CompletableFuture.supplyAsync(() -> set(context, "pool.url", "jdbc:h3:mem:"));
+          try {
+            await().atMost(Cluster.PATIENCE).until(failure::hasQueuedThreads);
+            await()
+                .atMost(Cluster.PATIENCE)
+                .untilAsserted(() -> context.getBean(DataSource.class).getConnection().close());
+          } finally {
+            failure.release();
+          }
+          assertThat(write.join().refused()).containsKey("local");
+        });
   }
 
   @Test
@@ -380,14 +362,13 @@ class BusyBeanTest {
     StringWriter built = new StringWriter();
     local(Pools.class)
         .withBean(StringWriter.class, () -> built)
-        .run(
-            context -> {
-              assertThat(set(context, "pool.database", "b").applied()).isOne();
-              try (Connection connection = context.getBean(DataSource.class).getConnection()) {
-                assertThat(connection.getCatalog()).isEqualTo("B");
-              }
-              assertThat(built).hasToString("ab");
-            });
+        .run(context -> {
+          assertThat(set(context, "pool.database", "b").applied()).isOne();
+          try (Connection connection = context.getBean(DataSource.class).getConnection()) {
+            assertThat(connection.getCatalog()).isEqualTo("B");
+          }
+          assertThat(built).hasToString("ab");
+        });
   }
 
   @Test
@@ -400,11 +381,10 @@ class BusyBeanTest {
       }
     }
     local(Pools.class)
-        .run(
-            context -> {
-              assertThat(set(context, "pool.url", "jdbc:h2:mem:other").applied()).isOne();
-              assertThat(set(context, "pool.url", "jdbc:h3:mem:").refused()).containsKey("local");
-            });
+        .run(context -> {
+          assertThat(set(context, "pool.url", "jdbc:h2:mem:other").applied()).isOne();
+          assertThat(set(context, "pool.url", "jdbc:h3:mem:").refused()).containsKey("local");
+        });
   }
 
   @Test
@@ -418,19 +398,18 @@ class BusyBeanTest {
       }
     }
     local(Pollers.class)
-        .run(
-            context -> {
-              Poller poller = context.getBean(Poller.class);
-              set(context, "shop.topic", "b");
-              assertThat(poller.isRunning()).isFalse();
-              Poller old = context.getBean("scopedTarget.poller", Poller.class);
-              poller.start();
+        .run(context -> {
+          Poller poller = context.getBean(Poller.class);
+          set(context, "shop.topic", "b");
+          assertThat(poller.isRunning()).isFalse();
+          Poller old = context.getBean("scopedTarget.poller", Poller.class);
+          poller.start();
 
-              set(context, "shop.topic", "c");
+          set(context, "shop.topic", "c");
 
-              assertThat(poller.isRunning()).isTrue();
-              assertThat(old.isRunning()).isFalse();
-            });
+          assertThat(poller.isRunning()).isTrue();
+          assertThat(old.isRunning()).isFalse();
+        });
   }
 
   @Test
@@ -443,9 +422,8 @@ class BusyBeanTest {
       }
     }
     local(Beans.class, Tasks.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.cron", "@daily").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.cron", "@daily").needRestart()).containsKey("local"));
   }
 
   private static ApplicationContextRunner withDatabase() {
@@ -463,91 +441,84 @@ class BusyBeanTest {
   @Test
   void synchronizedMethodNeverRunsInTheOldAndTheNewInstanceAtOnce() {
     local(Ledger.class)
-        .run(
-            context -> {
-              Ledger ledger = context.getBean(Ledger.class);
-              CompletableFuture<Void> entered = new CompletableFuture<>();
-              CompletableFuture<Void> mayLeave = new CompletableFuture<>();
-              new Thread(
-                      () ->
-                          ledger.book(
-                              () -> {
-                                entered.complete(null);
-                                mayLeave.join();
-                              }))
-                  .start();
-              entered.join();
-              Thread change = untilItWaits(() -> set(context, "shop.limit", "2"));
-              CompletableFuture<Boolean> wasAlone = new CompletableFuture<>();
-              untilItWaits(() -> ledger.book(() -> wasAlone.complete(mayLeave.isDone())));
-              assertThat(ledger.limit()).as("other calls go on").isPositive();
+        .run(context -> {
+          Ledger ledger = context.getBean(Ledger.class);
+          CompletableFuture<Void> entered = new CompletableFuture<>();
+          CompletableFuture<Void> mayLeave = new CompletableFuture<>();
+          new Thread(() ->
+              ledger.book(() -> {
+                entered.complete(null);
+                mayLeave.join();
+              }))
+              .start();
+          entered.join();
+          Thread change = untilItWaits(() -> set(context, "shop.limit", "2"));
+          CompletableFuture<Boolean> wasAlone = new CompletableFuture<>();
+          untilItWaits(() -> ledger.book(() -> wasAlone.complete(mayLeave.isDone())));
+          assertThat(ledger.limit()).as("other calls go on").isPositive();
 
-              mayLeave.complete(null);
-              change.join();
-              assertThat(wasAlone.join()).isTrue();
-              assertThat(ledger.limit()).isEqualTo(2);
-            });
+          mayLeave.complete(null);
+          change.join();
+          assertThat(wasAlone.join()).isTrue();
+          assertThat(ledger.limit()).isEqualTo(2);
+        });
   }
 
   @Test
   void beanWhoseShortCallsNeverPauseIsReplacedBetweenThem() {
     local(Ledger.class)
-        .run(
-            context -> {
-              Ledger ledger = context.getBean(Ledger.class);
-              AtomicBoolean goesOn = new AtomicBoolean(true);
-              AtomicInteger inside = new AtomicInteger();
-              AtomicInteger mostInside = new AtomicInteger();
-              Runnable booking =
-                  () -> {
-                    mostInside.accumulateAndGet(inside.incrementAndGet(), Math::max);
-                    LockSupport.parkNanos(40_000_000); // the work of one call
-                    inside.decrementAndGet();
-                  };
-              for (int i = 0; i < 4; i++) {
-                untilItWaits(
-                    () -> {
-                      while (goesOn.get()) {
-                        ledger.book(booking);
-                      }
-                    });
-              }
-              try {
-                assertThat(CompletableFuture.runAsync(() -> set(context, "shop.limit", "2")))
-                    .as("before the wait for a pause is given up")
-                    .succeedsWithin(Duration.ofSeconds(25));
-                assertThat(ledger.limit()).isEqualTo(2);
-                assertThat(mostInside).hasValue(1);
-              } finally {
-                goesOn.set(false);
+        .run(context -> {
+          Ledger ledger = context.getBean(Ledger.class);
+          AtomicBoolean goesOn = new AtomicBoolean(true);
+          AtomicInteger inside = new AtomicInteger();
+          AtomicInteger mostInside = new AtomicInteger();
+          Runnable booking =
+              () -> {
+                mostInside.accumulateAndGet(inside.incrementAndGet(), Math::max);
+                LockSupport.parkNanos(40_000_000); // the work of one call
+                inside.decrementAndGet();
+              };
+          for (int i = 0; i < 4; i++) {
+            untilItWaits(() -> {
+              while (goesOn.get()) {
+                ledger.book(booking);
               }
             });
+          }
+          try {
+            assertThat(CompletableFuture.runAsync(() -> set(context, "shop.limit", "2")))
+                .as("before the wait for a pause is given up")
+                .succeedsWithin(Duration.ofSeconds(25));
+            assertThat(ledger.limit()).isEqualTo(2);
+            assertThat(mostInside).hasValue(1);
+          } finally {
+            goesOn.set(false);
+          }
+        });
   }
 
   @Test
   void quickCallsDoNotWaitForALongOneWhileTheReplacementDoes() {
     local(Bulkhead.class)
-        .run(
-            context -> {
-              Bulkhead bulkhead = context.getBean(Bulkhead.class);
-              CompletableFuture<Thread> change = new CompletableFuture<>();
+        .run(context -> {
+          Bulkhead bulkhead = context.getBean(Bulkhead.class);
+          CompletableFuture<Thread> change = new CompletableFuture<>();
 
-              int longCall =
-                  bulkhead.call(
-                      () -> {
-                        change.complete(untilItWaits(() -> set(context, "shop.limit", "3")));
-                        await()
-                            .during(Duration.ofMillis(500))
-                            .until(() -> change.join().getState() != Thread.State.RUNNABLE);
-                        assertThat(CompletableFuture.supplyAsync(() -> bulkhead.call(() -> {})))
-                            .succeedsWithin(Duration.ofSeconds(10))
-                            .isEqualTo(2);
-                      });
-              change.join().join();
+          int longCall =
+              bulkhead.call(() -> {
+                change.complete(untilItWaits(() -> set(context, "shop.limit", "3")));
+                await()
+                    .during(Duration.ofMillis(500))
+                    .until(() -> change.join().getState() != Thread.State.RUNNABLE);
+                assertThat(CompletableFuture.supplyAsync(() -> bulkhead.call(() -> {})))
+                    .succeedsWithin(Duration.ofSeconds(10))
+                    .isEqualTo(2);
+              });
+          change.join().join();
 
-              assertThat(longCall).isEqualTo(2);
-              await().until(() -> bulkhead.call(() -> {}) == 3);
-            });
+          assertThat(longCall).isEqualTo(2);
+          await().until(() -> bulkhead.call(() -> {}) == 3);
+        });
   }
 
   @RefreshScope

@@ -25,7 +25,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
@@ -102,12 +101,11 @@ class ClusterSettingsTest {
                 RefreshAutoConfiguration.class,
                 ConfigurationPropertiesRebinderAutoConfiguration.class))
         .withUserConfiguration(Application.class)
-        .withInitializer(
-            context -> {
-              ((GenericApplicationContext) context)
-                  .registerBean(Banner.class, bean -> bean.setScope("refresh"));
-              context.addApplicationListener(ApplicationListener.forPayload(events::add));
-            })
+        .withInitializer(context -> {
+          ((GenericApplicationContext) context)
+              .registerBean(Banner.class, bean -> bean.setScope("refresh"));
+          context.addApplicationListener(ApplicationListener.forPayload(events::add));
+        })
         .withPropertyValues("gossip.settings.keys=shop.*,range.*,banner.*");
   }
 
@@ -127,123 +125,111 @@ class ClusterSettingsTest {
   void withoutANodeAChangeIsBoundInAnySpellingAndADeletionBringsBackTheDefault() {
     local()
         .withPropertyValues("outlet.max-items=1")
-        .run(
-            context -> {
-              ClusterSettings settings = settings(context);
-              assertThat(settings.set("shop.max-items", "7"))
-                  .isCompletedWithValue(new ClusterSettings.Receipt(false, false));
-              settings.set("shop.maxItems", "8");
-              assertThat(settings.values()).isEqualTo(Map.of("shop.max-items", "8"));
-              assertThat(context.getEnvironment().getProperty("shop.maxItems")).isEqualTo("8");
-              assertThat(maxItems(context)).isEqualTo(8);
-              settings.remove("shop.max_items");
-              assertThat(maxItems(context)).isEqualTo(3);
-              assertThat(events)
-                  .hasSize(3)
-                  .containsOnly(new SettingsChangedEvent(Set.of("shop.max-items")));
-              assertThat(context.getBean("outlet", Shop.class).bindings).hasValue(1);
-              settings.set("banner.width", "2");
-              eventually(() -> context.getBean(Banner.class).width == 2);
-            });
+        .run(context -> {
+          ClusterSettings settings = settings(context);
+          assertThat(settings.set("shop.max-items", "7"))
+              .isCompletedWithValue(new ClusterSettings.Receipt(false, false));
+          settings.set("shop.maxItems", "8");
+          assertThat(settings.values()).isEqualTo(Map.of("shop.max-items", "8"));
+          assertThat(context.getEnvironment().getProperty("shop.maxItems")).isEqualTo("8");
+          assertThat(maxItems(context)).isEqualTo(8);
+          settings.remove("shop.max_items");
+          assertThat(maxItems(context)).isEqualTo(3);
+          assertThat(events)
+              .hasSize(3)
+              .containsOnly(new SettingsChangedEvent(Set.of("shop.max-items")));
+          assertThat(context.getBean("outlet", Shop.class).bindings).hasValue(1);
+          settings.set("banner.width", "2");
+          eventually(() -> context.getBean(Banner.class).width == 2);
+        });
   }
 
   @Test
   void whatTheBeansWouldNotTakeIsRefused() {
     local()
         .withPropertyValues("outlet.max-items=${banner.items:1}")
-        .run(
-            context -> {
-              ClusterSettings settings = settings(context);
-              Map.of(
-                      "shop.max-items=many",
-                      "type int",
-                      "shop.max-items=-1",
-                      "refused by Shop",
-                      "banner.width=wide",
-                      "type int",
-                      "banner.items=many",
-                      "type int",
-                      "range.from=5",
-                      "refused by Range",
-                      "shop.a=${b}",
-                      "evaluate",
-                      "spring.a=1",
-                      "cannot be set",
-                      "other=1",
-                      "not in gossip.settings.keys")
-                  .forEach(
-                      (change, reason) -> {
-                        String[] parts = change.split("=", -1);
-                        assertThatThrownBy(() -> settings.set(parts[0], parts[1]))
-                            .isInstanceOf(SettingRefusedException.class)
-                            .hasMessageContaining(reason);
-                      });
-              assertThatThrownBy(() -> settings.update(Map.of("shop.a-b", "1", "shop.aB", "2")))
-                  .hasMessageContaining("two spellings");
-              assertThat(events).isEmpty();
-              settings.update(Map.of("range.from", "5", "range.to", "9", "banner.items", "4"));
-              assertThat(context.getBean("outlet", Shop.class).getMaxItems()).isEqualTo(4);
-              assertThatThrownBy(() -> settings.remove("range.to"))
-                  .hasMessageContaining("after this change, range.from");
-              assertThat(whyNot(context, "range.to")).contains("bound only at the start");
-            });
+        .run(context -> {
+          ClusterSettings settings = settings(context);
+          Map.of(
+                  "shop.max-items=many",
+                  "type int",
+                  "shop.max-items=-1",
+                  "refused by Shop",
+                  "banner.width=wide",
+                  "type int",
+                  "banner.items=many",
+                  "type int",
+                  "range.from=5",
+                  "refused by Range",
+                  "shop.a=${b}",
+                  "evaluate",
+                  "spring.a=1",
+                  "cannot be set",
+                  "other=1",
+                  "not in gossip.settings.keys")
+              .forEach((change, reason) -> {
+                String[] parts = change.split("=", -1);
+                assertThatThrownBy(() -> settings.set(parts[0], parts[1]))
+                    .isInstanceOf(SettingRefusedException.class)
+                    .hasMessageContaining(reason);
+              });
+          assertThatThrownBy(() -> settings.update(Map.of("shop.a-b", "1", "shop.aB", "2")))
+              .hasMessageContaining("two spellings");
+          assertThat(events).isEmpty();
+          settings.update(Map.of("range.from", "5", "range.to", "9", "banner.items", "4"));
+          assertThat(context.getBean("outlet", Shop.class).getMaxItems()).isEqualTo(4);
+          assertThatThrownBy(() -> settings.remove("range.to"))
+              .hasMessageContaining("after this change, range.from");
+          assertThat(whyNot(context, "range.to")).contains("bound only at the start");
+        });
   }
 
   @Test
   void settingsStayBelowSystemPropertiesAndAboveWhatARefreshAdds() {
     local()
         .withSystemProperties("shop.name=fixed")
-        .run(
-            context -> {
-              settings(context).update(Map.of("shop.name", "free", "shop.max-items", "7"));
-              assertThat(context.getEnvironment().getProperty("shop.name")).isEqualTo("fixed");
-              assertThat(whyNot(context, "shop.name")).contains("systemProperties overrides");
-              context
-                  .getEnvironment()
-                  .getPropertySources()
-                  .addAfter(
-                      "systemEnvironment",
-                      new MapPropertySource("server", Map.of("shop.max-items", "5")));
-              context.publishEvent(new EnvironmentChangeEvent(Set.of("shop.max-items")));
-              assertThat(maxItems(context)).isEqualTo(7);
-              settings(context).remove("shop.max-items");
-              assertThat(maxItems(context)).isEqualTo(5);
-            });
+        .run(context -> {
+          settings(context).update(Map.of("shop.name", "free", "shop.max-items", "7"));
+          assertThat(context.getEnvironment().getProperty("shop.name")).isEqualTo("fixed");
+          assertThat(whyNot(context, "shop.name")).contains("systemProperties overrides");
+          context
+              .getEnvironment()
+              .getPropertySources()
+              .addAfter(
+                  "systemEnvironment",
+                  new MapPropertySource("server", Map.of("shop.max-items", "5")));
+          context.publishEvent(new EnvironmentChangeEvent(Set.of("shop.max-items")));
+          assertThat(maxItems(context)).isEqualTo(7);
+          settings(context).remove("shop.max-items");
+          assertThat(maxItems(context)).isEqualTo(5);
+        });
   }
 
   @Test
   void childContextFollowsEvenIfAListenerOfTheParentFails() {
     local()
-        .run(
-            parent -> {
-              settings(parent).set("shop.max-items", "7");
-              parent.addApplicationListener(
-                  ApplicationListener.forPayload(
-                      event -> {
-                        throw new IllegalStateException("a listener's bug");
-                      }));
-              local()
-                  .withParent(parent)
-                  .run(
-                      child -> {
-                        assertThat(maxItems(child)).isEqualTo(7);
-                        settings(child).set("shop.max-items", "8");
-                        assertThat(maxItems(child)).isEqualTo(maxItems(parent)).isEqualTo(8);
-                        assertThat(events).hasSize(3);
-                        assertThat(parent.getBean(SettingsMeters.class))
-                            .satisfies(
-                                meters -> {
-                                  SimpleMeterRegistry registry = new SimpleMeterRegistry();
-                                  meters.bindTo(registry);
-                                  assertThat(
-                                          registry
-                                              .get("gossip.settings.failures")
-                                              .functionCounter()
-                                              .count())
-                                      .isOne();
-                                });
-                      });
-            });
+        .run(parent -> {
+          settings(parent).set("shop.max-items", "7");
+          parent.addApplicationListener(
+              ApplicationListener.forPayload(event -> {
+                throw new IllegalStateException("a listener's bug");
+              }));
+          local()
+              .withParent(parent)
+              .run(child -> {
+                assertThat(maxItems(child)).isEqualTo(7);
+                settings(child).set("shop.max-items", "8");
+                assertThat(maxItems(child)).isEqualTo(maxItems(parent)).isEqualTo(8);
+                assertThat(events).hasSize(3);
+                assertThat(parent.getBean(SettingsMeters.class))
+                    .satisfies(meters -> {
+                      SimpleMeterRegistry registry = new SimpleMeterRegistry();
+                      meters.bindTo(registry);
+                      assertThat(registry.get("gossip.settings.failures").functionCounter().count())
+                          .isOne();
+                    });
+              });
+        });
   }
 
   @Test
@@ -251,36 +237,32 @@ class ClusterSettingsTest {
       @TempDir Path folder) {
     Path file = folder.resolve("settings.json");
     ApplicationContextRunner stored = member().withPropertyValues("gossip.settings.file=" + file);
-    stored.run(
-        context -> {
-          assertThat(settings(context).set("range.to", "9"))
-              .succeedsWithin(Cluster.PATIENCE)
-              .isEqualTo(new ClusterSettings.Receipt(false, true));
-          context.stop();
-          assertThatThrownBy(() -> settings(context).set("range.to", "1"))
-              .isInstanceOf(SettingRefusedException.class);
-          context.start();
-          Cluster.node(context)
-              .settings()
-              .update(
-                  Map.of(
-                      "shop.max-items", "many", "banner.width", "wide", "outlet.max-items", "1"));
-          context.stop();
-          Files.writeString(
-              file,
-              Files.readString(file)
-                  .replace("\"range.to\": \"9\"", "\"range.to\": \"far\", \"shop.name\": 2"));
-        });
-    stored.run(
-        context -> {
-          assertThat(settings(context).values())
-              .isEqualTo(Map.of("range.to", "9", "shop.name", "2"));
-          assertThat(whyNot(context, "range.to")).isNull();
-          assertThat(whyNot(context, "shop.max-items")).contains("type int");
-          assertThat(whyNot(context, "outlet.max-items")).contains("not in gossip.settings.keys");
-          assertThat(String.valueOf(describe(context).file()))
-              .contains("the edit is refused: range.to needs a value of type int");
-        });
+    stored.run(context -> {
+      assertThat(settings(context).set("range.to", "9"))
+          .succeedsWithin(Cluster.PATIENCE)
+          .isEqualTo(new ClusterSettings.Receipt(false, true));
+      context.stop();
+      assertThatThrownBy(() -> settings(context).set("range.to", "1"))
+          .isInstanceOf(SettingRefusedException.class);
+      context.start();
+      Cluster.node(context)
+          .settings()
+          .update(
+              Map.of("shop.max-items", "many", "banner.width", "wide", "outlet.max-items", "1"));
+      context.stop();
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replace("\"range.to\": \"9\"", "\"range.to\": \"far\", \"shop.name\": 2"));
+    });
+    stored.run(context -> {
+      assertThat(settings(context).values()).isEqualTo(Map.of("range.to", "9", "shop.name", "2"));
+      assertThat(whyNot(context, "range.to")).isNull();
+      assertThat(whyNot(context, "shop.max-items")).contains("type int");
+      assertThat(whyNot(context, "outlet.max-items")).contains("not in gossip.settings.keys");
+      assertThat(String.valueOf(describe(context).file()))
+          .contains("the edit is refused: range.to needs a value of type int");
+    });
   }
 
   @Test
@@ -292,38 +274,34 @@ class ClusterSettingsTest {
             .replace('\'', '"'));
     member()
         .withPropertyValues("gossip.settings.file=" + file)
-        .run(
-            context ->
-                assertThat(Cluster.node(context).settings().entries())
-                    .allMatch(Settings::isFill)
-                    .extracting("key")
-                    .containsExactly("shop.name"));
+        .run(context ->
+            assertThat(Cluster.node(context).settings().entries())
+                .allMatch(Settings::isFill)
+                .extracting("key")
+                .containsExactly("shop.name"));
   }
 
   @Test
   void loserOfAConflictIsToldAndOfTwoSpellingsTheNewerCounts() {
     member()
-        .withInitializer(
-            context ->
-                context.addBeanFactoryPostProcessor(
-                    new LazyInitializationBeanFactoryPostProcessor()))
-        .run(
-            context -> {
-              Settings table = Cluster.node(context).settings();
-              settings(context).set("shop.max-items", "7");
-              Setting own = table.entries().get(0);
-              Setting newer = remote("shop.max-items", "8", own.stamp() + 1);
-              table.restore(List.of(newer));
-              eventually(() -> events.contains(new SettingLostEvent(own, newer)));
-              assertThat(maxItems(context)).isEqualTo(8);
-              assertThat(describe(context).conflicts())
-                  .singleElement()
-                  .matches(SettingsDescriptor.Conflict::own);
-              table.restore(List.of(remote("shop.maxItems", "9", own.stamp() + 2)));
-              eventually(() -> maxItems(context) == 9);
-              settings(context).set("shop.maxItems", "10");
-              assertThat(table.values()).isEqualTo(Map.of("shop.max-items", "10"));
-            });
+        .withInitializer(context ->
+            context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+        .run(context -> {
+          Settings table = Cluster.node(context).settings();
+          settings(context).set("shop.max-items", "7");
+          Setting own = table.entries().get(0);
+          Setting newer = remote("shop.max-items", "8", own.stamp() + 1);
+          table.restore(List.of(newer));
+          eventually(() -> events.contains(new SettingLostEvent(own, newer)));
+          assertThat(maxItems(context)).isEqualTo(8);
+          assertThat(describe(context).conflicts())
+              .singleElement()
+              .matches(SettingsDescriptor.Conflict::own);
+          table.restore(List.of(remote("shop.maxItems", "9", own.stamp() + 2)));
+          eventually(() -> maxItems(context) == 9);
+          settings(context).set("shop.maxItems", "10");
+          assertThat(table.values()).isEqualTo(Map.of("shop.max-items", "10"));
+        });
   }
 
   @Test
@@ -348,43 +326,39 @@ class ClusterSettingsTest {
         .withPropertyValues(
             bundle + "keystore.certificate=" + certificate.toUri(),
             bundle + "keystore.private-key=" + secret.toUri())
-        .run(
-            holder -> {
-              settings(holder).update(Map.of("shop.max-items", "7", "banner.width", "2"));
-              signed
-                  .withPropertyValues("gossip.seeds=127.0.0.1:" + Cluster.port(holder))
-                  .run(
-                      reader -> {
-                        assertThat(maxItems(reader)).isEqualTo(7);
-                        assertThat(reader.getBean(Banner.class).width).isEqualTo(2);
-                        assertThatThrownBy(() -> settings(reader).set("shop.a", "1"))
-                            .hasMessage(describe(reader).whyReadOnly());
-                        Cluster.awaitMembers(holder, 2);
-                        assertThat(settings(holder).remove("shop.max-items"))
-                            .succeedsWithin(Cluster.PATIENCE)
-                            .isEqualTo(new ClusterSettings.Receipt(true, false));
-                        eventually(() -> maxItems(reader) == 3);
-                      });
-            });
+        .run(holder -> {
+          settings(holder).update(Map.of("shop.max-items", "7", "banner.width", "2"));
+          signed
+              .withPropertyValues("gossip.seeds=127.0.0.1:" + Cluster.port(holder))
+              .run(reader -> {
+                assertThat(maxItems(reader)).isEqualTo(7);
+                assertThat(reader.getBean(Banner.class).width).isEqualTo(2);
+                assertThatThrownBy(() -> settings(reader).set("shop.a", "1"))
+                    .hasMessage(describe(reader).whyReadOnly());
+                Cluster.awaitMembers(holder, 2);
+                assertThat(settings(holder).remove("shop.max-items"))
+                    .succeedsWithin(Cluster.PATIENCE)
+                    .isEqualTo(new ClusterSettings.Receipt(true, false));
+                eventually(() -> maxItems(reader) == 3);
+              });
+        });
   }
 
   @Test
   void setUpsThatCannotWorkFailTheStart(@TempDir Path folder) {
     member()
         .withPropertyValues("gossip.settings.keys=", "gossip.settings.authority=none")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining("gossip.settings.authority must be one of"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("gossip.settings.authority must be one of"));
     member()
         .withPropertyValues(
             "gossip.identity.sign=true", "gossip.settings.file=" + folder.resolve("file"))
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining("needs a member that holds settings"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("needs a member that holds settings"));
   }
 
   private static Setting remote(String key, String value, long stamp) {

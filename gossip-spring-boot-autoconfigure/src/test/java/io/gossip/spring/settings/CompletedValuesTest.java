@@ -92,93 +92,87 @@ class CompletedValuesTest {
   @Test
   void readerSeesNoValueBeforeItIsCompleteAndNoneThatIsRefused() {
     application()
-        .run(
-            context -> {
-              Routes routes = context.getBean(Routes.class);
-              List<String> seen = new CopyOnWriteArrayList<>();
-              routes.duringInit = () -> seen.add(routes.urls());
+        .run(context -> {
+          Routes routes = context.getBean(Routes.class);
+          List<String> seen = new CopyOnWriteArrayList<>();
+          routes.duringInit = () -> seen.add(routes.urls());
 
-              assertThat(set(context, "pool.others.c.url", "c c").refused()).isNotEmpty();
-              settings(context).update(Map.of("pool.main.url", "m", "pool.others.b.url", "b"));
+          assertThat(set(context, "pool.others.c.url", "c c").refused()).isNotEmpty();
+          settings(context).update(Map.of("pool.main.url", "m", "pool.others.b.url", "b"));
 
-              // The refused value is tried once more after the good ones.
-              assertThat(seen.stream().distinct())
-                  .containsExactly("default/api [a/api]", "m/api [a/api, b/api]");
-              assertThat(routes.urls()).isEqualTo("m/api [a/api, b/api]");
-            });
+          // The refused value is tried once more after the good ones.
+          assertThat(seen.stream().distinct())
+              .containsExactly("default/api [a/api]", "m/api [a/api, b/api]");
+          assertThat(routes.urls()).isEqualTo("m/api [a/api, b/api]");
+        });
   }
 
   @Test
   void valueIsCompletedOnceWhateverChangesOrIsDeletedLater() {
     application()
-        .run(
-            context -> {
-              Routes routes = context.getBean(Routes.class);
-              set(context, "pool.main.url", "m");
-              set(context, "pool.others.b.url", "b");
-              set(context, "pool.others.a.url", "x");
-              assertThat(routes.urls()).isEqualTo("m/api [x/api, b/api]");
+        .run(context -> {
+          Routes routes = context.getBean(Routes.class);
+          set(context, "pool.main.url", "m");
+          set(context, "pool.others.b.url", "b");
+          set(context, "pool.others.a.url", "x");
+          assertThat(routes.urls()).isEqualTo("m/api [x/api, b/api]");
 
-              settings(context).values().keySet().forEach(settings(context)::remove);
-              assertThat(routes.urls()).isEqualTo("default/api [a/api]");
-            });
+          settings(context).values().keySet().forEach(settings(context)::remove);
+          assertThat(routes.urls()).isEqualTo("default/api [a/api]");
+        });
   }
 
   @Test
   void nestedObjectStaysTheSameAndKeepsItsSecret() {
     application()
-        .run(
-            context -> {
-              Routes routes = context.getBean(Routes.class);
-              Route route = routes.getOthers().values().iterator().next();
-              String secret = route.secret;
+        .run(context -> {
+          Routes routes = context.getBean(Routes.class);
+          Route route = routes.getOthers().values().iterator().next();
+          String secret = route.secret;
 
-              set(context, "pool.others.b.url", "b");
-              assertThat(set(context, "pool.others.a.url", "x").applied()).isOne();
+          set(context, "pool.others.b.url", "b");
+          assertThat(set(context, "pool.others.a.url", "x").applied()).isOne();
 
-              assertThat(routes.getOthers()).containsEntry("a", route);
-              assertThat(route.getUrl()).isEqualTo("x/api");
-              assertThat(route.secret).isEqualTo(secret);
-            });
+          assertThat(routes.getOthers()).containsEntry("a", route);
+          assertThat(route.getUrl()).isEqualTo("x/api");
+          assertThat(route.secret).isEqualTo(secret);
+        });
   }
 
   @Test
   void derivedFunctionGoesOnReadingAnotherBean() {
     application()
         .withUserConfiguration(Shop.bean())
-        .run(
-            context -> {
-              set(context, "pool.title", "new");
-              set(context, "shop.limit", "9");
-              assertThat(context.getBean(Routes.class).limit.getAsInt()).isEqualTo(9);
-            });
+        .run(context -> {
+          set(context, "pool.title", "new");
+          set(context, "shop.limit", "9");
+          assertThat(context.getBean(Routes.class).limit.getAsInt()).isEqualTo(9);
+        });
   }
 
   @Test
   void initMethodThatCannotBeRepeatedHoldsBackWhatItReadsAndNothingElse() {
     application()
         .withBean(StringBuilder.class, () -> new StringBuilder())
-        .run(
-            context -> {
-              Routes routes = context.getBean(Routes.class);
-              assertThat(set(context, "pool.others.b.url", "b").needRestart().get("local"))
-                  .contains("init method");
-              set(context, "pool.title", "new");
+        .run(context -> {
+          Routes routes = context.getBean(Routes.class);
+          assertThat(set(context, "pool.others.b.url", "b").needRestart().get("local"))
+              .contains("init method");
+          set(context, "pool.title", "new");
 
-              assertThat(routes.urls()).isEqualTo("default/api [a/api]");
-              assertThat(routes.title).isEqualTo("new");
-            });
+          assertThat(routes.urls()).isEqualTo("default/api [a/api]");
+          assertThat(routes.title).isEqualTo("new");
+        });
   }
 
   @Test
   void jsonMapperIsNoReasonForARestart() {
     application()
         .withBean(JsonMapper.class, () -> new JsonMapper())
-        .run(
-            context -> {
-              assertThat(set(context, "pool.others.b.url", "b").applied()).isOne();
-              assertThat(context.getBean(Routes.class).urls()).endsWith("b/api]");
-            });
+        .run(context -> {
+          assertThat(set(context, "pool.others.b.url", "b").applied()).isOne();
+          assertThat(context.getBean(Routes.class).urls()).endsWith("b/api]");
+        });
   }
 
   private static ApplicationContextRunner application() {

@@ -36,12 +36,11 @@ class ConfiguredTypesTest {
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     Map<String, Object> expected =
         Map.of("count", 2, "open", false, "tax", Map.of("rate", 1.0), "code", "8", "new", "007");
-    stored.run(
-        context -> {
-          Map.of("count", "2", "open", "off", "tax.rate", "1", "code", "8", "new", "007")
-              .forEach((key, value) -> set(context, "shop.extras." + key, value));
-          assertThat(context.getBean(Shop.class).getExtras()).isEqualTo(expected);
-        });
+    stored.run(context -> {
+      Map.of("count", "2", "open", "off", "tax.rate", "1", "code", "8", "new", "007")
+          .forEach((key, value) -> set(context, "shop.extras." + key, value));
+      assertThat(context.getBean(Shop.class).getExtras()).isEqualTo(expected);
+    });
     stored.run(context -> assertThat(context.getBean(Shop.class).getExtras()).isEqualTo(expected));
   }
 
@@ -55,9 +54,8 @@ class ConfiguredTypesTest {
   void valueOfAnotherTypeIsRefused(String key, String value, String type) {
     local(Shop.bean())
         .withInitializer(configured(YAML))
-        .run(
-            context ->
-                assertThatThrownBy(() -> set(context, "shop.extras." + key, value))
-                    .hasMessageContaining("needs a value of type " + type));
+        .run(context ->
+            assertThatThrownBy(() -> set(context, "shop.extras." + key, value))
+                .hasMessageContaining("needs a value of type " + type));
   }
 }

@@ -85,27 +85,25 @@ class ContractTest {
   @Test
   void environmentHandlesLogLevelsAndSettersGetAValueAtOnce() {
     application()
-        .run(
-            context -> {
-              SettingsHandle<Shop> handle = settings(context).bind("shop", Shop.class);
+        .run(context -> {
+          SettingsHandle<Shop> handle = settings(context).bind("shop", Shop.class);
 
-              settings(context)
-                  .update(Map.of("shop.limit", "5", "logging.level.contract", "trace"));
+          settings(context).update(Map.of("shop.limit", "5", "logging.level.contract", "trace"));
 
-              assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("5");
-              assertThat(handle.get().getLimit()).isEqualTo(5);
-              assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(5);
-              assertThat(LoggerFactory.getLogger("contract").isTraceEnabled()).isTrue();
-              assertThat(settings(context).outcome("shop.limit").applied()).isOne();
-              assertThatThrownBy(() -> settings(context).set("shop.limit", "5OO"))
-                  .isInstanceOf(SettingRefusedException.class);
+          assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("5");
+          assertThat(handle.get().getLimit()).isEqualTo(5);
+          assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(5);
+          assertThat(LoggerFactory.getLogger("contract").isTraceEnabled()).isTrue();
+          assertThat(settings(context).outcome("shop.limit").applied()).isOne();
+          assertThatThrownBy(() -> settings(context).set("shop.limit", "5OO"))
+              .isInstanceOf(SettingRefusedException.class);
 
-              settings(context).remove("shop.limit");
-              settings(context).remove("logging.level.contract");
+          settings(context).remove("shop.limit");
+          settings(context).remove("logging.level.contract");
 
-              assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(7);
-              assertThat(LoggerFactory.getLogger("contract").isTraceEnabled()).isFalse();
-            });
+          assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(7);
+          assertThat(LoggerFactory.getLogger("contract").isTraceEnabled()).isFalse();
+        });
   }
 
   @Test
@@ -144,16 +142,15 @@ class ContractTest {
       }
     }
     application(Beans.class)
-        .run(
-            context -> {
-              Object other = context.getBean("scopedTarget.other");
+        .run(context -> {
+          Object other = context.getBean("scopedTarget.other");
 
-              assertThat(set(context, "shop.limit", "5").complete()).isTrue();
+          assertThat(set(context, "shop.limit", "5").complete()).isTrue();
 
-              assertThat(List.of("byValue", "byEnvironment", "byBean", "declared"))
-                  .allMatch(name -> context.getBean(name, Client.class).limit() == 5);
-              assertThat(context.getBean("scopedTarget.other")).isSameAs(other);
-            });
+          assertThat(List.of("byValue", "byEnvironment", "byBean", "declared"))
+              .allMatch(name -> context.getBean(name, Client.class).limit() == 5);
+          assertThat(context.getBean("scopedTarget.other")).isSameAs(other);
+        });
   }
 
   @Test
@@ -166,19 +163,18 @@ class ContractTest {
       }
     }
     application(Beans.class)
-        .run(
-            context -> {
-              assertThat(context.getBean(Client.class).limit()).isEqualTo(7);
+        .run(context -> {
+          assertThat(context.getBean(Client.class).limit()).isEqualTo(7);
 
-              assertThat(set(context, "shop.limit", "5").complete()).isTrue();
-              assertThat(context.getBean(Client.class).limit()).isEqualTo(5);
+          assertThat(set(context, "shop.limit", "5").complete()).isTrue();
+          assertThat(context.getBean(Client.class).limit()).isEqualTo(5);
 
-              Object built = context.getBean("scopedTarget.client");
-              set(context, "feature.sale", "true");
-              set(context, "logging.level.contract.other", "info");
-              assertThat(context.getBean("scopedTarget.client")).isSameAs(built);
-              assertThat(set(context, "shop.limitt", "5").warning()).contains("spelling");
-            });
+          Object built = context.getBean("scopedTarget.client");
+          set(context, "feature.sale", "true");
+          set(context, "logging.level.contract.other", "info");
+          assertThat(context.getBean("scopedTarget.client")).isSameAs(built);
+          assertThat(set(context, "shop.limitt", "5").warning()).contains("spelling");
+        });
   }
 
   @Test
@@ -193,23 +189,22 @@ class ContractTest {
     }
     application(Beans.class)
         .withBean(AtomicBoolean.class, () -> isDown)
-        .run(
-            context -> {
-              assertThat(context.getBean(Table.class).isOpen()).isTrue();
-              isDown.set(true);
+        .run(context -> {
+          assertThat(context.getBean(Table.class).isOpen()).isTrue();
+          isDown.set(true);
 
-              SettingOutcome outcome = set(context, "shop.limit", "5");
+          SettingOutcome outcome = set(context, "shop.limit", "5");
 
-              assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(5);
-              assertThat(context.getBean(Table.class).isOpen()).isTrue();
-              assertThat(outcome.refused()).isEmpty();
-              assertThat(outcome.needRestart().get("local")).contains("table");
+          assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(5);
+          assertThat(context.getBean(Table.class).isOpen()).isTrue();
+          assertThat(outcome.refused()).isEmpty();
+          assertThat(outcome.needRestart().get("local")).contains("table");
 
-              isDown.set(false);
-              set(context, "shop.prices.tea", "2");
-              assertThat(settings(context).outcome("shop.limit").complete()).isTrue();
-              assertThat(context.getBean(Table.class).isOpen()).isTrue();
-            });
+          isDown.set(false);
+          set(context, "shop.prices.tea", "2");
+          assertThat(settings(context).outcome("shop.limit").complete()).isTrue();
+          assertThat(context.getBean(Table.class).isOpen()).isTrue();
+        });
   }
 
   @Test
@@ -232,13 +227,11 @@ class ContractTest {
       }
     }
     application(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "pool.size", "5").needRestart().get("local"))
-                  .contains("singleton");
-              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                  .contains("holder");
-            });
+        .run(context -> {
+          assertThat(set(context, "pool.size", "5").needRestart().get("local"))
+              .contains("singleton");
+          assertThat(set(context, "shop.limit", "5").needRestart().get("local")).contains("holder");
+        });
   }
 
   @Test
@@ -250,11 +243,10 @@ class ContractTest {
       }
     }
     application(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").complete()).isEqualTo(!inspectCode);
-              assertThat(context.getBean(Client.class).limit()).isEqualTo(7);
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").complete()).isEqualTo(!inspectCode);
+          assertThat(context.getBean(Client.class).limit()).isEqualTo(7);
+        });
   }
 
   private ApplicationContextRunner application(Class<?>... beans) {

@@ -70,11 +70,10 @@ class CopiedAtStartTest {
   @ValueSource(classes = {LikeAListenerAnnotation.class, InConstructor.class, InBeanMethod.class})
   void copyNeedsARestartAlthoughOtherCodeReadsTheKeyEachTime(Class<?> copier) {
     local(copier)
-        .run(
-            context -> {
-              assertThat(context.getEnvironment().getProperty("shop.queue")).isNull();
-              assertThat(set(context, "shop.queue", "new").needRestart()).containsKey("local");
-            });
+        .run(context -> {
+          assertThat(context.getEnvironment().getProperty("shop.queue")).isNull();
+          assertThat(set(context, "shop.queue", "new").needRestart()).containsKey("local");
+        });
   }
 
   @Test
@@ -94,19 +93,18 @@ class CopiedAtStartTest {
   @Test
   void copyOfAFlagNeedsARestartUntilAHandlerReadsItAgain() {
     local(WithFlag.class)
-        .run(
-            context -> {
-              Client flags = context.getBean(Client.class);
-              WithFlag bean = context.getBean(WithFlag.class);
-              assertThat(flags.getBooleanValue("sale", false)).isFalse();
-              assertThat(set(context, "feature.sale", "off").needRestart()).containsKey("local");
+        .run(context -> {
+          Client flags = context.getBean(Client.class);
+          WithFlag bean = context.getBean(WithFlag.class);
+          assertThat(flags.getBooleanValue("sale", false)).isFalse();
+          assertThat(set(context, "feature.sale", "off").needRestart()).containsKey("local");
 
-              flags.onProviderConfigurationChanged(
-                  event -> bean.isOn = flags.getBooleanValue("sale", false));
-              set(context, "feature.sale", "on");
-              await().atMost(Cluster.PATIENCE).until(() -> bean.isOn);
-              assertThat(Applications.settings(context).outcome("feature.sale").applied()).isOne();
-            });
+          flags.onProviderConfigurationChanged(
+              event -> bean.isOn = flags.getBooleanValue("sale", false));
+          set(context, "feature.sale", "on");
+          await().atMost(Cluster.PATIENCE).until(() -> bean.isOn);
+          assertThat(Applications.settings(context).outcome("feature.sale").applied()).isOne();
+        });
   }
 
   @Test
@@ -131,21 +129,19 @@ class CopiedAtStartTest {
     }
     local()
         .withBean(Queues.class, Queues::new)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.queue", "new").needRestart().get("local"))
-                  .contains("bean name");
-              assertThat(context.getBean(Queues.class).getQueue()).isEqualTo("new");
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.queue", "new").needRestart().get("local"))
+              .contains("bean name");
+          assertThat(context.getBean(Queues.class).getQueue()).isEqualTo("new");
+        });
   }
 
   @ParameterizedTest
   @ValueSource(classes = {InFilter.class, InStart.class})
   void soHasAMethodThatStartsABean(Class<?> copier) {
     local(Shop.bean(), copier)
-        .run(
-            context ->
-                assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local"));
   }
 
   record InFilter(Shop shop) implements Filter {
@@ -188,14 +184,12 @@ class CopiedAtStartTest {
     record Bootstrap(Shop shop) {}
     new ApplicationContextRunner()
         .withUserConfiguration(Shop.bean(), Bootstrap.class)
-        .run(
-            parent ->
-                local(Shop.bean())
-                    .withParent(parent)
-                    .run(
-                        context ->
-                            assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                                .contains("parent context")));
+        .run(parent ->
+            local(Shop.bean())
+                .withParent(parent)
+                .run(context ->
+                    assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                        .contains("parent context")));
   }
 
   @Test
@@ -203,10 +197,9 @@ class CopiedAtStartTest {
     @ConditionalOnExpression("${shop.limit:1} > 3")
     record Wholesale() {}
     local(Shop.bean(), Wholesale.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                    .contains("a condition"));
+        .run(context ->
+            assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                .contains("a condition"));
   }
 
   @Test
@@ -218,31 +211,27 @@ class CopiedAtStartTest {
       }
     }
     local(Shop.bean())
-        .run(
-            context -> {
-              new ApplicationContextRunner()
-                  .withParent(context)
-                  .withUserConfiguration(Beans.class)
-                  .run(
-                      child ->
-                          assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                              .contains("weight"));
-              assertThat(set(context, "shop.limit", "6").applied()).isOne();
-            });
+        .run(context -> {
+          new ApplicationContextRunner()
+              .withParent(context)
+              .withUserConfiguration(Beans.class)
+              .run(child ->
+                  assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+                      .contains("weight"));
+          assertThat(set(context, "shop.limit", "6").applied()).isOne();
+        });
   }
 
   @Test
   void soDoesAPropertiesBeanOfSuchAContext() {
     local()
-        .run(
-            context ->
-                new ApplicationContextRunner()
-                    .withParent(context)
-                    .withUserConfiguration(Shop.bean())
-                    .run(
-                        child ->
-                            assertThat(set(context, "shop.limit", "5").needRestart())
-                                .containsKey("local")));
+        .run(context ->
+            new ApplicationContextRunner()
+                .withParent(context)
+                .withUserConfiguration(Shop.bean())
+                .run(child ->
+                    assertThat(set(context, "shop.limit", "5").needRestart())
+                        .containsKey("local")));
   }
 
   static class Lists {
@@ -270,13 +259,12 @@ class CopiedAtStartTest {
     }
     local(Beans.class)
         .withInitializer(configured(Map.of("shop.added", "a,b", "shop.replaced", "a,b")))
-        .run(
-            context -> {
-              assertThat(set(context, "shop.added", "c").needRestart()).containsKey("local");
-              assertThat(set(context, "shop.replaced", "c").applied()).isOne();
-              assertThat(context.getBean(Lists.class).added).containsExactly("a", "b");
-              assertThat(context.getBean(Lists.class).replaced).containsExactly("c");
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.added", "c").needRestart()).containsKey("local");
+          assertThat(set(context, "shop.replaced", "c").applied()).isOne();
+          assertThat(context.getBean(Lists.class).added).containsExactly("a", "b");
+          assertThat(context.getBean(Lists.class).replaced).containsExactly("c");
+        });
   }
 
   @Test
@@ -285,12 +273,11 @@ class CopiedAtStartTest {
         .withInitializer(
             Applications.configured(
                 Map.of("spring.config.import", "optional:${shop.region:eu}.yml")))
-        .run(
-            context ->
-                assertThat(Applications.set(context, "shop.region", "us").needRestart().values())
-                    .singleElement()
-                    .asString()
-                    .contains("an import"));
+        .run(context ->
+            assertThat(Applications.set(context, "shop.region", "us").needRestart().values())
+                .singleElement()
+                .asString()
+                .contains("an import"));
   }
 
   @ParameterizedTest

@@ -92,42 +92,39 @@ class DefaultsFromCodeTest {
     ApplicationContextRunner stored =
         member("shop", Filled.class)
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
-    stored.run(
-        context ->
-            settings(context)
-                .update(
-                    Map.of(
-                        "shop.sites.main.port",
-                        "1",
-                        "shop.sites.added.port",
-                        "2",
-                        "shop.prices.tea.large",
-                        "4")));
+    stored.run(context ->
+        settings(context)
+            .update(
+                Map.of(
+                    "shop.sites.main.port",
+                    "1",
+                    "shop.sites.added.port",
+                    "2",
+                    "shop.prices.tea.large",
+                    "4")));
 
-    stored.run(
-        context -> {
-          Sites bean = context.getBean(Sites.class);
-          assertThat(bean.getSites().values())
-              .map(each -> each.getHost() + ":" + each.getPort())
-              .containsExactlyInAnyOrder("home:1", "away:2");
-          assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 4));
+    stored.run(context -> {
+      Sites bean = context.getBean(Sites.class);
+      assertThat(bean.getSites().values())
+          .map(each -> each.getHost() + ":" + each.getPort())
+          .containsExactlyInAnyOrder("home:1", "away:2");
+      assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 4));
 
-          settings(context).remove("shop.sites.added.port");
-          settings(context).remove("shop.prices.tea.large");
-          assertThat(bean.getSites().values())
-              .map(Shop.Server::getPort)
-              .containsExactlyInAnyOrder(1, 80);
-          assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 3));
-        });
+      settings(context).remove("shop.sites.added.port");
+      settings(context).remove("shop.prices.tea.large");
+      assertThat(bean.getSites().values())
+          .map(Shop.Server::getPort)
+          .containsExactlyInAnyOrder(1, 80);
+      assertThat(bean.getPrices()).containsEntry("tea", Map.of("small", 2, "large", 3));
+    });
   }
 
   @Test
   void oneFieldOfAnElementOfAListIsRefused() {
     application()
-        .run(
-            context ->
-                assertThatThrownBy(() -> set(context, "shop.spares[0].port", "1"))
-                    .hasMessageContaining("lose [host]"));
+        .run(context ->
+            assertThatThrownBy(() -> set(context, "shop.spares[0].port", "1"))
+                .hasMessageContaining("lose [host]"));
   }
 
   @Test
@@ -142,47 +139,43 @@ class DefaultsFromCodeTest {
     ApplicationContextRunner stored =
         member("shop", Pools.class)
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
-    stored.run(
-        context ->
-            settings(context)
-                .update(Map.of("pool.maximum-pool-size", "20", "pool.core-pool-size", "10")));
+    stored.run(context ->
+        settings(context)
+            .update(Map.of("pool.maximum-pool-size", "20", "pool.core-pool-size", "10")));
 
-    stored.run(
-        context -> {
-          ThreadPoolExecutor pool = context.getBean(ThreadPoolExecutor.class);
-          assertThat(pool.getCorePoolSize()).isEqualTo(10);
+    stored.run(context -> {
+      ThreadPoolExecutor pool = context.getBean(ThreadPoolExecutor.class);
+      assertThat(pool.getCorePoolSize()).isEqualTo(10);
 
-          settings(context).remove("pool.core-pool-size");
-          settings(context).remove("pool.maximum-pool-size");
-          assertThat(pool.getMaximumPoolSize()).isEqualTo(4);
-        });
+      settings(context).remove("pool.core-pool-size");
+      settings(context).remove("pool.maximum-pool-size");
+      assertThat(pool.getMaximumPoolSize()).isEqualTo(4);
+    });
   }
 
   @Test
   void deletionDoesNotConvertTheDefaultOnceMore() {
     application()
-        .run(
-            context -> {
-              set(context, "shop.timeout", "7");
-              assertThat(context.getBean(Sites.class).getTimeout()).isEqualTo(7000);
+        .run(context -> {
+          set(context, "shop.timeout", "7");
+          assertThat(context.getBean(Sites.class).getTimeout()).isEqualTo(7000);
 
-              settings(context).remove("shop.timeout");
-              assertThat(context.getBean(Sites.class).getTimeout()).isEqualTo(5000);
-            });
+          settings(context).remove("shop.timeout");
+          assertThat(context.getBean(Sites.class).getTimeout()).isEqualTo(5000);
+        });
   }
 
   @Test
   void trialLeavesAListAloneThatAllObjectsShare() {
     application()
-        .run(
-            context -> {
-              set(context, "pool.hosts", "other");
-              assertThat(context.getBean(Hosts.class).getHosts()).containsExactly("other");
-              assertThat(Hosts.USUAL).containsExactly("usual");
+        .run(context -> {
+          set(context, "pool.hosts", "other");
+          assertThat(context.getBean(Hosts.class).getHosts()).containsExactly("other");
+          assertThat(Hosts.USUAL).containsExactly("usual");
 
-              settings(context).remove("pool.hosts");
-              assertThat(context.getBean(Hosts.class).getHosts()).containsExactly("usual");
-            });
+          settings(context).remove("pool.hosts");
+          assertThat(context.getBean(Hosts.class).getHosts()).containsExactly("usual");
+        });
   }
 
   private static ApplicationContextRunner application() {

@@ -47,44 +47,41 @@ class DottedKeysTest {
   @Test
   void spellingThatWouldHideTheOtherFieldsOfAnEntryIsRefused() {
     branches()
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.shops[us-east].owner", "z"))
-                  .hasMessageContaining("shop.shops.us-east");
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.shops[us-east].owner", "z"))
+              .hasMessageContaining("shop.shops.us-east");
 
-              set(context, "shop.shops.us-east.owner", "z");
-              assertThat(context.getBean(Branches.class).getShops())
-                  .containsEntry("us-east", new Branch("a", "z"));
-            });
+          set(context, "shop.shops.us-east.owner", "z");
+          assertThat(context.getBean(Branches.class).getShops())
+              .containsEntry("us-east", new Branch("a", "z"));
+        });
   }
 
   @Test
   void constantOfAnEnumHasOneSettingAndGetsItsConfiguredValueBack() {
     branches()
-        .run(
-            context -> {
-              Branches branches = context.getBean(Branches.class);
-              set(context, "shop.fees[MONDAY]", "9");
-              assertThatThrownBy(() -> set(context, "shop.fees[monday]", "10"))
-                  .hasMessageContaining("shop.fees[MONDAY]");
-              assertThat(branches.getFees()).containsEntry(DayOfWeek.MONDAY, 9);
+        .run(context -> {
+          Branches branches = context.getBean(Branches.class);
+          set(context, "shop.fees[MONDAY]", "9");
+          assertThatThrownBy(() -> set(context, "shop.fees[monday]", "10"))
+              .hasMessageContaining("shop.fees[MONDAY]");
+          assertThat(branches.getFees()).containsEntry(DayOfWeek.MONDAY, 9);
 
-              settings(context).remove("shop.fees[MONDAY]");
-              assertThat(branches.getFees()).containsEntry(DayOfWeek.MONDAY, 1);
-            });
+          settings(context).remove("shop.fees[MONDAY]");
+          assertThat(branches.getFees()).containsEntry(DayOfWeek.MONDAY, 1);
+        });
   }
 
   @Test
   void secondSpellingIsRefusedWithTheFirst() {
     local()
-        .run(
-            context -> {
-              set(context, "shop.options.smtp.port", "1");
-              assertThatThrownBy(() -> set(context, "shop.options[smtp.port]", "2"))
-                  .hasMessageContaining("shop.options.smtp.port");
-              assertThatThrownBy(() -> settings(context).remove("shop.options[smtp.port]"))
-                  .hasMessageContaining("shop.options.smtp.port");
-            });
+        .run(context -> {
+          set(context, "shop.options.smtp.port", "1");
+          assertThatThrownBy(() -> set(context, "shop.options[smtp.port]", "2"))
+              .hasMessageContaining("shop.options.smtp.port");
+          assertThatThrownBy(() -> settings(context).remove("shop.options[smtp.port]"))
+              .hasMessageContaining("shop.options.smtp.port");
+        });
   }
 
   @Test
@@ -101,12 +98,11 @@ class DottedKeysTest {
             .withInitializer(configured(Map.of("shop.options.smtp.port", "25")))
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     stored.run(context -> settings(context).set("shop.options[smtp.port]", "587"));
-    stored.run(
-        context -> {
-          assertThat(context.getBean(Mail.class).getOptions()).containsEntry("smtp.port", "587");
-          settings(context).remove("shop.options[smtp.port]");
-          assertThat(context.getBean(Mail.class).getOptions()).containsEntry("smtp.port", "25");
-        });
+    stored.run(context -> {
+      assertThat(context.getBean(Mail.class).getOptions()).containsEntry("smtp.port", "587");
+      settings(context).remove("shop.options[smtp.port]");
+      assertThat(context.getBean(Mail.class).getOptions()).containsEntry("smtp.port", "25");
+    });
   }
 
   private static ApplicationContextRunner branches() {

@@ -46,36 +46,33 @@ class FailingListenerTest {
   @Test
   void laterListenersAreStillTold() {
     local(Listeners.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").needRestart()).hasSize(1);
-              assertThat(context.getBean(Listeners.class).heard).containsExactly("second");
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").needRestart()).hasSize(1);
+          assertThat(context.getBean(Listeners.class).heard).containsExactly("second");
+        });
   }
 
   @Test
   void writeOfTheSameValueTriesAgainUntilItWorks() {
     local(Listeners.class)
-        .run(
-            context -> {
-              Listeners listeners = context.getBean(Listeners.class);
-              set(context, "shop.limit", "5");
-              listeners.isMended = true;
+        .run(context -> {
+          Listeners listeners = context.getBean(Listeners.class);
+          set(context, "shop.limit", "5");
+          listeners.isMended = true;
 
-              assertThat(set(context, "shop.limit", "5").needRestart()).isEmpty();
-              set(context, "shop.limit", "5");
-              assertThat(listeners.heard).containsOnlyOnce("first");
-            });
+          assertThat(set(context, "shop.limit", "5").needRestart()).isEmpty();
+          set(context, "shop.limit", "5");
+          assertThat(listeners.heard).containsOnlyOnce("first");
+        });
   }
 
   @Test
   void adviceToRestartDoesNotHideTheFailure() {
     local(Swap.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.url", "nowhere").needRestart().values())
-                    .singleElement()
-                    .asString()
-                    .contains("has thrown SQLException"));
+        .run(context ->
+            assertThat(set(context, "shop.url", "nowhere").needRestart().values())
+                .singleElement()
+                .asString()
+                .contains("has thrown SQLException"));
   }
 }

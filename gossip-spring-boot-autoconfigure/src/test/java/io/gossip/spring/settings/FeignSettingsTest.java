@@ -94,42 +94,37 @@ class FeignSettingsTest {
   void urlOfTheAnnotationFollowsAtTheNextStart(@TempDir Path folder) {
     ApplicationContextRunner stored =
         shop.withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
-    stored.run(
-        context ->
-            assertThat(set(context, "shop.stock", "localhost/new/").needRestart().get("shop"))
-                .contains("next start"));
-    stored.run(
-        context -> {
-          assertThat(context.getBean(Stock.class).tea()).startsWith("http://localhost/new/tea");
-          assertThat(set(context, "shop.stock", "localhost/new/").applied()).isOne();
-        });
+    stored.run(context ->
+        assertThat(set(context, "shop.stock", "localhost/new/").needRestart().get("shop"))
+            .contains("next start"));
+    stored.run(context -> {
+      assertThat(context.getBean(Stock.class).tea()).startsWith("http://localhost/new/tea");
+      assertThat(set(context, "shop.stock", "localhost/new/").applied()).isOne();
+    });
   }
 
   @Test
   void textThatIsNoUrlIsRefused() {
     shop.withPropertyValues(CLIENT + "refresh-enabled=true")
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.stock", "http://a b"))
-                  .hasMessageContaining("a URL");
-              assertThatThrownBy(() -> set(context, "shop.billing", "http://a b"))
-                  .hasMessageContaining("a URL");
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.stock", "http://a b"))
+              .hasMessageContaining("a URL");
+          assertThatThrownBy(() -> set(context, "shop.billing", "http://a b"))
+              .hasMessageContaining("a URL");
+        });
   }
 
   @Test
   void nameOfAClientNeedsTheConfiguration() {
-    shop.run(
-        context ->
-            assertThat(set(context, "shop.service", "depot").needRestart().get("shop"))
-                .contains("into the configuration"));
+    shop.run(context ->
+        assertThat(set(context, "shop.service", "depot").needRestart().get("shop"))
+            .contains("into the configuration"));
   }
 
   @Test
   void propertiesOfAClientNeedARestart() {
-    shop.run(
-        context ->
-            assertThat(set(context, "shop.patience", "2000").needRestart()).containsKey("shop"));
+    shop.run(context ->
+        assertThat(set(context, "shop.patience", "2000").needRestart()).containsKey("shop"));
   }
 
   @Test
@@ -142,33 +137,29 @@ class FeignSettingsTest {
       }
     }
     shop.withUserConfiguration(Beans.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.patience", "2000").needRestart())
-                    .containsKey("shop"));
+        .run(context ->
+            assertThat(set(context, "shop.patience", "2000").needRestart()).containsKey("shop"));
   }
 
   @Test
   void clientThatCanBeRefreshedFollowsItsUrlAndTimeOut() {
     shop.withPropertyValues(CLIENT + "refresh-enabled=true")
-        .run(
-            context -> {
-              assertThat(context.getBean(Billing.class).tea())
-                  .isEqualTo("http://localhost/old/tea 1000");
-              assertThat(set(context, "shop.billing", "http://localhost/new").applied()).isOne();
-              assertThat(set(context, "shop.patience", "2000").applied()).isOne();
-              assertThat(context.getBean(Billing.class).tea())
-                  .isEqualTo("http://localhost/new/tea 2000");
-            });
+        .run(context -> {
+          assertThat(context.getBean(Billing.class).tea())
+              .isEqualTo("http://localhost/old/tea 1000");
+          assertThat(set(context, "shop.billing", "http://localhost/new").applied()).isOne();
+          assertThat(set(context, "shop.patience", "2000").applied()).isOne();
+          assertThat(context.getBean(Billing.class).tea())
+              .isEqualTo("http://localhost/new/tea 2000");
+        });
   }
 
   @Test
   void copyInTheConfigurationOfAClientNeedsARestart() {
-    shop.run(
-        context -> {
-          assertThat(set(context, "shop.limit", "77").needRestart().get("shop"))
-              .contains("limitHeader");
-          assertThat(set(context, "shop.prices.tea", "2").applied()).isOne();
-        });
+    shop.run(context -> {
+      assertThat(set(context, "shop.limit", "77").needRestart().get("shop"))
+          .contains("limitHeader");
+      assertThat(set(context, "shop.prices.tea", "2").applied()).isOne();
+    });
   }
 }

@@ -71,24 +71,23 @@ class HandlesTest {
   @Test
   void recordIsReplacedWholeAndSubscribersGetEachObject() {
     local()
-        .run(
-            context -> {
-              SettingsHandle<Hours> hours = settings(context).bind("shop.hours", Hours.class);
-              List<Hours> told = new ArrayList<>();
-              Subscription subscription = hours.subscribe(told::add);
+        .run(context -> {
+          SettingsHandle<Hours> hours = settings(context).bind("shop.hours", Hours.class);
+          List<Hours> told = new ArrayList<>();
+          Subscription subscription = hours.subscribe(told::add);
 
-              settings(context).update(Map.of("shop.hours.from", "20", "shop.hours.to", "23"));
-              settings(context).set("shop.other", "1");
-              settings(context).set("shop.hours.to", "023");
-              subscription.close();
-              settings(context).remove("shop.hours.from");
+          settings(context).update(Map.of("shop.hours.from", "20", "shop.hours.to", "23"));
+          settings(context).set("shop.other", "1");
+          settings(context).set("shop.hours.to", "023");
+          subscription.close();
+          settings(context).remove("shop.hours.from");
 
-              assertThat(told).containsExactly(new Hours(8, 18), new Hours(20, 23));
-              assertThat(hours.get()).isEqualTo(new Hours(8, 23));
-              assertThat(settings(context).outcome("shop.hours.to").applied()).isOne();
-              assertThat(set(context, "shop.hours.too", "1").notUsing()).containsExactly("local");
-              assertThat(settings(context).bind("shop.hours", Hours.class)).isSameAs(hours);
-            });
+          assertThat(told).containsExactly(new Hours(8, 18), new Hours(20, 23));
+          assertThat(hours.get()).isEqualTo(new Hours(8, 23));
+          assertThat(settings(context).outcome("shop.hours.to").applied()).isOne();
+          assertThat(set(context, "shop.hours.too", "1").notUsing()).containsExactly("local");
+          assertThat(settings(context).bind("shop.hours", Hours.class)).isSameAs(hours);
+        });
   }
 
   @Test
@@ -96,17 +95,16 @@ class HandlesTest {
     local()
         .withInitializer(
             configured(Map.of("cart.limit", "${shop.limit:1}", "cart.prices.tea", "2")))
-        .run(
-            context -> {
-              SettingsHandle<Shop> cart = settings(context).bind("cart", Shop.class);
-              Shop before = cart.get();
+        .run(context -> {
+          SettingsHandle<Shop> cart = settings(context).bind("cart", Shop.class);
+          Shop before = cart.get();
 
-              assertThat(set(context, "shop.limit", "5").complete()).isTrue();
+          assertThat(set(context, "shop.limit", "5").complete()).isTrue();
 
-              assertThat(before.getLimit()).isOne();
-              assertThat(cart.get().getLimit()).isEqualTo(5);
-              assertThat(cart.get().getPrices()).isEqualTo(Map.of("tea", 2));
-            });
+          assertThat(before.getLimit()).isOne();
+          assertThat(cart.get().getLimit()).isEqualTo(5);
+          assertThat(cart.get().getPrices()).isEqualTo(Map.of("tea", 2));
+        });
   }
 
   @ParameterizedTest
@@ -117,96 +115,89 @@ class HandlesTest {
   })
   void valueThatCannotBeBoundOrValidatedIsNotWritten(String key, String value, String reason) {
     local()
-        .run(
-            context -> {
-              settings(context).bind("shop.hours", Hours.class);
-              settings(context).bind("shop", Even.class);
+        .run(context -> {
+          settings(context).bind("shop.hours", Hours.class);
+          settings(context).bind("shop", Even.class);
 
-              assertThatThrownBy(() -> settings(context).set(key, value))
-                  .isInstanceOf(SettingRefusedException.class)
-                  .hasMessageContainingAll(key, reason);
-              assertThat(settings(context).values()).isEmpty();
-            });
+          assertThatThrownBy(() -> settings(context).set(key, value))
+              .isInstanceOf(SettingRefusedException.class)
+              .hasMessageContainingAll(key, reason);
+          assertThat(settings(context).values()).isEmpty();
+        });
   }
 
   @Test
   void configurationThatIsNotValidFailsTheBinding() {
     local()
         .withPropertyValues("shop.number=3")
-        .run(
-            context ->
-                assertThatThrownBy(() -> settings(context).bind("shop", Even.class))
-                    .isInstanceOf(BindException.class));
+        .run(context ->
+            assertThatThrownBy(() -> settings(context).bind("shop", Even.class))
+                .isInstanceOf(BindException.class));
   }
 
   @Test
   void wrongValueFromBeforeTheHandleIsRefused() {
     local()
-        .run(
-            context -> {
-              settings(context).update(Map.of("shop.hours.from", "early", "shop.hours.to", "20"));
+        .run(context -> {
+          settings(context).update(Map.of("shop.hours.from", "early", "shop.hours.to", "20"));
 
-              assertThat(settings(context).bind("shop.hours", Hours.class).get())
-                  .isEqualTo(new Hours(8, 20));
-              assertThat(settings(context).outcome("shop.hours.from").refused())
-                  .containsKey("local");
-            });
+          assertThat(settings(context).bind("shop.hours", Hours.class).get())
+              .isEqualTo(new Hours(8, 20));
+          assertThat(settings(context).outcome("shop.hours.from").refused()).containsKey("local");
+        });
   }
 
   @Test
   void deletionThatTheObjectCannotDoWithoutIsRefused() {
     local()
-        .run(
-            context -> {
-              settings(context).set("shop.url", "http://a");
-              SettingsHandle<Url> url = settings(context).bind("shop", Url.class);
+        .run(context -> {
+          settings(context).set("shop.url", "http://a");
+          SettingsHandle<Url> url = settings(context).bind("shop", Url.class);
 
-              assertThatThrownBy(() -> settings(context).remove("shop.url"))
-                  .hasMessageContaining("cannot be deleted");
+          assertThatThrownBy(() -> settings(context).remove("shop.url"))
+              .hasMessageContaining("cannot be deleted");
 
-              assertThat(url.get().url()).isEqualTo("http://a");
-            });
+          assertThat(url.get().url()).isEqualTo("http://a");
+        });
   }
 
   @Test
   void valueAtWhichACallbackFailsIsRefusedUntilItIsSetAgain() {
     local()
-        .run(
-            context -> {
-              AtomicInteger most = new AtomicInteger(19);
-              List<Integer> told = new ArrayList<>();
-              SettingsHandle<Hours> hours = settings(context).bind("shop", Hours.class);
-              hours.subscribe(now -> told.add(Objects.checkIndex(now.to(), most.get())));
+        .run(context -> {
+          AtomicInteger most = new AtomicInteger(19);
+          List<Integer> told = new ArrayList<>();
+          SettingsHandle<Hours> hours = settings(context).bind("shop", Hours.class);
+          hours.subscribe(now -> told.add(Objects.checkIndex(now.to(), most.get())));
 
-              assertThat(set(context, "shop.to", "20").refused().get("local"))
-                  .contains("IndexOutOfBoundsException");
-              assertThat(hours.get().to()).isEqualTo(18);
-              assertThatThrownBy(() -> hours.subscribe(now -> Objects.checkIndex(now.to(), 1)))
-                  .isInstanceOf(IndexOutOfBoundsException.class);
-              most.set(24);
-              long written = System.currentTimeMillis();
-              await().until(() -> System.currentTimeMillis() > written); // the write must be new
+          assertThat(set(context, "shop.to", "20").refused().get("local"))
+              .contains("IndexOutOfBoundsException");
+          assertThat(hours.get().to()).isEqualTo(18);
+          assertThatThrownBy(() -> hours.subscribe(now -> Objects.checkIndex(now.to(), 1)))
+              .isInstanceOf(IndexOutOfBoundsException.class);
+          most.set(24);
+          long written = System.currentTimeMillis();
+          await().until(() -> System.currentTimeMillis() > written); // the write must be new
 
-              assertThat(set(context, "shop.to", "20").complete()).isTrue();
-              assertThat(told).containsExactly(18, 18, 20);
-            });
+          assertThat(set(context, "shop.to", "20").complete()).isTrue();
+          assertThat(told).containsExactly(18, 18, 20);
+        });
   }
 
   @Test
   void valueAtWhichACallbackFailsKeepsNoOtherKeyOfTheHandleBack() {
     local()
-        .run(
-            context -> {
-              SettingsHandle<Hours> hours = settings(context).bind("shop", Hours.class);
-              hours.subscribe(now -> Objects.checkIndex(now.to(), 19));
+        .run(context -> {
+          SettingsHandle<Hours> hours = settings(context).bind("shop", Hours.class);
+          hours.subscribe(now -> Objects.checkIndex(now.to(), 19));
 
-              settings(context).update(Map.of("shop.from", "9", "shop.to", "20"));
-              assertThat(hours.get()).isEqualTo(new Hours(9, 18));
+          settings(context).update(Map.of("shop.from", "9", "shop.to", "20"));
+          assertThat(hours.get()).isEqualTo(new Hours(9, 18));
 
-              assertThat(set(context, "shop.from", "10").complete()).isTrue();
-              assertThat(hours.get()).isEqualTo(new Hours(10, 18));
-              assertThat(settings(context).outcome("shop.to").refused()).containsKey("local");
-            });
+          assertThat(set(context, "shop.from", "10").complete()).isTrue();
+          assertThat(hours.get()).isEqualTo(new Hours(10, 18));
+          assertThat(settings(context).outcome("shop.to").refused()).containsKey("local");
+        });
   }
 
   @Test
@@ -222,21 +213,17 @@ class HandlesTest {
     ApplicationContextRunner shop =
         member("shop", Beans.class)
             .withPropertyValues("gossip.settings.file=" + folder.resolve("settings.json"));
-    shop.run(
-        context -> {
-          settings(context).set("shop.to", "20");
-          await().until(() -> Cluster.node(context).settings().entries().size() == 2);
-        });
+    shop.run(context -> {
+      settings(context).set("shop.to", "20");
+      await().until(() -> Cluster.node(context).settings().entries().size() == 2);
+    });
 
-    shop.run(
-        context ->
-            await()
-                .untilAsserted(
-                    () -> {
-                      assertThat(settings(context).outcome("shop.to").refused()).hasSize(1);
-                      assertThat(context.getBean(SettingsHandle.class).get())
-                          .isEqualTo(new Hours(8, 18));
-                    }));
+    shop.run(context ->
+        await()
+            .untilAsserted(() -> {
+              assertThat(settings(context).outcome("shop.to").refused()).hasSize(1);
+              assertThat(context.getBean(SettingsHandle.class).get()).isEqualTo(new Hours(8, 18));
+            }));
   }
 
   @Test
@@ -251,24 +238,21 @@ class HandlesTest {
       }
     }
     member("first", Beans.class)
-        .run(
-            first -> {
-              settings(first).update(Map.of("shop.user", "2", "shop.password", "2"));
-              settings(first).set("shop.size", "12");
-              await().until(() -> Cluster.node(first).settings().entries().size() == 4);
+        .run(first -> {
+          settings(first).update(Map.of("shop.user", "2", "shop.password", "2"));
+          settings(first).set("shop.size", "12");
+          await().until(() -> Cluster.node(first).settings().entries().size() == 4);
 
-              member("second", Beans.class)
-                  .withPropertyValues(
-                      "gossip.seeds=127.0.0.1:" + Cluster.port(first),
-                      "gossip.settings.startup-timeout=30s")
-                  .run(
-                      second ->
-                          await()
-                              .untilAsserted(
-                                  () ->
-                                      assertThat(second.getBean(SettingsHandle.class).get())
-                                          .isEqualTo(new Login(2, 2, 0))));
-            });
+          member("second", Beans.class)
+              .withPropertyValues(
+                  "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                  "gossip.settings.startup-timeout=30s")
+              .run(second ->
+                  await()
+                      .untilAsserted(() ->
+                          assertThat(second.getBean(SettingsHandle.class).get())
+                              .isEqualTo(new Login(2, 2, 0))));
+        });
   }
 
   @Test
@@ -288,12 +272,11 @@ class HandlesTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(18);
-              assertThat(set(context, "shop.to", "20").complete()).isTrue();
-              assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(20);
-            });
+        .run(context -> {
+          assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(18);
+          assertThat(set(context, "shop.to", "20").complete()).isTrue();
+          assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(20);
+        });
   }
 
   @Test
@@ -301,18 +284,17 @@ class HandlesTest {
     Map<String, Object> file = new HashMap<>(Map.of("shop.to", "20"));
     withoutKeys()
         .withInitializer(configured(file))
-        .run(
-            context -> {
-              List<Integer> told = new ArrayList<>();
-              settings(context).bind("shop", Hours.class).subscribe(now -> told.add(now.to()));
+        .run(context -> {
+          List<Integer> told = new ArrayList<>();
+          settings(context).bind("shop", Hours.class).subscribe(now -> told.add(now.to()));
 
-              for (String to : List.of("late", "21")) {
-                file.put("shop.to", to);
-                context.publishEvent(new EnvironmentChangeEvent(context, Set.of("shop.to")));
-              }
+          for (String to : List.of("late", "21")) {
+            file.put("shop.to", to);
+            context.publishEvent(new EnvironmentChangeEvent(context, Set.of("shop.to")));
+          }
 
-              assertThat(told).containsExactly(20, 21);
-            });
+          assertThat(told).containsExactly(20, 21);
+        });
   }
 
   @Test
@@ -331,11 +313,10 @@ class HandlesTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.to", "20").complete()).isTrue();
-              assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(20);
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.to", "20").complete()).isTrue();
+          assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(20);
+        });
   }
 
   @Test
@@ -354,41 +335,31 @@ class HandlesTest {
       }
     }
     member("admin")
-        .run(
-            admin -> {
-              ClusterSettings writer = settings(admin);
-              writer.update(Map.of("shop.from", "0", "shop.to", "10"));
-              member("shop", Beans.class)
-                  .withPropertyValues(
-                      "gossip.seeds=127.0.0.1:" + Cluster.port(admin),
-                      "gossip.settings.startup-timeout=30s")
-                  .run(
-                      shop -> {
-                        assertThat(shop.getBean(SettingsHandle.class).get())
-                            .isEqualTo(new Hours(0, 10));
-                        for (int from = 1; from <= 10; from++) {
-                          String to = String.valueOf(from + 10);
-                          writer.update(Map.of("shop.from", String.valueOf(from), "shop.to", to));
-                          assertThat(
-                                  writer
-                                      .awaitApplied("shop.to", to, null, Cluster.PATIENCE)
-                                      .applied())
-                              .isOne();
-                        }
-                        writer.set("shop.to", "2");
+        .run(admin -> {
+          ClusterSettings writer = settings(admin);
+          writer.update(Map.of("shop.from", "0", "shop.to", "10"));
+          member("shop", Beans.class)
+              .withPropertyValues(
+                  "gossip.seeds=127.0.0.1:" + Cluster.port(admin),
+                  "gossip.settings.startup-timeout=30s")
+              .run(shop -> {
+                assertThat(shop.getBean(SettingsHandle.class).get()).isEqualTo(new Hours(0, 10));
+                for (int from = 1; from <= 10; from++) {
+                  String to = String.valueOf(from + 10);
+                  writer.update(Map.of("shop.from", String.valueOf(from), "shop.to", to));
+                  assertThat(writer.awaitApplied("shop.to", to, null, Cluster.PATIENCE).applied())
+                      .isOne();
+                }
+                writer.set("shop.to", "2");
 
-                        assertThat(
-                                writer
-                                    .awaitApplied("shop.to", "2", null, Cluster.PATIENCE)
-                                    .refused())
-                            .containsOnlyKeys("shop");
-                        List<?> told = shop.getBean("told", List.class);
-                        assertThat(told)
-                            .hasSize(12)
-                            .allMatch(
-                                each ->
-                                    each instanceof Hours hours && hours.to() - hours.from() == 10);
-                      });
-            });
+                assertThat(writer.awaitApplied("shop.to", "2", null, Cluster.PATIENCE).refused())
+                    .containsOnlyKeys("shop");
+                List<?> told = shop.getBean("told", List.class);
+                assertThat(told)
+                    .hasSize(12)
+                    .allMatch(
+                        each -> each instanceof Hours hours && hours.to() - hours.from() == 10);
+              });
+        });
   }
 }

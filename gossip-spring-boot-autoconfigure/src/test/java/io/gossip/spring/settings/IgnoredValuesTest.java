@@ -17,11 +17,10 @@ class IgnoredValuesTest {
   void valueAtTheKeyOfAConfiguredMapOrObjectIsRefused(String key, String part) {
     local(Shop.bean())
         .withInitializer(configured(Map.of(key + "." + part, "1")))
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, key, "{\"a\": 2}"))
-                  .hasMessageContaining("its own key");
-              assertThat(set(context, key + "." + part, "2").applied()).isOne();
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, key, "{\"a\": 2}"))
+              .hasMessageContaining("its own key");
+          assertThat(set(context, key + "." + part, "2").applied()).isOne();
+        });
   }
 }

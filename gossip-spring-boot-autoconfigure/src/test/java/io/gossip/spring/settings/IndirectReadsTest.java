@@ -126,9 +126,8 @@ class IndirectReadsTest {
       })
   void codeThatRunsOnceNeedsARestart(Class<?> reader) {
     local(Shop.bean(), reader)
-        .run(
-            context ->
-                assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local"));
   }
 
   @ParameterizedTest

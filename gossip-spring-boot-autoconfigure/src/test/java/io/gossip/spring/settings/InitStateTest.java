@@ -42,41 +42,38 @@ class InitStateTest {
   @Test
   void secretThatFillsAGapStaysAndOtherStateIsDerivedFromIt() {
     with(bean -> bean.secret = bean.secret.isEmpty() ? UUID.randomUUID().toString() : bean.secret)
-        .run(
-            context -> {
-              Tokens tokens = context.getBean(Tokens.class);
-              String secret = tokens.secret;
+        .run(context -> {
+          Tokens tokens = context.getBean(Tokens.class);
+          String secret = tokens.secret;
 
-              set(context, "shop.lifetime", "1");
+          set(context, "shop.lifetime", "1");
 
-              assertThat(set(context, "shop.lifetime", "2").applied()).isOne();
-              assertThat(tokens.secret).isEqualTo(secret);
-              assertThat(tokens.header).isEqualTo(secret + 2);
-            });
+          assertThat(set(context, "shop.lifetime", "2").applied()).isOne();
+          assertThat(tokens.secret).isEqualTo(secret);
+          assertThat(tokens.header).isEqualTo(secret + 2);
+        });
   }
 
   @Test
   void secretThatEachRunWouldReplaceStaysUntilARestart() {
     with(bean -> bean.secret = UUID.randomUUID().toString())
-        .run(
-            context -> {
-              String secret = context.getBean(Tokens.class).secret;
+        .run(context -> {
+          String secret = context.getBean(Tokens.class).secret;
 
-              assertThat(set(context, "shop.lifetime", "1").needRestart()).containsKey("local");
-              assertThat(context.getBean(Tokens.class).secret).isEqualTo(secret);
-            });
+          assertThat(set(context, "shop.lifetime", "1").needRestart()).containsKey("local");
+          assertThat(context.getBean(Tokens.class).secret).isEqualTo(secret);
+        });
   }
 
   @Test
   void soDoesWhatTheApplicationHasCollected() {
     with(bean -> bean.sessions = new HashMap<>())
-        .run(
-            context -> {
-              context.getBean(Tokens.class).sessions.put("ada", "1");
+        .run(context -> {
+          context.getBean(Tokens.class).sessions.put("ada", "1");
 
-              assertThat(set(context, "shop.lifetime", "1").needRestart()).containsKey("local");
-              assertThat(context.getBean(Tokens.class).sessions).containsKey("ada");
-            });
+          assertThat(set(context, "shop.lifetime", "1").needRestart()).containsKey("local");
+          assertThat(context.getBean(Tokens.class).sessions).containsKey("ada");
+        });
   }
 
   private static ApplicationContextRunner with(Consumer<Tokens> init) {

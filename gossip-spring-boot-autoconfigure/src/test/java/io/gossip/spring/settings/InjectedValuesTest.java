@@ -53,14 +53,13 @@ class InjectedValuesTest {
         member("post", mail()).withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     stored.run(
         context -> settings(context).update(Map.of("shop.limit", "5", "shop.sender", "sale")));
-    stored.run(
-        context -> {
-          Mail mail = context.getBean(Mail.class);
-          assertThat(mail.sender + mail.limit).isEqualTo("sale5");
-          settings(context).remove("shop.limit");
-          settings(context).remove("shop.sender");
-          assertThat(mail.sender + mail.limit).isEqualTo("post30");
-        });
+    stored.run(context -> {
+      Mail mail = context.getBean(Mail.class);
+      assertThat(mail.sender + mail.limit).isEqualTo("sale5");
+      settings(context).remove("shop.limit");
+      settings(context).remove("shop.sender");
+      assertThat(mail.sender + mail.limit).isEqualTo("post30");
+    });
   }
 
   @Test
@@ -68,14 +67,13 @@ class InjectedValuesTest {
     local(mail())
         .withInitializer(
             configured(Map.of("shop.region", "eu", "shop.sender", "${shop.${shop.region}:none}")))
-        .run(
-            context -> {
-              set(context, "shop.eu", "Paris");
-              assertThat(context.getBean(Mail.class).sender).isEqualTo("Paris");
-              set(context, "shop.region", "us");
-              set(context, "shop.us", "Boston");
-              assertThat(context.getBean(Mail.class).sender).isEqualTo("Boston");
-            });
+        .run(context -> {
+          set(context, "shop.eu", "Paris");
+          assertThat(context.getBean(Mail.class).sender).isEqualTo("Paris");
+          set(context, "shop.region", "us");
+          set(context, "shop.us", "Boston");
+          assertThat(context.getBean(Mail.class).sender).isEqualTo("Boston");
+        });
   }
 
   @Test
@@ -90,38 +88,34 @@ class InjectedValuesTest {
         .withUserConfiguration(Beans.class)
         .withInitializer(
             configured(Map.of("shop.eu", "Paris", "shop.sender", "${shop.${shop.region:eu}}")))
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.region", "us"))
-                  .hasMessageContaining("no property has that name");
-              assertThatThrownBy(() -> set(context, "shop.zone", "us"))
-                  .hasMessageContaining("no property has that name");
-              settings(context).update(Map.of("shop.region", "us", "shop.us", "Boston"));
-              assertThat(context.getBean(Mail.class).sender).isEqualTo("Boston");
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.region", "us"))
+              .hasMessageContaining("no property has that name");
+          assertThatThrownBy(() -> set(context, "shop.zone", "us"))
+              .hasMessageContaining("no property has that name");
+          settings(context).update(Map.of("shop.region", "us", "shop.us", "Boston"));
+          assertThat(context.getBean(Mail.class).sender).isEqualTo("Boston");
+        });
   }
 
   @Test
   void suchAKeyOfAnAnnotationIsCheckedToo() {
     local(Regional.class)
         .withInitializer(configured(Map.of("shop.region", "eu")))
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.eu.limit", "x"))
-                  .hasMessageContaining("int");
-              assertThat(set(context, "shop.eu.limit", "2").needRestart()).containsKey("local");
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.eu.limit", "x")).hasMessageContaining("int");
+          assertThat(set(context, "shop.eu.limit", "2").needRestart()).containsKey("local");
+        });
   }
 
   @Test
   void valueThatTheBeanWasCreatedWithNeedsNoRestart() {
     local(Regional.class)
         .withInitializer(configured(Map.of("shop.region", "eu")))
-        .run(
-            context -> {
-              assertThat(set(context, "shop.region", "us").needRestart()).containsKey("local");
-              assertThat(set(context, "shop.region", "eu").applied()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.region", "us").needRestart()).containsKey("local");
+          assertThat(set(context, "shop.region", "eu").applied()).isOne();
+        });
   }
 
   @Test
@@ -145,25 +139,23 @@ class InjectedValuesTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                  .contains("bean copy");
-              assertThat(context.getBean(IntSupplier.class).getAsInt()).isEqualTo(5);
-              assertThat(set(context, "shop.prices.tea", "5").applied()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+              .contains("bean copy");
+          assertThat(context.getBean(IntSupplier.class).getAsInt()).isEqualTo(5);
+          assertThat(set(context, "shop.prices.tea", "5").applied()).isOne();
+        });
   }
 
   @Test
   void logLevelBehindAPlaceholderIsChecked() {
     local()
         .withInitializer(configured(Map.of("logging.level.com.example", "${shop.level:INFO}")))
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.level", "dbg"))
-                  .hasMessageContaining("log level");
-              assertThat(set(context, "shop.level", "info").applied()).isOne();
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.level", "dbg"))
+              .hasMessageContaining("log level");
+          assertThat(set(context, "shop.level", "info").applied()).isOne();
+        });
   }
 
   private static Class<?> mail() {
@@ -187,12 +179,10 @@ class InjectedValuesTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.least", ""))
-                  .hasMessageContaining("Integer");
-              assertThat(set(context, "shop.most", "").refused()).isEmpty();
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.least", "")).hasMessageContaining("Integer");
+          assertThat(set(context, "shop.most", "").refused()).isEmpty();
+        });
   }
 
   record Pages() {
@@ -205,33 +195,30 @@ class InjectedValuesTest {
   @Test
   void defaultOfARequestParameterIsCheckedAndNeedsNoRestart() {
     local(Pages.class)
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.page", "2O"))
-                  .hasMessageContaining("type int");
-              assertThat(set(context, "shop.page", "20").complete()).isTrue();
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.page", "2O"))
+              .hasMessageContaining("type int");
+          assertThat(set(context, "shop.page", "20").complete()).isTrue();
+        });
   }
 
   @Test
   void valueIsTriedAgainstAnObjectThatSpringCreatesWithoutADefinition() {
     local()
-        .run(
-            context -> {
-              context.getAutowireCapableBeanFactory().createBean(BatchJob.class);
-              assertThatThrownBy(() -> set(context, "shop.batch", "6O"))
-                  .hasMessageContaining("type int");
-              assertThat(set(context, "shop.batch", "60").complete()).isTrue();
-            });
+        .run(context -> {
+          context.getAutowireCapableBeanFactory().createBean(BatchJob.class);
+          assertThatThrownBy(() -> set(context, "shop.batch", "6O"))
+              .hasMessageContaining("type int");
+          assertThat(set(context, "shop.batch", "60").complete()).isTrue();
+        });
   }
 
   @Test
   void elementOfAListThatAnAnnotationReadsAsAWholeIsNotApplied() {
     local(Blocked.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.blocked[0]", "x").refused().get("local"))
-                    .contains("commas"));
+        .run(context ->
+            assertThat(set(context, "shop.blocked[0]", "x").refused().get("local"))
+                .contains("commas"));
   }
 
   @RefreshScope

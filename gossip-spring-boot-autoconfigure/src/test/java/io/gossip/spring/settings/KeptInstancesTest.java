@@ -130,22 +130,20 @@ class KeptInstancesTest {
   @Test
   void consumerOfABrokerIsNotDoubled() {
     with(Orders::new)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                  .contains("listener");
-              assertThat(context.getBean(Prices.class).limit()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+              .contains("listener");
+          assertThat(context.getBean(Prices.class).limit()).isOne();
+        });
   }
 
   @Test
   void executorThatCannotStartTwiceStays() {
     with(limit -> new XxlJobExecutor(limit) {})
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local");
-              assertThat(context.getBean(Prices.class).limit()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local");
+          assertThat(context.getBean(Prices.class).limit()).isOne();
+        });
   }
 
   @Test
@@ -156,62 +154,57 @@ class KeptInstancesTest {
             ScheduledThreadPoolExecutor.class,
             () -> timer,
             bean -> bean.setDestroyMethodName("shutdownNow"))
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                  .contains("destroy method");
-              assertThat(timer.getQueue()).hasSize(1);
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+              .contains("destroy method");
+          assertThat(timer.getQueue()).hasSize(1);
+        });
   }
 
   @Test
   void beanThatCannotBeBuiltAtAllGoesOnAsItWas() {
     with(Prices::new)
-        .run(
-            context -> {
-              set(context, "shop.limit", "2");
-              isDown = true;
-              assertThat(set(context, "shop.limit", "5").refused()).containsKey("local");
-              assertThat(context.getBean(Prices.class).limit()).isEqualTo(2);
-              assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
-              isDown = false;
-              assertThat(set(context, "shop.limit", "5").applied()).isOne();
-              assertThat(context.getBean(Prices.class).limit()).isEqualTo(5);
-            });
+        .run(context -> {
+          set(context, "shop.limit", "2");
+          isDown = true;
+          assertThat(set(context, "shop.limit", "5").refused()).containsKey("local");
+          assertThat(context.getBean(Prices.class).limit()).isEqualTo(2);
+          assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
+          isDown = false;
+          assertThat(set(context, "shop.limit", "5").applied()).isOne();
+          assertThat(context.getBean(Prices.class).limit()).isEqualTo(5);
+        });
   }
 
   @Test
   void destroyedBeanIsHealthyAsSoonAsItCanBeBuiltAgain() {
     with(OpenPrices::new)
-        .run(
-            context -> {
-              isDown = true;
-              set(context, "shop.limit", "5");
-              isDown = false;
-              assertThat(context.getBean(Prices.class).limit()).isOne();
-              assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
-            });
+        .run(context -> {
+          isDown = true;
+          set(context, "shop.limit", "5");
+          isDown = false;
+          assertThat(context.getBean(Prices.class).limit()).isOne();
+          assertThat(context.getBean(GenericScope.class).getErrors()).isEmpty();
+        });
   }
 
   @Test
   void runnerThatHasFilledItsBeanStays() {
     with(WarmedUp::new)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                  .contains("@PostConstruct");
-              assertThat(context.getBean(Prices.class).limit()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+              .contains("@PostConstruct");
+          assertThat(context.getBean(Prices.class).limit()).isOne();
+        });
   }
 
   @Test
   void runnerThatKeepsNothingFollows() {
     with(Printing::new)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").applied()).isOne();
-              assertThat(context.getBean(Prices.class).limit()).isEqualTo(5);
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").applied()).isOne();
+          assertThat(context.getBean(Prices.class).limit()).isEqualTo(5);
+        });
   }
 
   @Test
@@ -225,12 +218,11 @@ class KeptInstancesTest {
     }
     record Holder(Prices prices) {}
     local(Direct.class, Holder.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local");
-              assertThat(context.getBean(Prices.class))
-                  .isSameAs(context.getBean(Holder.class).prices());
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").needRestart()).containsKey("local");
+          assertThat(context.getBean(Prices.class))
+              .isSameAs(context.getBean(Holder.class).prices());
+        });
   }
 
   @Test
@@ -252,12 +244,11 @@ class KeptInstancesTest {
     }
     local(Writing.class)
         .withBean(AtomicBoolean.class, AtomicBoolean::new)
-        .run(
-            context -> {
-              context.getBean("writer", Runnable.class).run();
-              assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("5");
-              await().atMost(Cluster.PATIENCE).untilTrue(context.getBean(AtomicBoolean.class));
-            });
+        .run(context -> {
+          context.getBean("writer", Runnable.class).run();
+          assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("5");
+          await().atMost(Cluster.PATIENCE).untilTrue(context.getBean(AtomicBoolean.class));
+        });
   }
 
   private ApplicationContextRunner with(IntFunction<Prices> creation) {
@@ -265,11 +256,10 @@ class KeptInstancesTest {
         .withBean(
             Beans.class,
             () ->
-                new Beans(
-                    limit -> {
-                      Assert.state(!isDown, "the database is down");
-                      return creation.apply(limit);
-                    }));
+                new Beans(limit -> {
+                  Assert.state(!isDown, "the database is down");
+                  return creation.apply(limit);
+                }));
   }
 
   static class Subscriber {
@@ -294,15 +284,14 @@ class KeptInstancesTest {
       }
     }
     local(Subscribed.class)
-        .run(
-            context -> {
-              SettingOutcome outcome = set(context, "shop.greeting", "new");
-              StringBuilder handled = new StringBuilder();
-              context.getBean(SubscribableChannel.class).send(new GenericMessage<>(handled));
+        .run(context -> {
+          SettingOutcome outcome = set(context, "shop.greeting", "new");
+          StringBuilder handled = new StringBuilder();
+          context.getBean(SubscribableChannel.class).send(new GenericMessage<>(handled));
 
-              assertThat(handled).hasToString("old");
-              assertThat(outcome.needRestart().get("local")).contains("subscription");
-            });
+          assertThat(handled).hasToString("old");
+          assertThat(outcome.needRestart().get("local")).contains("subscription");
+        });
   }
 
   static class Worker {
@@ -321,9 +310,8 @@ class KeptInstancesTest {
       }
     }
     local(Working.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.name", "new").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.name", "new").needRestart()).containsKey("local"));
   }
 
   @ParameterizedTest
@@ -346,26 +334,24 @@ class KeptInstancesTest {
     }
     local(SharedPool.class)
         .withPropertyValues("closes=" + closesPool)
-        .run(
-            context -> {
-              SettingOutcome outcome = set(context, "shop.limit", "2");
-              assertThat(context.getBean(PoolClient.class).works()).isTrue();
-              assertThat(outcome.complete()).isEqualTo(!closesPool);
-              assertThat(outcome.needRestart().values())
-                  .allMatch(why -> why.contains("would close bean pool"));
-            });
+        .run(context -> {
+          SettingOutcome outcome = set(context, "shop.limit", "2");
+          assertThat(context.getBean(PoolClient.class).works()).isTrue();
+          assertThat(outcome.complete()).isEqualTo(!closesPool);
+          assertThat(outcome.needRestart().values())
+              .allMatch(why -> why.contains("would close bean pool"));
+        });
   }
 
   @Test
   void beanIsNotBuiltAgainWhileASingletonKeepsAPartOfIt() {
     local(ScopedCaches.class, CacheKeeper.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
-                  .contains("CacheKeeper");
-              assertThat(context.getBean(CacheManager.class).getCache("prices"))
-                  .isSameAs(context.getBean(CacheKeeper.class).prices);
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
+              .contains("CacheKeeper");
+          assertThat(context.getBean(CacheManager.class).getCache("prices"))
+              .isSameAs(context.getBean(CacheKeeper.class).prices);
+        });
   }
 
   @Test
@@ -378,25 +364,22 @@ class KeptInstancesTest {
   @Test
   void beanIsNotBuiltAgainIfASingletonHasSetItUp() {
     local(ScopedCaches.class, CacheNames.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
-                  .contains("CacheNames");
-              assertThat(context.getBean(CacheManager.class).getCacheNames())
-                  .containsExactly("prices");
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
+              .contains("CacheNames");
+          assertThat(context.getBean(CacheManager.class).getCacheNames()).containsExactly("prices");
+        });
   }
 
   @Test
   void beanThatCollectsJobsForItsScheduleKeepsThem() {
     local(Outbox.class)
-        .run(
-            context -> {
-              context.getBean(Outbox.class).accept("mail");
-              assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
-                  .contains("field jobs");
-              assertThat(context.getBean(Outbox.class).flush()).isEqualTo("mail");
-            });
+        .run(context -> {
+          context.getBean(Outbox.class).accept("mail");
+          assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
+              .contains("field jobs");
+          assertThat(context.getBean(Outbox.class).flush()).isEqualTo("mail");
+        });
     local(ClosingOutbox.class)
         .run(context -> assertThat(set(context, "shop.limit", "2").complete()).isTrue());
   }
@@ -404,26 +387,24 @@ class KeptInstancesTest {
   @Test
   void soDoesOneThatCountsInAMapButNotACache() {
     local(Views.class, Lengths.class)
-        .run(
-            context -> {
-              context.getBean(Views.class).count("tea");
-              assertThat(context.getBean(Lengths.class).of("tea")).isEqualTo(4);
+        .run(context -> {
+          context.getBean(Views.class).count("tea");
+          assertThat(context.getBean(Lengths.class).of("tea")).isEqualTo(4);
 
-              assertThat(set(context, "shop.limit", "2").needRestart()).containsKey("local");
+          assertThat(set(context, "shop.limit", "2").needRestart()).containsKey("local");
 
-              assertThat(context.getBean(Views.class).flush()).containsEntry("tea", 1);
-              assertThat(context.getBean(Lengths.class).of("tea")).isEqualTo(5);
-            });
+          assertThat(context.getBean(Views.class).flush()).containsEntry("tea", 1);
+          assertThat(context.getBean(Lengths.class).of("tea")).isEqualTo(5);
+        });
   }
 
   @Test
   void beanThatAddsItselfToAStaticListIsThereOnce() {
     local(Discount.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "2").needRestart()).containsKey("local");
-              assertThat(Discounts.ALL).hasSize(1);
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "2").needRestart()).containsKey("local");
+          assertThat(Discounts.ALL).hasSize(1);
+        });
   }
 
   @RefreshScope

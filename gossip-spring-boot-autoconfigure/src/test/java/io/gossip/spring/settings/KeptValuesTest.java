@@ -132,13 +132,12 @@ class KeptValuesTest {
       }
     }
     local(Shop.bean(), Beans.class)
-        .run(
-            context -> {
-              assertThat(context.getBean("label")).isEqualTo("7");
+        .run(context -> {
+          assertThat(context.getBean("label")).isEqualTo("7");
 
-              assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local");
-              assertThat(set(context, "pool.unit", "kg").needRestart()).containsKey("local");
-            });
+          assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local");
+          assertThat(set(context, "pool.unit", "kg").needRestart()).containsKey("local");
+        });
   }
 
   @Test
@@ -162,11 +161,10 @@ class KeptValuesTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.held", "2").needRestart()).containsKey("local");
-              assertThat(set(context, "shop.free", "2").applied()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.held", "2").needRestart()).containsKey("local");
+          assertThat(set(context, "shop.free", "2").applied()).isOne();
+        });
   }
 
   @Test
@@ -179,43 +177,40 @@ class KeptValuesTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              settings(context).update(Map.of("shop.name", "new", "shop.motto", "new"));
+        .run(context -> {
+          settings(context).update(Map.of("shop.name", "new", "shop.motto", "new"));
 
-              settings(context).remove("shop.name");
-              settings(context).remove("shop.motto");
+          settings(context).remove("shop.name");
+          settings(context).remove("shop.motto");
 
-              assertThat(Texts.name).isEqualTo("old");
-              assertThat(
-                      new LocalUse(context.getBean(SettingsService.class), Set.of("shop.motto"))
-                          .of("shop.motto")
-                          .state())
-                  .isEqualTo(SettingUse.State.NEEDS_RESTART);
-              assertThat(set(context, "shop.motto", "again").applied()).isOne();
-            });
+          assertThat(Texts.name).isEqualTo("old");
+          assertThat(
+                  new LocalUse(context.getBean(SettingsService.class), Set.of("shop.motto"))
+                      .of("shop.motto")
+                      .state())
+              .isEqualTo(SettingUse.State.NEEDS_RESTART);
+          assertThat(set(context, "shop.motto", "again").applied()).isOne();
+        });
   }
 
   @Test
   void rebuiltFilterIsInitializedAsTheContainerDidIt() {
     local(Stamps.class)
-        .run(
-            context -> {
-              Stamp old = context.getBean("scopedTarget.stamp", Stamp.class);
+        .run(context -> {
+          Stamp old = context.getBean("scopedTarget.stamp", Stamp.class);
 
-              set(context, "shop.stamp", "b");
+          set(context, "shop.stamp", "b");
 
-              assertThat(context.getBean(Stamp.class).state()).isEqualTo("stamp b");
-              assertThat(old.state()).isEqualTo("destroyed");
-            });
+          assertThat(context.getBean(Stamp.class).state()).isEqualTo("stamp b");
+          assertThat(old.state()).isEqualTo("destroyed");
+        });
   }
 
   @Test
   void copyFromABeanThatReadsTheEnvironmentNeedsARestart() {
     local(Stamps.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.stamp", "b").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.stamp", "b").needRestart()).containsKey("local"));
   }
 
   @Test
@@ -228,9 +223,8 @@ class KeptValuesTest {
       }
     }
     local(Shop.bean(), Beans.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local"));
   }
 
   @Test
@@ -242,12 +236,10 @@ class KeptValuesTest {
             Shop.Server.class,
             Shop.Server::new,
             definition -> definition.getPropertyValues().add("port", "${shop.limit:1}"))
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
-                  .contains("XML");
-              assertThat(context.getBean(Shop.Server.class).getPort()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "8").needRestart().get("local")).contains("XML");
+          assertThat(context.getBean(Shop.Server.class).getPort()).isOne();
+        });
   }
 
   @Test
@@ -260,11 +252,10 @@ class KeptValuesTest {
     }
     local(Beans.class)
         .withInitializer(configured(Map.of("feature.once", false, "feature.other", false)))
-        .run(
-            context -> {
-              assertThat(set(context, "feature.once", "on").needRestart()).containsKey("local");
-              assertThat(set(context, "feature.other", "on").applied()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "feature.once", "on").needRestart()).containsKey("local");
+          assertThat(set(context, "feature.other", "on").applied()).isOne();
+        });
   }
 
   @Test
@@ -290,11 +281,10 @@ class KeptValuesTest {
     }
     for (Class<?> copier : List.of(Cors.class, Runner.class, WhenReady.class)) {
       local(Shop.bean(), AtomicInteger.class, copier)
-          .run(
-              context ->
-                  assertThat(set(context, "shop.limit", "8").needRestart())
-                      .as(copier.getSimpleName())
-                      .containsKey("local"));
+          .run(context ->
+              assertThat(set(context, "shop.limit", "8").needRestart())
+                  .as(copier.getSimpleName())
+                  .containsKey("local"));
     }
   }
 
@@ -307,17 +297,14 @@ class KeptValuesTest {
       }
     }
     Applications.member("first")
-        .run(
-            first -> {
-              set(first, "shop.limit", "8");
-              Applications.member("second", Shop.bean(), AtomicInteger.class, Runner.class)
-                  .withPropertyValues(
-                      "gossip.seeds=127.0.0.1:" + Cluster.port(first),
-                      "gossip.settings.startup-timeout=30s")
-                  .run(
-                      second ->
-                          assertThat(settings(second).outcome("shop.limit").applied()).isOne());
-            });
+        .run(first -> {
+          set(first, "shop.limit", "8");
+          Applications.member("second", Shop.bean(), AtomicInteger.class, Runner.class)
+              .withPropertyValues(
+                  "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                  "gossip.settings.startup-timeout=30s")
+              .run(second -> assertThat(settings(second).outcome("shop.limit").applied()).isOne());
+        });
   }
 
   @Test
@@ -329,9 +316,8 @@ class KeptValuesTest {
       }
     }
     local(Shop.bean(), Beans.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.limit", "8").needRestart()).containsKey("local"));
   }
 
   @Aspect
@@ -344,9 +330,8 @@ class KeptValuesTest {
   @Test
   void aspectNeedsARestartBecauseSpringKeepsItsFirstInstance() {
     local(Audit.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.audit", "false").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.audit", "false").needRestart()).containsKey("local"));
   }
 
   @Test
@@ -370,12 +355,11 @@ class KeptValuesTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.own", "1").refused().get("local"))
-                  .contains("placeholder configurer");
-              assertThat(set(context, "shop.free", "a").applied()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.own", "1").refused().get("local"))
+              .contains("placeholder configurer");
+          assertThat(set(context, "shop.free", "a").applied()).isOne();
+        });
   }
 
   @Test
@@ -387,15 +371,13 @@ class KeptValuesTest {
     stored.run(context -> set(context, "shop.limit", "8"));
 
     stored
-        .withInitializer(
-            context ->
-                context.addApplicationListener(
-                    event -> {
-                      if (event instanceof PayloadApplicationEvent<?> any
-                          && any.getPayload() instanceof SettingsChangedEvent changed) {
-                        told.add(changed.keys());
-                      }
-                    }))
+        .withInitializer(context ->
+            context.addApplicationListener(event -> {
+              if (event instanceof PayloadApplicationEvent<?> any
+                  && any.getPayload() instanceof SettingsChangedEvent changed) {
+                told.add(changed.keys());
+              }
+            }))
         .run(context -> assertThat(told).containsExactly(Set.of("shop.limit")));
   }
 }

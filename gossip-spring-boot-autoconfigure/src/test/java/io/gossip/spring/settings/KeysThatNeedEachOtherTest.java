@@ -46,20 +46,19 @@ class KeysThatNeedEachOtherTest {
   @ValueSource(booleans = {false, true})
   void pairIsSetAndDeletedKeyByKey(boolean isScoped) {
     application(isScoped)
-        .run(
-            context -> {
-              Range range = context.getBean(Range.class);
-              assertThat(set(context, "shop.min", "1").refused()).hasSize(1);
-              assertThat(set(context, "shop.max", "10").refused()).isEmpty();
-              assertThat(range.text()).isEqualTo("1..10");
+        .run(context -> {
+          Range range = context.getBean(Range.class);
+          assertThat(set(context, "shop.min", "1").refused()).hasSize(1);
+          assertThat(set(context, "shop.max", "10").refused()).isEmpty();
+          assertThat(range.text()).isEqualTo("1..10");
 
-              settings(context).remove("shop.min");
-              context.getBean(SettingsService.class).refreshNow();
-              assertThat(range.text()).isEqualTo("1..10");
-              settings(context).remove("shop.max");
-              context.getBean(SettingsService.class).refreshNow();
-              assertThat(range.text()).isEqualTo("0..0");
-            });
+          settings(context).remove("shop.min");
+          context.getBean(SettingsService.class).refreshNow();
+          assertThat(range.text()).isEqualTo("1..10");
+          settings(context).remove("shop.max");
+          context.getBean(SettingsService.class).refreshNow();
+          assertThat(range.text()).isEqualTo("0..0");
+        });
   }
 
   @ParameterizedTest
@@ -67,16 +66,15 @@ class KeysThatNeedEachOtherTest {
   void refusedValueWaitsUntilAnotherKeyAllowsIt(boolean isScoped) {
     application(isScoped)
         .withInitializer(Applications.configured(Map.of("shop.min", 1, "shop.max", 10)))
-        .run(
-            context -> {
-              Range range = context.getBean(Range.class);
-              set(context, "shop.min", "20");
+        .run(context -> {
+          Range range = context.getBean(Range.class);
+          set(context, "shop.min", "20");
 
-              assertThat(set(context, "shop.max", "15").applied()).isOne();
-              assertThat(range.text()).isEqualTo("1..15");
-              set(context, "shop.max", "30");
-              assertThat(range.text()).isEqualTo("20..30");
-            });
+          assertThat(set(context, "shop.max", "15").applied()).isOne();
+          assertThat(range.text()).isEqualTo("1..15");
+          set(context, "shop.max", "30");
+          assertThat(range.text()).isEqualTo("20..30");
+        });
   }
 
   @ParameterizedTest
@@ -84,18 +82,15 @@ class KeysThatNeedEachOtherTest {
   void memberStartsWithAPairOfWhichOneKeyWasRefusedAtFirst(boolean isScoped, @TempDir Path folder) {
     ApplicationContextRunner stored =
         application(isScoped).withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
-    stored.run(
-        context -> {
-          LastGoodValues records =
-              context.getBean(SettingsService.class).binding().accepted.lastGood;
-          set(context, "shop.min", "1");
-          await().atMost(Cluster.PATIENCE).until(() -> records.refusedKeys().contains("shop.min"));
-          set(context, "shop.max", "10");
-          await()
-              .atMost(Cluster.PATIENCE)
-              .until(
-                  () -> records.refusedKeys().stream().allMatch(key -> records.find(key) != null));
-        });
+    stored.run(context -> {
+      LastGoodValues records = context.getBean(SettingsService.class).binding().accepted.lastGood;
+      set(context, "shop.min", "1");
+      await().atMost(Cluster.PATIENCE).until(() -> records.refusedKeys().contains("shop.min"));
+      set(context, "shop.max", "10");
+      await()
+          .atMost(Cluster.PATIENCE)
+          .until(() -> records.refusedKeys().stream().allMatch(key -> records.find(key) != null));
+    });
 
     stored.run(context -> assertThat(context.getBean(Range.class).text()).isEqualTo("1..10"));
   }

@@ -54,43 +54,39 @@ class ListFormsTest {
   @Test
   void elementsThatAWholeListHidesAreNotCalledApplied() {
     application()
-        .run(
-            context -> {
-              set(context, "shop.sizes", "3,4");
+        .run(context -> {
+          set(context, "shop.sizes", "3,4");
 
-              assertThat(set(context, "shop.sizes[0]", "5").refused().values())
-                  .singleElement()
-                  .asString()
-                  .contains("shop.sizes has the whole list");
-              assertThat(context.getBean(Lists.class).getSizes()).containsExactly(3, 4);
-            });
+          assertThat(set(context, "shop.sizes[0]", "5").refused().values())
+              .singleElement()
+              .asString()
+              .contains("shop.sizes has the whole list");
+          assertThat(context.getBean(Lists.class).getSizes()).containsExactly(3, 4);
+        });
   }
 
   @Test
   void listWithoutATypeKeepsItsFormThroughARestartAndADeletion(@TempDir Path folder) {
     ApplicationContextRunner stored =
         application().withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
-    stored.run(
-        context -> {
-          set(context, "shop.any.ports", "7");
-          assertThat(context.getBean(Lists.class).getAny()).containsEntry("ports", Map.of("0", 7));
-        });
-    stored.run(
-        context -> {
-          assertThat(context.getBean(Lists.class).getAny()).containsEntry("ports", Map.of("0", 7));
-          settings(context).remove("shop.any.ports");
-          assertThat(context.getBean(Lists.class).getAny())
-              .containsEntry("ports", Map.of("0", 1, "1", 2));
-        });
+    stored.run(context -> {
+      set(context, "shop.any.ports", "7");
+      assertThat(context.getBean(Lists.class).getAny()).containsEntry("ports", Map.of("0", 7));
+    });
+    stored.run(context -> {
+      assertThat(context.getBean(Lists.class).getAny()).containsEntry("ports", Map.of("0", 7));
+      settings(context).remove("shop.any.ports");
+      assertThat(context.getBean(Lists.class).getAny())
+          .containsEntry("ports", Map.of("0", 1, "1", 2));
+    });
   }
 
   @Test
   void textCannotReplaceAMapWithoutAType() {
     application()
-        .run(
-            context ->
-                assertThatThrownBy(() -> set(context, "shop.any.mail", "none"))
-                    .hasMessageContaining("is a map or an object"));
+        .run(context ->
+            assertThatThrownBy(() -> set(context, "shop.any.mail", "none"))
+                .hasMessageContaining("is a map or an object"));
   }
 
   @ParameterizedTest
@@ -106,17 +102,16 @@ class ListFormsTest {
   void listInBracketsIsRefusedForBeansAndFlags(String json) {
     application()
         .withInitializer(configured(Map.of("feature.names[0]", "ada")))
-        .run(
-            context -> {
-              for (String key : List.of("shop.names", "shop.tags", "feature.names")) {
-                assertThatThrownBy(() -> set(context, key, json))
-                    .hasMessageContaining("without brackets");
-                for (String text :
-                    List.of("[::1],[a-z]", "[fe80::1]", "[a-z0-9]", "[,;]", "[ERROR],[WARN]")) {
-                  assertThat(set(context, key, text).refused()).isEmpty();
-                }
-              }
-            });
+        .run(context -> {
+          for (String key : List.of("shop.names", "shop.tags", "feature.names")) {
+            assertThatThrownBy(() -> set(context, key, json))
+                .hasMessageContaining("without brackets");
+            for (String text :
+                List.of("[::1],[a-z]", "[fe80::1]", "[a-z0-9]", "[,;]", "[ERROR],[WARN]")) {
+              assertThat(set(context, key, text).refused()).isEmpty();
+            }
+          }
+        });
   }
 
   @ParameterizedTest
@@ -124,40 +119,32 @@ class ListFormsTest {
   void flagWithAListOfNumbersTakesOnlyNumbers(String wrong) {
     application()
         .withInitializer(configured(Map.of("feature.ids[0]", 1)))
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "feature.ids", wrong))
-                  .hasMessageContaining("needs numbers");
-              assertThat(set(context, "feature.ids", "3, 4").refused()).isEmpty();
-              assertThat(set(context, "feature.ids", "").refused()).isEmpty();
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "feature.ids", wrong))
+              .hasMessageContaining("needs numbers");
+          assertThat(set(context, "feature.ids", "3, 4").refused()).isEmpty();
+          assertThat(set(context, "feature.ids", "").refused()).isEmpty();
+        });
   }
 
   @Test
   void endpointDeletesAllElementsByTheKeyOfTheirList() {
     application()
-        .run(
-            context -> {
-              settings(context)
-                  .update(
-                      Map.of(
-                          "shop.sizes[0]",
-                          "1",
-                          "shop.sizes[1]",
-                          "2",
-                          "shop.any.mail.host",
-                          "away"));
-              GossipSettingsEndpoint endpoint =
-                  new GossipSettingsEndpoint(context.getBean(SettingsService.class));
+        .run(context -> {
+          settings(context)
+              .update(
+                  Map.of("shop.sizes[0]", "1", "shop.sizes[1]", "2", "shop.any.mail.host", "away"));
+          GossipSettingsEndpoint endpoint =
+              new GossipSettingsEndpoint(context.getBean(SettingsService.class));
 
-              endpoint.remove("shop.sizes");
-              settings(context).set("shop.any[404]", "missing");
-              endpoint.remove("shop.any");
+          endpoint.remove("shop.sizes");
+          settings(context).set("shop.any[404]", "missing");
+          endpoint.remove("shop.any");
 
-              assertThat(settings(context).values())
-                  .containsOnlyKeys("shop.any.mail.host", "shop.any[404]");
-              assertThat(context.getBean(Lists.class).getSizes()).isEmpty();
-            });
+          assertThat(settings(context).values())
+              .containsOnlyKeys("shop.any.mail.host", "shop.any[404]");
+          assertThat(context.getBean(Lists.class).getSizes()).isEmpty();
+        });
   }
 
   private static ApplicationContextRunner application() {

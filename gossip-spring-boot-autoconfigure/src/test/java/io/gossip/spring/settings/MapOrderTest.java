@@ -29,21 +29,17 @@ class MapOrderTest {
             .withInitializer(configured(file))
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     List<String> order = List.of("water", "tea", "green-tea", "/**", "coffee", "beer");
-    stored.run(
-        context -> {
-          settings(context)
-              .update(
-                  Map.of(
-                      "shop.prices.coffee", "2", "shop.prices[/**]", "3", "shop.prices.beer", "4"));
-          assertThat(context.getBean(Shop.class).getPrices().keySet())
-              .containsExactlyElementsOf(order);
-        });
-    stored.run(
-        context -> {
-          Map<String, Integer> prices = context.getBean(Shop.class).getPrices();
-          assertThat(prices.keySet()).containsExactlyElementsOf(order);
-          assertThat(prices.values()).containsExactly(1, 1, 1, 3, 2, 4);
-        });
+    stored.run(context -> {
+      settings(context)
+          .update(
+              Map.of("shop.prices.coffee", "2", "shop.prices[/**]", "3", "shop.prices.beer", "4"));
+      assertThat(context.getBean(Shop.class).getPrices().keySet()).containsExactlyElementsOf(order);
+    });
+    stored.run(context -> {
+      Map<String, Integer> prices = context.getBean(Shop.class).getPrices();
+      assertThat(prices.keySet()).containsExactlyElementsOf(order);
+      assertThat(prices.values()).containsExactly(1, 1, 1, 3, 2, 4);
+    });
   }
 
   @Test
@@ -55,10 +51,9 @@ class MapOrderTest {
             .withInitializer(configured(file))
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     stored.run(context -> settings(context).set("shop.prices[AB]", "2"));
-    stored.run(
-        context ->
-            assertThat(context.getBean(Shop.class).getPrices().keySet())
-                .containsExactly("water", "a-b", "tea", "ab", "AB"));
+    stored.run(context ->
+        assertThat(context.getBean(Shop.class).getPrices().keySet())
+            .containsExactly("water", "a-b", "tea", "ab", "AB"));
   }
 
   @Test
@@ -74,14 +69,11 @@ class MapOrderTest {
         .withSystemProperties(AbstractAotProcessor.AOT_PROCESSING + "=true")
         .withBean(DefaultSslBundleRegistry.class)
         .withPropertyValues("gossip.settings.keys=")
-        .withInitializer(
-            context ->
-                context.addBeanFactoryPostProcessor(
-                    afterConditions ->
-                        TestPropertyValues.of("gossip.settings.keys=shop.*").applyTo(context)))
-        .run(
-            context ->
-                assertThat(context.getBean(Shop.class).getPrices())
-                    .containsExactly(Map.entry("water", 1), Map.entry("a", 1), Map.entry("b", 2)));
+        .withInitializer(context ->
+            context.addBeanFactoryPostProcessor(afterConditions ->
+                TestPropertyValues.of("gossip.settings.keys=shop.*").applyTo(context)))
+        .run(context ->
+            assertThat(context.getBean(Shop.class).getPrices())
+                .containsExactly(Map.entry("water", 1), Map.entry("a", 1), Map.entry("b", 2)));
   }
 }

@@ -133,133 +133,121 @@ class OrdinaryBeansTest {
   @Test
   void valuesThatWouldFailTheNextStartOrBeEvaluatedAreRefused() {
     application()
-        .run(
-            context -> {
-              ClusterSettings settings = context.getBean(ClusterSettings.class);
-              Map<String, String> good =
-                  Map.of(
-                      "pool.size",
-                      "2",
-                      "job.half",
-                      "2",
-                      "job.base",
-                      "2",
-                      "job.nested",
-                      "2",
-                      "job.size",
-                      "2",
-                      "job.seconds",
-                      "2",
-                      "job.names",
-                      "a b,c",
-                      "job.cron",
-                      "0 0 * * * *",
-                      "job.zone",
-                      "UTC",
-                      "job.delay",
-                      "5s");
-              assertThat(good.keySet())
-                  .allSatisfy(
-                      key ->
-                          assertThatThrownBy(() -> settings.set(key, "'a' + 'b'"))
-                              .isInstanceOf(SettingRefusedException.class)
-                              .hasMessageStartingWith(key));
-              assertThatThrownBy(() -> settings.set("job.delay", "0"))
-                  .hasMessageContaining("above 0");
-              good.forEach(settings::set);
+        .run(context -> {
+          ClusterSettings settings = context.getBean(ClusterSettings.class);
+          Map<String, String> good =
+              Map.of(
+                  "pool.size",
+                  "2",
+                  "job.half",
+                  "2",
+                  "job.base",
+                  "2",
+                  "job.nested",
+                  "2",
+                  "job.size",
+                  "2",
+                  "job.seconds",
+                  "2",
+                  "job.names",
+                  "a b,c",
+                  "job.cron",
+                  "0 0 * * * *",
+                  "job.zone",
+                  "UTC",
+                  "job.delay",
+                  "5s");
+          assertThat(good.keySet())
+              .allSatisfy(key ->
+                  assertThatThrownBy(() -> settings.set(key, "'a' + 'b'"))
+                      .isInstanceOf(SettingRefusedException.class)
+                      .hasMessageStartingWith(key));
+          assertThatThrownBy(() -> settings.set("job.delay", "0")).hasMessageContaining("above 0");
+          good.forEach(settings::set);
 
-              assertThat(settings.values()).isEqualTo(good);
-              assertThat(context.getBean(Pool.class).target).hasValue(2);
-            });
+          assertThat(settings.values()).isEqualTo(good);
+          assertThat(context.getBean(Pool.class).target).hasValue(2);
+        });
   }
 
   @Test
   void valueMustFitTheSystemPropertyThatOverridesAnotherSetting() {
     application()
         .withSystemProperties("range.to=3")
-        .run(
-            context ->
-                assertThatThrownBy(
-                        () ->
-                            context
-                                .getBean(ClusterSettings.class)
-                                .update(Map.of("range.from", "5", "range.to", "9")))
-                    .hasMessageContaining("range.from is refused by Range"));
+        .run(context ->
+            assertThatThrownBy(() ->
+                    context
+                        .getBean(ClusterSettings.class)
+                        .update(Map.of("range.from", "5", "range.to", "9")))
+                .hasMessageContaining("range.from is refused by Range"));
   }
 
   @Test
   void listsAndMapsFollowAfterTwoThreadsHaveBoundAtTheSameTime() {
     application()
-        .run(
-            context -> {
-              ConfigurationPropertySources.attach(
-                  context.getEnvironment()); // as SpringApplication does
-              // What two calls of Binder.bind do when the first one ends first.
-              ConfigurationPropertyCaching caching =
-                  ConfigurationPropertyCaching.get(context.getEnvironment());
-              var first = caching.override();
+        .run(context -> {
+          ConfigurationPropertySources.attach(
+              context.getEnvironment()); // as SpringApplication does
+          // What two calls of Binder.bind do when the first one ends first.
+          ConfigurationPropertyCaching caching =
+              ConfigurationPropertyCaching.get(context.getEnvironment());
+          var first = caching.override();
 
-              var second = caching.override();
-              first.close();
-              second.close();
-              assertThat(context.getEnvironment().getProperty("shop.tags")).isNull();
+          var second = caching.override();
+          first.close();
+          second.close();
+          assertThat(context.getEnvironment().getProperty("shop.tags")).isNull();
 
-              ClusterSettings settings = context.getBean(ClusterSettings.class);
-              Shop shop = context.getBean(Shop.class);
-              settings.update(
-                  Map.of("shop.prices.tea", "2", "shop.prices[a/B]", "3", "shop.tags", "a,b"));
-              assertThat(shop.getPrices()).isEqualTo(Map.of("tea", 2, "a/B", 3));
-              assertThat(shop.getTags()).containsExactly("a", "b");
-              assertThat(
-                      Binder.get(context.getEnvironment())
-                          .bindOrCreate("shop", Shop.class)
-                          .getPrices())
-                  .hasSize(2);
-              settings.remove("shop.prices.tea");
-              settings.remove("shop.tags");
-              assertThat(shop.getPrices()).containsOnlyKeys("a/B");
-              assertThat(shop.getTags()).isEmpty();
-            });
+          ClusterSettings settings = context.getBean(ClusterSettings.class);
+          Shop shop = context.getBean(Shop.class);
+          settings.update(
+              Map.of("shop.prices.tea", "2", "shop.prices[a/B]", "3", "shop.tags", "a,b"));
+          assertThat(shop.getPrices()).isEqualTo(Map.of("tea", 2, "a/B", 3));
+          assertThat(shop.getTags()).containsExactly("a", "b");
+          assertThat(
+                  Binder.get(context.getEnvironment()).bindOrCreate("shop", Shop.class).getPrices())
+              .hasSize(2);
+          settings.remove("shop.prices.tea");
+          settings.remove("shop.tags");
+          assertThat(shop.getPrices()).containsOnlyKeys("a/B");
+          assertThat(shop.getTags()).isEmpty();
+        });
   }
 
   @Test
   void deletedLogLevelEnds() {
     application()
-        .run(
-            context -> {
-              ClusterSettings settings = context.getBean(ClusterSettings.class);
-              Logger logger = LoggerFactory.getLogger("shop.Cart");
-              settings.set("logging.level.shop.Cart", "trace");
-              assertThat(logger.isTraceEnabled()).isTrue();
-              settings.remove("logging.level.shop.Cart");
-              assertThat(logger.isTraceEnabled()).isFalse();
-            });
+        .run(context -> {
+          ClusterSettings settings = context.getBean(ClusterSettings.class);
+          Logger logger = LoggerFactory.getLogger("shop.Cart");
+          settings.set("logging.level.shop.Cart", "trace");
+          assertThat(logger.isTraceEnabled()).isTrue();
+          settings.remove("logging.level.shop.Cart");
+          assertThat(logger.isTraceEnabled()).isFalse();
+        });
   }
 
   @Test
   void listenerThatWaitsForAWriterIsNoDeadlock() {
     application()
-        .run(
-            context -> {
-              ClusterSettings settings = context.getBean(ClusterSettings.class);
-              List<Object> events = new CopyOnWriteArrayList<>();
-              context.addApplicationListener(
-                  ApplicationListener.forPayload(
-                      event -> {
-                        if (!settings.values().containsKey("shop.tags")) {
-                          assertThat(
-                                  CompletableFuture.runAsync(() -> settings.set("shop.tags", "a")))
-                              .succeedsWithin(Cluster.PATIENCE);
-                          assertThat(context.getBean(Shop.class).getTags()).containsExactly("a");
-                        }
-                        events.add(event);
-                      }));
-              settings.set("pool.size", "1");
-              assertThat(events)
-                  .containsExactly(
-                      new SettingsChangedEvent(Set.of("pool.size")),
-                      new SettingsChangedEvent(Set.of("shop.tags")));
-            });
+        .run(context -> {
+          ClusterSettings settings = context.getBean(ClusterSettings.class);
+          List<Object> events = new CopyOnWriteArrayList<>();
+          context.addApplicationListener(
+              ApplicationListener.forPayload(event -> {
+                if (!settings.values().containsKey("shop.tags")) {
+                  assertThat(CompletableFuture.runAsync(() -> settings.set("shop.tags", "a")))
+                      .succeedsWithin(Cluster.PATIENCE);
+                  assertThat(context.getBean(Shop.class).getTags()).containsExactly("a");
+                }
+                events.add(event);
+              }));
+          settings.set("pool.size", "1");
+          assertThat(events)
+              .containsExactly(
+                  new SettingsChangedEvent(Set.of("pool.size")),
+                  new SettingsChangedEvent(Set.of("shop.tags")));
+        });
   }
 
   @Test

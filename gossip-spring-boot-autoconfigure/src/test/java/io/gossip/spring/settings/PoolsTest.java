@@ -38,33 +38,28 @@ class PoolsTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              ThreadPoolTaskExecutor pool = context.getBean(ThreadPoolTaskExecutor.class);
-              CountDownLatch together = new CountDownLatch(4);
-              List<Future<Boolean>> jobs =
-                  IntStream.range(0, 20)
-                      .mapToObj(
-                          i ->
-                              pool.submit(
-                                  () -> {
-                                    together.countDown();
-                                    return together.await(1, TimeUnit.MINUTES);
-                                  }))
-                      .toList();
-              settings(context).set("pool.core-pool-size", "4");
-              assertThat(pool.getQueueCapacity()).isEqualTo(50);
-              assertThat(jobs)
-                  .allSatisfy(
-                      job -> assertThat(job).succeedsWithin(Cluster.PATIENCE).isEqualTo(true));
-              assertThat(set(context, "pool.core-pool-size", "9").refused().get("local"))
-                  .contains("bean workers");
-              assertThat(context.getEnvironment().getProperty("pool.core-pool-size"))
-                  .isEqualTo("4");
-              assertThat(set(context, "pool.max-pool-size", "9").applied()).isOne();
-              assertThat(pool.getThreadPoolExecutor().getCorePoolSize()).isEqualTo(9);
-              assertThat(set(context, "pool.queue-capacity", "9").needRestart()).isNotEmpty();
-            });
+        .run(context -> {
+          ThreadPoolTaskExecutor pool = context.getBean(ThreadPoolTaskExecutor.class);
+          CountDownLatch together = new CountDownLatch(4);
+          List<Future<Boolean>> jobs =
+              IntStream.range(0, 20)
+                  .mapToObj(i ->
+                      pool.submit(() -> {
+                        together.countDown();
+                        return together.await(1, TimeUnit.MINUTES);
+                      }))
+                  .toList();
+          settings(context).set("pool.core-pool-size", "4");
+          assertThat(pool.getQueueCapacity()).isEqualTo(50);
+          assertThat(jobs)
+              .allSatisfy(job -> assertThat(job).succeedsWithin(Cluster.PATIENCE).isEqualTo(true));
+          assertThat(set(context, "pool.core-pool-size", "9").refused().get("local"))
+              .contains("bean workers");
+          assertThat(context.getEnvironment().getProperty("pool.core-pool-size")).isEqualTo("4");
+          assertThat(set(context, "pool.max-pool-size", "9").applied()).isOne();
+          assertThat(pool.getThreadPoolExecutor().getCorePoolSize()).isEqualTo(9);
+          assertThat(set(context, "pool.queue-capacity", "9").needRestart()).isNotEmpty();
+        });
   }
 
   @Test
@@ -110,38 +105,36 @@ class PoolsTest {
                     "ada",
                     "pool.password",
                     "one")))
-        .run(
-            context -> {
-              HikariDataSource pool = context.getBean(HikariDataSource.class);
-              try (Connection open = pool.getConnection();
-                  Statement sql = open.createStatement()) {
-                sql.execute("create user bob password 'two'");
-              }
+        .run(context -> {
+          HikariDataSource pool = context.getBean(HikariDataSource.class);
+          try (Connection open = pool.getConnection();
+              Statement sql = open.createStatement()) {
+            sql.execute("create user bob password 'two'");
+          }
 
-              assertThat(set(context, "pool.password", "two").refused()).hasSize(1);
-              assertThat(pool.getPassword()).isEqualTo("one");
+          assertThat(set(context, "pool.password", "two").refused()).hasSize(1);
+          assertThat(pool.getPassword()).isEqualTo("one");
 
-              assertThat(set(context, "pool.username", "bob").applied()).isOne();
-              assertThat(pool.getUsername() + " " + pool.getPassword()).isEqualTo("bob two");
-            });
+          assertThat(set(context, "pool.username", "bob").applied()).isOne();
+          assertThat(pool.getUsername() + " " + pool.getPassword()).isEqualTo("bob two");
+        });
   }
 
   private static void growsAndKeepsItsConnections(Class<?> beans, String url, String size) {
     local(beans)
         .withInitializer(configured(Map.of(url, "jdbc:other", size, "1")))
-        .run(
-            context -> {
-              DataSource pool = context.getBean(DataSource.class);
-              assertThat(set(context, url, "jdbc:h2:mem:").applied())
-                  .as("before the pool starts")
-                  .isOne();
-              try (Connection first = pool.getConnection()) {
-                assertThat(set(context, size, "2").applied()).isOne();
-                assertThat(set(context, url, "jdbc:none").needRestart()).isNotEmpty();
-                try (Connection second = pool.getConnection()) {
-                  assertThat(first.isValid(1) && second.isValid(1)).isTrue();
-                }
-              }
-            });
+        .run(context -> {
+          DataSource pool = context.getBean(DataSource.class);
+          assertThat(set(context, url, "jdbc:h2:mem:").applied())
+              .as("before the pool starts")
+              .isOne();
+          try (Connection first = pool.getConnection()) {
+            assertThat(set(context, size, "2").applied()).isOne();
+            assertThat(set(context, url, "jdbc:none").needRestart()).isNotEmpty();
+            try (Connection second = pool.getConnection()) {
+              assertThat(first.isValid(1) && second.isValid(1)).isTrue();
+            }
+          }
+        });
   }
 }

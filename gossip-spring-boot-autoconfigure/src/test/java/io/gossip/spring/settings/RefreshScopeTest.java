@@ -117,33 +117,31 @@ class RefreshScopeTest {
   @Test
   void beansThatUseAKeyAreBuiltAgainHoweverTheyReadItAndNoOthers() {
     local(Readers.class, Shop.bean())
-        .run(
-            context -> {
-              List<String> built = context.getBean(Readers.class).built;
-              assertThat(limits(context)).containsOnly(7);
-              built.clear();
-              set(context, "feature.banner", "on");
-              assertThat(limits(context)).containsOnly(7);
-              assertThat(built).isEmpty();
-              assertThat(set(context, "shop.limit", "8").applied()).isOne();
-              assertThat(built).as("built without a call").hasSize(6).doesNotContain("bystander");
-              assertThat(limits(context)).containsOnly(8);
-            });
+        .run(context -> {
+          List<String> built = context.getBean(Readers.class).built;
+          assertThat(limits(context)).containsOnly(7);
+          built.clear();
+          set(context, "feature.banner", "on");
+          assertThat(limits(context)).containsOnly(7);
+          assertThat(built).isEmpty();
+          assertThat(set(context, "shop.limit", "8").applied()).isOne();
+          assertThat(built).as("built without a call").hasSize(6).doesNotContain("bystander");
+          assertThat(limits(context)).containsOnly(8);
+        });
   }
 
   @Test
   void beanThatCannotBeBuiltBringsTheLastGoodValueBack() {
     local(Readers.class, Shop.bean())
-        .run(
-            context -> {
-              set(context, "shop.limit", "8");
-              assertThat(set(context, "shop.limit", "13").refused().get("local"))
-                  .contains("bean byValue");
-              assertThat(limits(context)).containsOnly(8);
-              assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(8);
-              assertThat(set(context, "shop.limit", "14").complete()).isTrue();
-              assertThat(limits(context)).containsOnly(14);
-            });
+        .run(context -> {
+          set(context, "shop.limit", "8");
+          assertThat(set(context, "shop.limit", "13").refused().get("local"))
+              .contains("bean byValue");
+          assertThat(limits(context)).containsOnly(8);
+          assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(8);
+          assertThat(set(context, "shop.limit", "14").complete()).isTrue();
+          assertThat(limits(context)).containsOnly(14);
+        });
   }
 
   @Test
@@ -157,13 +155,12 @@ class RefreshScopeTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              settings(context).update(Map.of("shop.sum", "8", "shop.parts", "0"));
-              context.getBean(SettingsService.class).refreshNow();
-              assertThat(limits(context)).containsOnly(4);
-              assertThat(settings(context).values()).containsOnlyKeys("shop.sum");
-            });
+        .run(context -> {
+          settings(context).update(Map.of("shop.sum", "8", "shop.parts", "0"));
+          context.getBean(SettingsService.class).refreshNow();
+          assertThat(limits(context)).containsOnly(4);
+          assertThat(settings(context).values()).containsOnlyKeys("shop.sum");
+        });
   }
 
   @Test
@@ -178,20 +175,18 @@ class RefreshScopeTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.parts", "0").refused()).isNotEmpty();
-              assertThat(limits(context)).containsOnly(2);
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.parts", "0").refused()).isNotEmpty();
+          assertThat(limits(context)).containsOnly(2);
+        });
   }
 
   @Test
   void singletonOfARefreshedConfigurationNeedsARestart() {
     local(Texts.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.text", "new").needRestart().get("local"))
-                    .contains("bean made"));
+        .run(context ->
+            assertThat(set(context, "shop.text", "new").needRestart().get("local"))
+                .contains("bean made"));
   }
 
   @Test
@@ -205,29 +200,27 @@ class RefreshScopeTest {
     }
     local(OwnRefresh.class)
         .withPropertyValues("gossip.settings.refresh-scope=false")
-        .run(
-            context -> {
-              assertThat(set(context, "shop.zone", "CET").needRestart()).containsKey("local");
+        .run(context -> {
+          assertThat(set(context, "shop.zone", "CET").needRestart()).containsKey("local");
 
-              context
-                  .getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class)
-                  .refreshAll();
+          context
+              .getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class)
+              .refreshAll();
 
-              assertThat(context.getBean("zone", Supplier.class).get()).isEqualTo("CET");
-              assertThat(settings(context).outcome("shop.zone").applied()).isOne();
-            });
+          assertThat(context.getBean("zone", Supplier.class).get()).isEqualTo("CET");
+          assertThat(settings(context).outcome("shop.zone").applied()).isOne();
+        });
   }
 
   @Test
   void listenersOfTheScopeAreStillTold() {
     local()
-        .run(
-            context -> {
-              List<Object> events = new CopyOnWriteArrayList<>();
-              context.addApplicationListener(events::add);
-              set(context, "shop.limit", "8");
-              assertThat(events).hasAtLeastOneElementOfType(RefreshScopeRefreshedEvent.class);
-            });
+        .run(context -> {
+          List<Object> events = new CopyOnWriteArrayList<>();
+          context.addApplicationListener(events::add);
+          set(context, "shop.limit", "8");
+          assertThat(events).hasAtLeastOneElementOfType(RefreshScopeRefreshedEvent.class);
+        });
   }
 
   private static List<Integer> limits(ApplicationContext context) {
@@ -265,11 +258,10 @@ class RefreshScopeTest {
   @Test
   void beanFollowsPropertiesThatItGotFromAnotherBeanMethod() {
     local(callsBetweenMethods())
-        .run(
-            context -> {
-              assertThat(set(context, "pool.port", "8").applied()).isOne();
-              assertThat(context.getBean(IntSupplier.class).getAsInt()).isEqualTo(8);
-            });
+        .run(context -> {
+          assertThat(set(context, "pool.port", "8").applied()).isOne();
+          assertThat(context.getBean(IntSupplier.class).getAsInt()).isEqualTo(8);
+        });
   }
 
   @Test
@@ -283,15 +275,14 @@ class RefreshScopeTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              HikariDataSource old =
-                  (HikariDataSource) context.getBean("pool", ScopedObject.class).getTargetObject();
+        .run(context -> {
+          HikariDataSource old =
+              (HikariDataSource) context.getBean("pool", ScopedObject.class).getTargetObject();
 
-              set(context, "pool.jdbc-url", "jdbc:h2:mem:");
+          set(context, "pool.jdbc-url", "jdbc:h2:mem:");
 
-              assertThat(old.isClosed()).isTrue();
-            });
+          assertThat(old.isClosed()).isTrue();
+        });
   }
 
   @Test
@@ -305,11 +296,10 @@ class RefreshScopeTest {
     }
     local(Shop.bean(), Discounts.class)
         .withPropertyValues("gossip.settings.refresh-scope=false")
-        .run(
-            context -> {
-              settings(context).set("shop.limit", "77");
-              assertThat(context.getBean("discount", IntSupplier.class).getAsInt()).isEqualTo(10);
-            });
+        .run(context -> {
+          settings(context).set("shop.limit", "77");
+          assertThat(context.getBean("discount", IntSupplier.class).getAsInt()).isEqualTo(10);
+        });
   }
 
   @Test
@@ -322,9 +312,8 @@ class RefreshScopeTest {
       }
     }
     local(Routes.class)
-        .run(
-            context ->
-                assertThat(set(context, "shop.motto", "new").needRestart()).containsKey("local"));
+        .run(context ->
+            assertThat(set(context, "shop.motto", "new").needRestart()).containsKey("local"));
   }
 
   @Test
@@ -346,16 +335,15 @@ class RefreshScopeTest {
       }
     }
     local(Discounts.class)
-        .run(
-            context -> {
-              Map<String, IntSupplier> byName = context.getBean(Strategies.class).byName();
-              assertThat(set(context, "shop.discount", "2").needRestart().get("local"))
-                  .contains("strategies");
-              byName.replaceAll((name, wrapped) -> () -> 2 * wrapped.getAsInt());
-              assertThat(set(context, "shop.discount", "3").needRestart().get("local"))
-                  .contains("strategies");
-              byName.keySet().retainAll(List.of("discount"));
-              assertThat(set(context, "shop.discount", "4").applied()).isOne();
-            });
+        .run(context -> {
+          Map<String, IntSupplier> byName = context.getBean(Strategies.class).byName();
+          assertThat(set(context, "shop.discount", "2").needRestart().get("local"))
+              .contains("strategies");
+          byName.replaceAll((name, wrapped) -> () -> 2 * wrapped.getAsInt());
+          assertThat(set(context, "shop.discount", "3").needRestart().get("local"))
+              .contains("strategies");
+          byName.keySet().retainAll(List.of("discount"));
+          assertThat(set(context, "shop.discount", "4").applied()).isOne();
+        });
   }
 }

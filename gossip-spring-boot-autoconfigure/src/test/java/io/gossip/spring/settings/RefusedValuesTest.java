@@ -50,19 +50,15 @@ class RefusedValuesTest {
       }
     }
     member("first", Beans.class)
-        .run(
-            first -> {
-              set(first, "shop.zone", "Europe/Berlin");
-              set(first, "shop.zone", "Europe/Berln");
-              newcomer(first, "shop.zone", Beans.class)
-                  .run(
-                      second -> {
-                        assertThat(second.getBean("zone", Supplier.class).get())
-                            .isEqualTo("Europe/Berlin");
-                        assertThat(settings(second).outcome("shop.zone").refused())
-                            .containsKey("second");
-                      });
-            });
+        .run(first -> {
+          set(first, "shop.zone", "Europe/Berlin");
+          set(first, "shop.zone", "Europe/Berln");
+          newcomer(first, "shop.zone", Beans.class)
+              .run(second -> {
+                assertThat(second.getBean("zone", Supplier.class).get()).isEqualTo("Europe/Berlin");
+                assertThat(settings(second).outcome("shop.zone").refused()).containsKey("second");
+              });
+        });
   }
 
   @Test
@@ -77,20 +73,18 @@ class RefusedValuesTest {
     @EnableConfigurationProperties(Box.class)
     record Beans() {}
     member("first", Beans.class)
-        .run(
-            first -> {
-              Settings table = Cluster.node(first).settings();
-              table.set("shop.height", "-1");
-              awaitRecord(first, "shop.height");
-              settings(first).update(Map.of("shop.depth", "2", "shop.width", "2"));
-              table.set("shop.width", "3O");
-              newcomer(first, "shop.width", Beans.class)
-                  .run(
-                      second ->
-                          assertThat(settings(second).values())
-                              .isEqualTo(settings(first).values())
-                              .isEqualTo(Map.of("shop.depth", "2", "shop.width", "2")));
-            });
+        .run(first -> {
+          Settings table = Cluster.node(first).settings();
+          table.set("shop.height", "-1");
+          awaitRecord(first, "shop.height");
+          settings(first).update(Map.of("shop.depth", "2", "shop.width", "2"));
+          table.set("shop.width", "3O");
+          newcomer(first, "shop.width", Beans.class)
+              .run(second ->
+                  assertThat(settings(second).values())
+                      .isEqualTo(settings(first).values())
+                      .isEqualTo(Map.of("shop.depth", "2", "shop.width", "2")));
+        });
   }
 
   @Test
@@ -120,14 +114,13 @@ class RefusedValuesTest {
         member("shop").withPropertyValues("gossip.settings.file=" + file);
     stored
         .withUserConfiguration(OldBeans.class)
-        .run(
-            old -> {
-              settings(old).set("shop.limit", "2");
-              Cluster.node(old).settings().set("shop.limit", "2.5");
-              await()
-                  .atMost(Cluster.PATIENCE)
-                  .until(() -> Files.exists(file) && Files.readString(file).contains("last-good"));
-            });
+        .run(old -> {
+          settings(old).set("shop.limit", "2");
+          Cluster.node(old).settings().set("shop.limit", "2.5");
+          await()
+              .atMost(Cluster.PATIENCE)
+              .until(() -> Files.exists(file) && Files.readString(file).contains("last-good"));
+        });
 
     stored
         .withUserConfiguration(OldBeans.class)
@@ -148,17 +141,15 @@ class RefusedValuesTest {
       }
     }
     member("first", Pools.class)
-        .run(
-            first -> {
-              set(first, "pool.jdbc-url", "jdbc:h2:mem:");
-              set(first, "pool.jdbc-url", "jdbc:h3:mem:");
+        .run(first -> {
+          set(first, "pool.jdbc-url", "jdbc:h2:mem:");
+          set(first, "pool.jdbc-url", "jdbc:h3:mem:");
 
-              newcomer(first, "pool.jdbc-url", Pools.class)
-                  .run(
-                      second ->
-                          assertThat(second.getBean(HikariDataSource.class).getJdbcUrl())
-                              .isEqualTo("jdbc:h2:mem:"));
-            });
+          newcomer(first, "pool.jdbc-url", Pools.class)
+              .run(second ->
+                  assertThat(second.getBean(HikariDataSource.class).getJdbcUrl())
+                      .isEqualTo("jdbc:h2:mem:"));
+        });
   }
 
   @Test
@@ -175,24 +166,18 @@ class RefusedValuesTest {
             folder.resolve("file"), "{\"version\": 1, \"settings\": {\"shop.limit\": 5}}");
     ApplicationContextRunner stored =
         member("shop", Beans.class).withPropertyValues("gossip.settings.file=" + file);
-    stored.run(
-        context -> {
-          assertThatThrownBy(() -> settings(context).remove("shop.limit"))
-              .hasMessageContaining("no default");
-          Cluster.node(context)
-              .settings()
-              .remove("shop.limit"); // as a writer without the bean does
-          await()
-              .atMost(Cluster.PATIENCE)
-              .until(() -> Files.readString(file).contains("last-good"));
-        });
+    stored.run(context -> {
+      assertThatThrownBy(() -> settings(context).remove("shop.limit"))
+          .hasMessageContaining("no default");
+      Cluster.node(context).settings().remove("shop.limit"); // as a writer without the bean does
+      await().atMost(Cluster.PATIENCE).until(() -> Files.readString(file).contains("last-good"));
+    });
 
-    stored.run(
-        context -> {
-          assertThat(context.getBean("limit")).isEqualTo(5);
-          assertThat(settings(context).outcome("shop.limit").refused()).containsKey("shop");
-          assertThat(set(context, "shop.limit", "5").applied()).isOne();
-        });
+    stored.run(context -> {
+      assertThat(context.getBean("limit")).isEqualTo(5);
+      assertThat(settings(context).outcome("shop.limit").refused()).containsKey("shop");
+      assertThat(set(context, "shop.limit", "5").applied()).isOne();
+    });
   }
 
   @ParameterizedTest
@@ -216,24 +201,23 @@ class RefusedValuesTest {
                         + ";DB_CLOSE_DELAY=-1");
     member("first")
         .with(table)
-        .run(
-            first -> {
-              ApplicationContextRunner stored =
-                  member("second", Beans.class)
-                      .with(table)
-                      .withPropertyValues(
-                          "gossip.seeds=" + (byTable ? "" : "127.0.0.1:" + Cluster.port(first)),
-                          "gossip.settings.startup-timeout=30s",
-                          "gossip.settings.file=" + folder.resolve("file"));
-              set(first, "shop.zone", "Europe/Berln");
-              stored.run(second -> assertThat(second).hasNotFailed());
-              set(first, "shop.zone", "Europe/Berlin");
+        .run(first -> {
+          ApplicationContextRunner stored =
+              member("second", Beans.class)
+                  .with(table)
+                  .withPropertyValues(
+                      "gossip.seeds=" + (byTable ? "" : "127.0.0.1:" + Cluster.port(first)),
+                      "gossip.settings.startup-timeout=30s",
+                      "gossip.settings.file=" + folder.resolve("file"));
+          set(first, "shop.zone", "Europe/Berln");
+          stored.run(second -> assertThat(second).hasNotFailed());
+          set(first, "shop.zone", "Europe/Berlin");
 
-              stored.run(second -> assertThat(second).hasFailed());
+          stored.run(second -> assertThat(second).hasFailed());
 
-              stored.run(
-                  second -> assertThat(second.getBean(ZoneId.class)).hasToString("Europe/Berlin"));
-            });
+          stored.run(
+              second -> assertThat(second.getBean(ZoneId.class)).hasToString("Europe/Berlin"));
+        });
   }
 
   @Test
@@ -242,24 +226,23 @@ class RefusedValuesTest {
         .withInitializer(
             Applications.configured(
                 Map.of("feature.page-size", 5, "feature.ratio", 1, "feature.color", "red")))
-        .run(
-            context -> {
-              Client flags = context.getBean(Client.class);
-              flags.getIntegerValue("pageSize", 0);
-              flags.getDoubleValue("pageSize", 0.0);
-              flags.getDoubleValue("ratio", 0.0);
-              flags.getBooleanValue("unset", false);
-              flags.getBooleanValue("color", false); // a mistake of the caller
+        .run(context -> {
+          Client flags = context.getBean(Client.class);
+          flags.getIntegerValue("pageSize", 0);
+          flags.getDoubleValue("pageSize", 0.0);
+          flags.getDoubleValue("ratio", 0.0);
+          flags.getBooleanValue("unset", false);
+          flags.getBooleanValue("color", false); // a mistake of the caller
 
-              assertThatThrownBy(() -> set(context, "feature.page-size", "2.5"))
-                  .hasMessageContaining("whole number");
-              assertThatThrownBy(() -> set(context, "feature.page-size", "3000000000"))
-                  .hasMessageContaining("32 bits");
-              assertThatThrownBy(() -> set(context, "feature.unset", "0,5%"))
-                  .hasMessageContaining("percentage");
-              assertThat(set(context, "feature.ratio", "2.5").applied()).isOne();
-              assertThat(set(context, "feature.color", "blue").applied()).isOne();
-            });
+          assertThatThrownBy(() -> set(context, "feature.page-size", "2.5"))
+              .hasMessageContaining("whole number");
+          assertThatThrownBy(() -> set(context, "feature.page-size", "3000000000"))
+              .hasMessageContaining("32 bits");
+          assertThatThrownBy(() -> set(context, "feature.unset", "0,5%"))
+              .hasMessageContaining("percentage");
+          assertThat(set(context, "feature.ratio", "2.5").applied()).isOne();
+          assertThat(set(context, "feature.color", "blue").applied()).isOne();
+        });
   }
 
   @Test
@@ -268,16 +251,15 @@ class RefusedValuesTest {
         .withInitializer(
             Applications.configured(
                 Map.of("feature.sale", "${shop.sale:off}", "feature.gift", "${shop.share:5}%")))
-        .run(
-            context -> {
-              assertThat(set(context, "shop.sale", "on").applied()).isOne();
-              assertThat(set(context, "shop.share", "50").applied()).isOne();
+        .run(context -> {
+          assertThat(set(context, "shop.sale", "on").applied()).isOne();
+          assertThat(set(context, "shop.share", "50").applied()).isOne();
 
-              assertThatThrownBy(() -> set(context, "shop.sale", "flase"))
-                  .hasMessageContaining("feature.sale");
-              assertThatThrownBy(() -> set(context, "shop.share", "150"))
-                  .hasMessageContaining("feature.gift");
-            });
+          assertThatThrownBy(() -> set(context, "shop.sale", "flase"))
+              .hasMessageContaining("feature.sale");
+          assertThatThrownBy(() -> set(context, "shop.share", "150"))
+              .hasMessageContaining("feature.gift");
+        });
   }
 
   @ParameterizedTest
@@ -294,19 +276,17 @@ class RefusedValuesTest {
       }
     }
     member("first", Beans.class)
-        .run(
-            first -> {
-              set(first, "pool.max-pool-size", "32");
-              set(first, "pool.core-pool-size", "16");
-              set(first, "pool.max-pool-size", tooSmall);
+        .run(first -> {
+          set(first, "pool.max-pool-size", "32");
+          set(first, "pool.core-pool-size", "16");
+          set(first, "pool.max-pool-size", tooSmall);
 
-              newcomer(first, "pool.max-pool-size", Beans.class)
-                  .run(
-                      second ->
-                          assertThat(second.getBean(ThreadPoolTaskExecutor.class))
-                              .extracting("corePoolSize", "maxPoolSize")
-                              .containsExactly(16, 32));
-            });
+          newcomer(first, "pool.max-pool-size", Beans.class)
+              .run(second ->
+                  assertThat(second.getBean(ThreadPoolTaskExecutor.class))
+                      .extracting("corePoolSize", "maxPoolSize")
+                      .containsExactly(16, 32));
+        });
   }
 
   @Test
@@ -319,17 +299,15 @@ class RefusedValuesTest {
       }
     }
     Applications.local(Beans.class)
-        .run(
-            context ->
-                assertThatThrownBy(() -> set(context, "pool.port", "6OO"))
-                    .hasMessageContaining("type int"));
+        .run(context ->
+            assertThatThrownBy(() -> set(context, "pool.port", "6OO"))
+                .hasMessageContaining("type int"));
     Applications.local(Beans.class)
         .withInitializer(Applications.configured(Map.of("pool.port", "wrong")))
-        .run(
-            context -> {
-              assertThat(set(context, "pool.host", "a").applied()).isOne();
-              assertThat(set(context, "pool.port", "6OO").refused()).containsKey("local");
-            });
+        .run(context -> {
+          assertThat(set(context, "pool.host", "a").applied()).isOne();
+          assertThat(set(context, "pool.port", "6OO").refused()).containsKey("local");
+        });
   }
 
   @Test
@@ -339,55 +317,49 @@ class RefusedValuesTest {
     @EnableConfigurationProperties(Order.class)
     record Beans() {}
     Applications.local(Beans.class)
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.timeout", ""))
-                  .hasMessageContaining("type Duration");
-              assertThatThrownBy(() -> set(context, "shop.limit", ""))
-                  .hasMessageContaining("type Integer");
-              assertThat(set(context, "shop.note", "").refused()).isEmpty();
-              assertThat(set(context, "shop.tags", "").refused()).isEmpty();
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.timeout", ""))
+              .hasMessageContaining("type Duration");
+          assertThatThrownBy(() -> set(context, "shop.limit", ""))
+              .hasMessageContaining("type Integer");
+          assertThat(set(context, "shop.note", "").refused()).isEmpty();
+          assertThat(set(context, "shop.tags", "").refused()).isEmpty();
+        });
   }
 
   @Test
   void newcomerThatHasNotReadAFlagKeepsTheLastGoodWholeNumber() {
     record NoBeans() {}
     member("first")
-        .run(
-            first -> {
-              set(first, "feature.size", "5");
-              first.getBean(Client.class).getIntegerValue("size", 0);
-              Cluster.node(first).settings().set("feature.size", "2.5");
+        .run(first -> {
+          set(first, "feature.size", "5");
+          first.getBean(Client.class).getIntegerValue("size", 0);
+          Cluster.node(first).settings().set("feature.size", "2.5");
 
-              newcomer(first, "feature.size", NoBeans.class)
-                  .run(
-                      second ->
-                          assertThat(second.getBean(Client.class).getIntegerValue("size", 0))
-                              .isEqualTo(5));
-            });
+          newcomer(first, "feature.size", NoBeans.class)
+              .run(second ->
+                  assertThat(second.getBean(Client.class).getIntegerValue("size", 0)).isEqualTo(5));
+        });
   }
 
   @Test
   void writerThatHasNotReadAFlagGoesBackToTheLastGoodWholeNumber() {
     member("first")
-        .run(
-            first -> {
-              set(first, "feature.size", "5");
-              first.getBean(Client.class).getIntegerValue("size", 0);
-              member("second")
-                  .withPropertyValues(
-                      "gossip.seeds=127.0.0.1:" + Cluster.port(first),
-                      "gossip.settings.startup-timeout=30s")
-                  .run(
-                      second -> {
-                        settings(second).set("feature.size", "2.5");
+        .run(first -> {
+          set(first, "feature.size", "5");
+          first.getBean(Client.class).getIntegerValue("size", 0);
+          member("second")
+              .withPropertyValues(
+                  "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                  "gossip.settings.startup-timeout=30s")
+              .run(second -> {
+                settings(second).set("feature.size", "2.5");
 
-                        await()
-                            .atMost(Cluster.PATIENCE)
-                            .until(() -> "5".equals(settings(second).values().get("feature.size")));
-                      });
-            });
+                await()
+                    .atMost(Cluster.PATIENCE)
+                    .until(() -> "5".equals(settings(second).values().get("feature.size")));
+              });
+        });
   }
 
   private static ApplicationContextRunner newcomer(
@@ -401,10 +373,9 @@ class RefusedValuesTest {
   private static void awaitRecord(ConfigurableApplicationContext member, String key) {
     await()
         .atMost(Cluster.PATIENCE)
-        .until(
-            () ->
-                Cluster.node(member).settings().entries().stream()
-                    .anyMatch(entry -> entry.key().equals(LastGoodValues.recordOf(key))));
+        .until(() ->
+            Cluster.node(member).settings().entries().stream()
+                .anyMatch(entry -> entry.key().equals(LastGoodValues.recordOf(key))));
   }
 
   @Test
@@ -419,49 +390,46 @@ class RefusedValuesTest {
                     5,
                     "feature.other.limit",
                     1)))
-        .run(
-            context -> {
-              context.getBean(Client.class).getObjectValue("beta", new dev.openfeature.sdk.Value());
+        .run(context -> {
+          context.getBean(Client.class).getObjectValue("beta", new dev.openfeature.sdk.Value());
 
-              assertThatThrownBy(() -> set(context, "feature.beta", "off"))
-                  .hasMessageContaining("an object");
-              assertThatThrownBy(() -> set(context, "feature.beta.limits", "6"))
-                  .hasMessageContaining("an object");
-              assertThat(set(context, "feature.beta.enabled", "off").applied()).isOne();
-              assertThat(set(context, "feature.other", "on").refused()).isEmpty();
-            });
+          assertThatThrownBy(() -> set(context, "feature.beta", "off"))
+              .hasMessageContaining("an object");
+          assertThatThrownBy(() -> set(context, "feature.beta.limits", "6"))
+              .hasMessageContaining("an object");
+          assertThat(set(context, "feature.beta.enabled", "off").applied()).isOne();
+          assertThat(set(context, "feature.other", "on").refused()).isEmpty();
+        });
   }
 
   @Test
   void listFlagTakesASingleElementOnlyIfItStaysAList() {
     Applications.local()
         .withInitializer(Applications.configured(Map.of("feature.testers", "")))
-        .run(
-            context -> {
-              for (String flag : List.of("testers", "users")) {
-                set(context, "feature." + flag, "ada,bob");
-                context.getBean(Client.class).getObjectValue(flag, new dev.openfeature.sdk.Value());
-              }
+        .run(context -> {
+          for (String flag : List.of("testers", "users")) {
+            set(context, "feature." + flag, "ada,bob");
+            context.getBean(Client.class).getObjectValue(flag, new dev.openfeature.sdk.Value());
+          }
 
-              assertThat(set(context, "feature.testers", "ada").applied()).isOne();
-              assertThatThrownBy(() -> set(context, "feature.users", "ada"))
-                  .hasMessageContaining("configure the flag as []");
-            });
+          assertThat(set(context, "feature.testers", "ada").applied()).isOne();
+          assertThatThrownBy(() -> set(context, "feature.users", "ada"))
+              .hasMessageContaining("configure the flag as []");
+        });
   }
 
   @ParameterizedTest
   @CsvSource({"true, off, false", "1.99, 2.50, 2.5", "abc, 123, def"})
   void fieldThatIsOnlyASettingKeepsItsTypeInItsObject(String first, String wrong, String good) {
     Applications.local()
-        .run(
-            context -> {
-              set(context, "feature.sale.part", first);
-              context.getBean(Client.class).getObjectValue("sale", new dev.openfeature.sdk.Value());
+        .run(context -> {
+          set(context, "feature.sale.part", first);
+          context.getBean(Client.class).getObjectValue("sale", new dev.openfeature.sdk.Value());
 
-              assertThatThrownBy(() -> set(context, "feature.sale.part", wrong))
-                  .hasMessageContaining("another type in its object");
-              assertThat(set(context, "feature.sale.part", good).applied()).isOne();
-            });
+          assertThatThrownBy(() -> set(context, "feature.sale.part", wrong))
+              .hasMessageContaining("another type in its object");
+          assertThat(set(context, "feature.sale.part", good).applied()).isOne();
+        });
   }
 
   @Test
@@ -471,19 +439,18 @@ class RefusedValuesTest {
       int required;
     }
     Applications.member("first")
-        .run(
-            first -> {
-              set(first, "shop.required", "5");
-              ApplicationContextRunner second =
-                  Applications.member("second")
-                      .withBean(Needs.class, Needs::new)
-                      .withPropertyValues(
-                          "gossip.seeds=127.0.0.1:" + Cluster.port(first),
-                          "gossip.settings.startup-timeout=30s",
-                          "gossip.settings.file=" + folder.resolve("file"));
+        .run(first -> {
+          set(first, "shop.required", "5");
+          ApplicationContextRunner second =
+              Applications.member("second")
+                  .withBean(Needs.class, Needs::new)
+                  .withPropertyValues(
+                      "gossip.seeds=127.0.0.1:" + Cluster.port(first),
+                      "gossip.settings.startup-timeout=30s",
+                      "gossip.settings.file=" + folder.resolve("file"));
 
-              second.run(context -> assertThat(context).hasFailed());
-              second.run(context -> assertThat(context.getBean(Needs.class).required).isEqualTo(5));
-            });
+          second.run(context -> assertThat(context).hasFailed());
+          second.run(context -> assertThat(context.getBean(Needs.class).required).isEqualTo(5));
+        });
   }
 }

@@ -81,45 +81,42 @@ class SettingOutcomeTest {
         .withInitializer(
             configured(
                 Map.of("feature.payments", true, "feature.limit", 5, "feature.theme", "dark")))
-        .run(
-            context -> {
-              ClusterSettings settings = settings(context);
-              Map<String, @Nullable String> good =
-                  new HashMap<>(
-                      Map.of(
-                          "feature.payments",
-                          "off",
-                          "feature.banner",
-                          "25%",
-                          "feature.limit",
-                          "6",
-                          "feature.theme",
-                          "off"));
-              settings.update(good);
-              for (String wrong : List.of("flase", "0", "150%", "2,5%", "")) {
-                assertThatThrownBy(() -> settings.set("feature.payments", wrong))
-                    .hasMessageContaining("percentage");
-                assertThatThrownBy(() -> settings.set("feature.banner", wrong))
-                    .hasMessageContaining("delete it first");
-              }
-              assertThatThrownBy(() -> settings.set("feature.limit", "6OO"))
-                  .hasMessageContaining("a number");
-              assertThat(settings.values()).isEqualTo(good);
-              assertThat(set(context, "feature.theme", "light").applied()).isOne();
-            });
+        .run(context -> {
+          ClusterSettings settings = settings(context);
+          Map<String, @Nullable String> good =
+              new HashMap<>(
+                  Map.of(
+                      "feature.payments",
+                      "off",
+                      "feature.banner",
+                      "25%",
+                      "feature.limit",
+                      "6",
+                      "feature.theme",
+                      "off"));
+          settings.update(good);
+          for (String wrong : List.of("flase", "0", "150%", "2,5%", "")) {
+            assertThatThrownBy(() -> settings.set("feature.payments", wrong))
+                .hasMessageContaining("percentage");
+            assertThatThrownBy(() -> settings.set("feature.banner", wrong))
+                .hasMessageContaining("delete it first");
+          }
+          assertThatThrownBy(() -> settings.set("feature.limit", "6OO"))
+              .hasMessageContaining("a number");
+          assertThat(settings.values()).isEqualTo(good);
+          assertThat(set(context, "feature.theme", "light").applied()).isOne();
+        });
   }
 
   @Test
   void keyThatNothingReadsIsPointedOut() {
     local(Shop.bean())
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limt", "1").warning()).contains("check its spelling");
-              assertThat(set(context, "feature.paymnts", "off").notUsing())
-                  .containsExactly("local");
-              assertThat(context.getEnvironment().getProperty("shop.limt")).isEqualTo("1");
-              assertThat(settings(context).outcome("shop.LIMT").applied()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limt", "1").warning()).contains("check its spelling");
+          assertThat(set(context, "feature.paymnts", "off").notUsing()).containsExactly("local");
+          assertThat(context.getEnvironment().getProperty("shop.limt")).isEqualTo("1");
+          assertThat(settings(context).outcome("shop.LIMT").applied()).isOne();
+        });
   }
 
   @Test
@@ -137,16 +134,15 @@ class SettingOutcomeTest {
       }
     }
     local(Till.class, Beans.class)
-        .run(
-            context -> {
-              for (String key : List.of("shop.till", "shop.greeting", "pool.pool.core-size")) {
-                assertThat(set(context, key, "2").needRestart().get("local"))
-                    .as(key)
-                    .contains("gossip.settings.file");
-                settings(context).remove(key);
-                assertThat(settings(context).outcome(key).needRestart()).isEmpty();
-              }
-            });
+        .run(context -> {
+          for (String key : List.of("shop.till", "shop.greeting", "pool.pool.core-size")) {
+            assertThat(set(context, key, "2").needRestart().get("local"))
+                .as(key)
+                .contains("gossip.settings.file");
+            settings(context).remove(key);
+            assertThat(settings(context).outcome(key).needRestart()).isEmpty();
+          }
+        });
   }
 
   @Test
@@ -159,16 +155,14 @@ class SettingOutcomeTest {
     }
     local(Shop.bean(), Cart.class, Beans.class)
         .withInitializer(configured(Map.of("shop.regions.eu.host", "a")))
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
-                  .contains("Cart");
-              assertThat(set(context, "shop.regions.eu.host", "b").needRestart().get("local"))
-                  .contains("bean host");
-              assertThat(set(context, "shop.regions.eu.port", "1").applied()).isOne();
-              assertThat(set(context, "shop.tags", "a").applied()).isOne();
-              assertThat(context.getBean(Cart.class).tags()).containsExactly("a");
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "8").needRestart().get("local")).contains("Cart");
+          assertThat(set(context, "shop.regions.eu.host", "b").needRestart().get("local"))
+              .contains("bean host");
+          assertThat(set(context, "shop.regions.eu.port", "1").applied()).isOne();
+          assertThat(set(context, "shop.tags", "a").applied()).isOne();
+          assertThat(context.getBean(Cart.class).tags()).containsExactly("a");
+        });
   }
 
   @Test
@@ -187,12 +181,11 @@ class SettingOutcomeTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
-                  .contains("bean most");
-              assertThat(set(context, "shop.tags", "a").applied()).isOne();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
+              .contains("bean most");
+          assertThat(set(context, "shop.tags", "a").applied()).isOne();
+        });
   }
 
   @Test
@@ -211,30 +204,28 @@ class SettingOutcomeTest {
       }
     }
     local(Shop.bean(), Beans.class)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-                  .contains("a condition");
-              assertThat(set(context, "shop.tags", "a").complete()).isTrue();
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
+              .contains("a condition");
+          assertThat(set(context, "shop.tags", "a").complete()).isTrue();
+        });
   }
 
   @Test
   void deletionOfAKeyThatIsOnlyConfiguredIsPointedOut() {
     member("shop", Shop.bean())
         .withInitializer(configured(Map.of("shop.limit", 3)))
-        .run(
-            context -> {
-              var endpoint = new GossipSettingsEndpoint(context.getBean(SettingsService.class));
-              assertThat(endpoint.remove("shop.limit").getBody())
-                  .extracting("outcome.warning")
-                  .asString()
-                  .contains("was not set");
-              endpoint.set("shop.limit", "5");
-              assertThat(endpoint.remove("shop.limit").getBody())
-                  .extracting("outcome.warning")
-                  .isNull();
-            });
+        .run(context -> {
+          var endpoint = new GossipSettingsEndpoint(context.getBean(SettingsService.class));
+          assertThat(endpoint.remove("shop.limit").getBody())
+              .extracting("outcome.warning")
+              .asString()
+              .contains("was not set");
+          endpoint.set("shop.limit", "5");
+          assertThat(endpoint.remove("shop.limit").getBody())
+              .extracting("outcome.warning")
+              .isNull();
+        });
   }
 
   @ParameterizedTest
@@ -246,63 +237,57 @@ class SettingOutcomeTest {
   void flagWithOtherCharactersInItsNameIsSwitched(String flag, String inFile, String key) {
     local()
         .withInitializer(configured(Map.of(inFile, true)))
-        .run(
-            context -> {
-              Client flags = context.getBean(Client.class);
-              assertThat(flags.getBooleanValue(flag, false)).isTrue();
-              assertThatThrownBy(() -> set(context, key, "flase"))
-                  .hasMessageContaining("percentage");
-              assertThat(set(context, key, "off").applied()).isOne();
-              assertThat(flags.getBooleanValue(flag, true)).isFalse();
-            });
+        .run(context -> {
+          Client flags = context.getBean(Client.class);
+          assertThat(flags.getBooleanValue(flag, false)).isTrue();
+          assertThatThrownBy(() -> set(context, key, "flase")).hasMessageContaining("percentage");
+          assertThat(set(context, key, "off").applied()).isOne();
+          assertThat(flags.getBooleanValue(flag, true)).isFalse();
+        });
   }
 
   @Test
   void valueAtWhichAListenerFailsIsNotApplied() {
     local(Shop.bean())
-        .run(
-            context -> {
-              context.addApplicationListener(
-                  event -> {
-                    if (event instanceof EnvironmentChangeEvent
-                        && "8".equals(context.getEnvironment().getProperty("shop.limit"))) {
-                      throw new IllegalArgumentException("too many");
-                    }
-                  });
-              assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
-                  .contains("listener", "IllegalArgumentException");
-              assertThat(set(context, "shop.limit", "2").complete()).isTrue();
-            });
+        .run(context -> {
+          context.addApplicationListener(event -> {
+            if (event instanceof EnvironmentChangeEvent
+                && "8".equals(context.getEnvironment().getProperty("shop.limit"))) {
+              throw new IllegalArgumentException("too many");
+            }
+          });
+          assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
+              .contains("listener", "IllegalArgumentException");
+          assertThat(set(context, "shop.limit", "2").complete()).isTrue();
+        });
   }
 
   @Test
   void logLevelThatWasResetIsNotAppliedUntilItIsSetAgain() {
     String key = "logging.level.shop.reloaded";
     local()
-        .run(
-            context -> {
-              set(context, key, "trace");
-              LoggingSystem.get(getClass().getClassLoader()).setLogLevel("shop.reloaded", null);
-              assertThat(settings(context).outcome(key).complete()).isFalse();
+        .run(context -> {
+          set(context, key, "trace");
+          LoggingSystem.get(getClass().getClassLoader()).setLogLevel("shop.reloaded", null);
+          assertThat(settings(context).outcome(key).complete()).isFalse();
 
-              assertThat(set(context, key, "trace").complete()).isTrue();
-              assertThat(LoggerFactory.getLogger("shop.reloaded").isTraceEnabled()).isTrue();
-            });
+          assertThat(set(context, key, "trace").complete()).isTrue();
+          assertThat(LoggerFactory.getLogger("shop.reloaded").isTraceEnabled()).isTrue();
+        });
   }
 
   @Test
   void loggerThatDiffersOnlyInCaseDoesNotChangeTheOther() {
     local()
-        .run(
-            context -> {
-              set(context, "logging.level.shop.till", "error");
-              assertThatThrownBy(() -> set(context, "logging.level.shop.Till", "trace"))
-                  .hasMessageContaining("logging.level[shop.Till]");
+        .run(context -> {
+          set(context, "logging.level.shop.till", "error");
+          assertThatThrownBy(() -> set(context, "logging.level.shop.Till", "trace"))
+              .hasMessageContaining("logging.level[shop.Till]");
 
-              set(context, "logging.level[shop.Till]", "trace");
-              assertThat(LoggerFactory.getLogger("shop.Till").isTraceEnabled()).isTrue();
-              assertThat(LoggerFactory.getLogger("shop.till").isWarnEnabled()).isFalse();
-            });
+          set(context, "logging.level[shop.Till]", "trace");
+          assertThat(LoggerFactory.getLogger("shop.Till").isTraceEnabled()).isTrue();
+          assertThat(LoggerFactory.getLogger("shop.till").isWarnEnabled()).isFalse();
+        });
   }
 
   @Test
@@ -322,13 +307,12 @@ class SettingOutcomeTest {
       }
     }
     local(Beans.class)
-        .run(
-            context -> {
-              assertThatThrownBy(() -> set(context, "shop.limit", "x"))
-                  .hasMessageContaining("type int");
-              assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
-                  .contains("bean copy");
-            });
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.limit", "x"))
+              .hasMessageContaining("type int");
+          assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
+              .contains("bean copy");
+        });
   }
 
   @Test
@@ -351,13 +335,12 @@ class SettingOutcomeTest {
     }
     local(Beans.class)
         .withInitializer(configured(Map.of("feature.mail", true)))
-        .run(
-            context -> {
-              assertThat(set(context, "feature.mail", "false").needRestart().get("local"))
-                  .contains("condition");
-              assertThat(set(context, "shop.faxLine", "on").complete()).isFalse();
-              assertThat(set(context, "feature.mail", "true").complete()).isTrue();
-            });
+        .run(context -> {
+          assertThat(set(context, "feature.mail", "false").needRestart().get("local"))
+              .contains("condition");
+          assertThat(set(context, "shop.faxLine", "on").complete()).isFalse();
+          assertThat(set(context, "feature.mail", "true").complete()).isTrue();
+        });
   }
 
   @Test
@@ -372,57 +355,47 @@ class SettingOutcomeTest {
 
     Applications.withoutKeys(Mail.class, Keys.class)
         .withPropertyValues("keys-file=" + keys.toUri())
-        .run(
-            context ->
-                assertThat(set(context, "feature.mail", "true").needRestart().get("local"))
-                    .contains("condition"));
+        .run(context ->
+            assertThat(set(context, "feature.mail", "true").needRestart().get("local"))
+                .contains("condition"));
   }
 
   @Test
   void writerLearnsWhoRefusesAndTheLastGoodValueSurvivesARestart() {
     member("admin")
-        .run(
-            admin -> {
-              ClusterSettings writer = settings(admin);
-              GossipSettingsEndpoint endpoint =
-                  new GossipSettingsEndpoint(admin.getBean(SettingsService.class));
-              assertThat(endpoint.settings().fetched()).isFalse();
-              ApplicationContextRunner shops =
-                  member("shop", Shop.bean())
-                      .withPropertyValues(
-                          "gossip.seeds=127.0.0.1:" + Cluster.port(admin),
-                          "gossip.settings.startup-timeout=30s");
-              shops.run(
-                  shop -> {
-                    writer.set("shop.limit", "500");
-                    assertThat(writer.awaitApplied("shop.limit", "500", null, Cluster.PATIENCE))
-                        .returns(true, SettingOutcome::complete)
-                        .returns(1, SettingOutcome::applied)
-                        .returns(List.of("admin"), SettingOutcome::notUsing);
-                    assertThat(
-                            writer
-                                .awaitApplied("shop.limit", "500", "none", Duration.ZERO)
-                                .complete())
-                        .isFalse();
-                    writer.set("shop.limit", "6OO");
-                    assertThat(
-                            writer
-                                .awaitApplied("shop.limit", "6OO", null, Cluster.PATIENCE)
-                                .refused())
-                        .isEqualTo(Map.of("shop", "shop.limit needs a value of type int"));
-                    assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500);
-                    await()
-                        .atMost(Cluster.PATIENCE)
-                        .until(
-                            () ->
-                                Cluster.node(admin).settings().values().containsValue("500")
-                                    && endpoint.settings().fetched());
-                  });
-              shops.run(shop -> assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500));
-              assertThat(endpoint.settings().settings()).hasSize(1);
-              writer.remove("shop.limit");
-              assertThat(Cluster.node(admin).settings().values()).isEmpty();
-            });
+        .run(admin -> {
+          ClusterSettings writer = settings(admin);
+          GossipSettingsEndpoint endpoint =
+              new GossipSettingsEndpoint(admin.getBean(SettingsService.class));
+          assertThat(endpoint.settings().fetched()).isFalse();
+          ApplicationContextRunner shops =
+              member("shop", Shop.bean())
+                  .withPropertyValues(
+                      "gossip.seeds=127.0.0.1:" + Cluster.port(admin),
+                      "gossip.settings.startup-timeout=30s");
+          shops.run(shop -> {
+            writer.set("shop.limit", "500");
+            assertThat(writer.awaitApplied("shop.limit", "500", null, Cluster.PATIENCE))
+                .returns(true, SettingOutcome::complete)
+                .returns(1, SettingOutcome::applied)
+                .returns(List.of("admin"), SettingOutcome::notUsing);
+            assertThat(writer.awaitApplied("shop.limit", "500", "none", Duration.ZERO).complete())
+                .isFalse();
+            writer.set("shop.limit", "6OO");
+            assertThat(writer.awaitApplied("shop.limit", "6OO", null, Cluster.PATIENCE).refused())
+                .isEqualTo(Map.of("shop", "shop.limit needs a value of type int"));
+            assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500);
+            await()
+                .atMost(Cluster.PATIENCE)
+                .until(() ->
+                    Cluster.node(admin).settings().values().containsValue("500")
+                        && endpoint.settings().fetched());
+          });
+          shops.run(shop -> assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500));
+          assertThat(endpoint.settings().settings()).hasSize(1);
+          writer.remove("shop.limit");
+          assertThat(Cluster.node(admin).settings().values()).isEmpty();
+        });
   }
 
   @Test
@@ -436,23 +409,21 @@ class SettingOutcomeTest {
   void flagIsStoredAsConfiguredSoThatAPercentageKeepsItsUsers() {
     local()
         .withInitializer(configured(Map.of("feature.new-checkout", "25%")))
-        .run(
-            context -> {
-              settings(context).set("feature.newCheckout", "50%");
-              assertThat(settings(context).values()).containsOnlyKeys("feature.new-checkout");
-            });
+        .run(context -> {
+          settings(context).set("feature.newCheckout", "50%");
+          assertThat(settings(context).values()).containsOnlyKeys("feature.new-checkout");
+        });
   }
 
   @Test
   void initialValueYieldsToADeletionInAnotherSpelling() {
     member("shop")
-        .run(
-            context -> {
-              Cluster.node(context).settings().fill(Map.of("shop.maxItems", "1"));
-              Cluster.node(context).settings().remove("shop.max-items");
-              settings(context).set("shop.other", "1");
-              assertThat(settings(context).values()).containsOnlyKeys("shop.other");
-            });
+        .run(context -> {
+          Cluster.node(context).settings().fill(Map.of("shop.maxItems", "1"));
+          Cluster.node(context).settings().remove("shop.max-items");
+          settings(context).set("shop.other", "1");
+          assertThat(settings(context).values()).containsOnlyKeys("shop.other");
+        });
   }
 
   @Test
@@ -470,62 +441,58 @@ class SettingOutcomeTest {
   @Test
   void listingAllPropertiesIsNoUseOfAKey() {
     Applications.local()
-        .run(
-            context -> {
-              Applications.set(context, "shop.typo", "1");
+        .run(context -> {
+          Applications.set(context, "shop.typo", "1");
 
-              new ContextRefresher(
-                  context,
-                  new org.springframework.cloud.context.scope.refresh.RefreshScope(),
-                  new RefreshProperties()) {
-                @Override
-                protected void updateEnvironment() {}
-              }.refreshEnvironment();
-              EnvironmentEndpoint endpoint =
-                  new EnvironmentEndpoint(context.getEnvironment(), List.of(), Show.ALWAYS);
-              endpoint.environment(null);
-              endpoint.environmentEntry("shop.typo");
-              assertThat(Applications.settings(context).outcome("shop.typo").notUsing()).hasSize(1);
+          new ContextRefresher(
+              context,
+              new org.springframework.cloud.context.scope.refresh.RefreshScope(),
+              new RefreshProperties()) {
+            @Override
+            protected void updateEnvironment() {}
+          }.refreshEnvironment();
+          EnvironmentEndpoint endpoint =
+              new EnvironmentEndpoint(context.getEnvironment(), List.of(), Show.ALWAYS);
+          endpoint.environment(null);
+          endpoint.environmentEntry("shop.typo");
+          assertThat(Applications.settings(context).outcome("shop.typo").notUsing()).hasSize(1);
 
-              assertThat(context.getEnvironment().getProperty("shop.typo")).isEqualTo("1");
-              assertThat(Applications.settings(context).outcome("shop.typo").applied()).isOne();
-            });
+          assertThat(context.getEnvironment().getProperty("shop.typo")).isEqualTo("1");
+          assertThat(Applications.settings(context).outcome("shop.typo").applied()).isOne();
+        });
   }
 
   @Test
   void percentageIsNotAppliedWhileNoCallerPassesATargetingKey() {
     Applications.local()
-        .run(
-            context -> {
-              Client flags = context.getBean(Client.class);
-              flags.getBooleanValue("beta", false);
+        .run(context -> {
+          Client flags = context.getBean(Client.class);
+          flags.getBooleanValue("beta", false);
 
-              assertThat(Applications.set(context, "feature.beta", "100%").applied()).isOne();
-              assertThat(Applications.set(context, "feature.beta", "25%").needRestart().values())
-                  .singleElement()
-                  .asString()
-                  .contains("targeting key");
+          assertThat(Applications.set(context, "feature.beta", "100%").applied()).isOne();
+          assertThat(Applications.set(context, "feature.beta", "25%").needRestart().values())
+              .singleElement()
+              .asString()
+              .contains("targeting key");
 
-              flags.getBooleanValue("beta", false, new ImmutableContext("ada"));
-              flags.getBooleanValue("beta", false);
-              assertThat(Applications.settings(context).outcome("feature.beta").applied()).isOne();
-            });
+          flags.getBooleanValue("beta", false, new ImmutableContext("ada"));
+          flags.getBooleanValue("beta", false);
+          assertThat(Applications.settings(context).outcome("feature.beta").applied()).isOne();
+        });
   }
 
   @Test
   void newFlagThatItsCallersCannotReadIsNotApplied() {
     Applications.local()
-        .run(
-            context -> {
-              Applications.set(context, "feature.beta", "ture");
-              context.getBean(Client.class).getBooleanValue("beta", false);
+        .run(context -> {
+          Applications.set(context, "feature.beta", "ture");
+          context.getBean(Client.class).getBooleanValue("beta", false);
 
-              assertThat(
-                      Applications.settings(context).outcome("feature.beta").needRestart().values())
-                  .singleElement()
-                  .asString()
-                  .contains("set true, false");
-              assertThat(Applications.set(context, "feature.beta", "on").applied()).isOne();
-            });
+          assertThat(Applications.settings(context).outcome("feature.beta").needRestart().values())
+              .singleElement()
+              .asString()
+              .contains("set true, false");
+          assertThat(Applications.set(context, "feature.beta", "on").applied()).isOne();
+        });
   }
 }

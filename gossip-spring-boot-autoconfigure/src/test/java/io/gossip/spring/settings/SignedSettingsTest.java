@@ -60,30 +60,25 @@ class SignedSettingsTest {
   void valueThatIsRefusedInALaterWaveDoesNotFailTheNextStart(boolean wasSet) {
     Path file = folder.resolve("settings");
     admin()
-        .run(
-            admin -> {
-              ApplicationContextRunner shops =
-                  trusting("shop", Zones.class)
-                      .withPropertyValues(joining(admin))
-                      .withPropertyValues("gossip.settings.file=" + file);
-              if (wasSet) {
-                settings(admin).set("shop.zone", "CET");
-              }
-              shops.run(
-                  shop -> {
-                    settings(admin).set("shop.zone", "Europe/Berln");
-                    await()
-                        .atMost(Cluster.PATIENCE)
-                        .until(
-                            () ->
-                                Files.exists(file) && Files.readString(file).contains("last-good"));
-                  });
+        .run(admin -> {
+          ApplicationContextRunner shops =
+              trusting("shop", Zones.class)
+                  .withPropertyValues(joining(admin))
+                  .withPropertyValues("gossip.settings.file=" + file);
+          if (wasSet) {
+            settings(admin).set("shop.zone", "CET");
+          }
+          shops.run(shop -> {
+            settings(admin).set("shop.zone", "Europe/Berln");
+            await()
+                .atMost(Cluster.PATIENCE)
+                .until(() -> Files.exists(file) && Files.readString(file).contains("last-good"));
+          });
 
-              shops.run(
-                  shop ->
-                      assertThat(shop.getBean("zone", Supplier.class).get())
-                          .isEqualTo(wasSet ? "CET" : "UTC"));
-            });
+          shops.run(shop ->
+              assertThat(shop.getBean("zone", Supplier.class).get())
+                  .isEqualTo(wasSet ? "CET" : "UTC"));
+        });
   }
 
   @Test
@@ -96,54 +91,46 @@ class SignedSettingsTest {
       }
     }
     admin()
-        .run(
-            admin -> {
-              ApplicationContextRunner shops =
-                  trusting("shop", Ranges.class)
-                      .withPropertyValues(joining(admin))
-                      .withPropertyValues("gossip.settings.file=" + folder.resolve("settings"));
-              shops.run(
-                  shop -> {
-                    LastGoodValues records =
-                        shop.getBean(SettingsService.class).binding().accepted.lastGood;
-                    settings(admin).set("shop.min", "1");
-                    await()
-                        .atMost(Cluster.PATIENCE)
-                        .until(() -> records.refusedKeys().contains("shop.min"));
-                    settings(admin).set("shop.max", "10");
-                    await()
-                        .atMost(Cluster.PATIENCE)
-                        .until(
-                            () ->
-                                records.refusedKeys().stream()
-                                    .allMatch(key -> records.find(key) != null));
-                  });
-              shops.run(shop -> assertThat(shop.getBean(Range.class).text()).isEqualTo("1..10"));
-            });
+        .run(admin -> {
+          ApplicationContextRunner shops =
+              trusting("shop", Ranges.class)
+                  .withPropertyValues(joining(admin))
+                  .withPropertyValues("gossip.settings.file=" + folder.resolve("settings"));
+          shops.run(shop -> {
+            LastGoodValues records =
+                shop.getBean(SettingsService.class).binding().accepted.lastGood;
+            settings(admin).set("shop.min", "1");
+            await()
+                .atMost(Cluster.PATIENCE)
+                .until(() -> records.refusedKeys().contains("shop.min"));
+            settings(admin).set("shop.max", "10");
+            await()
+                .atMost(Cluster.PATIENCE)
+                .until(() ->
+                    records.refusedKeys().stream().allMatch(key -> records.find(key) != null));
+          });
+          shops.run(shop -> assertThat(shop.getBean(Range.class).text()).isEqualTo("1..10"));
+        });
   }
 
   @Test
   void settingsThatAreSignedFirstSurviveTheIntroductionOfAnAuthority() {
     member("old")
-        .run(
-            old -> {
-              settings(old).set("shop.limit", "5");
+        .run(old -> {
+          settings(old).set("shop.limit", "5");
 
-              admin()
-                  .withPropertyValues(joining(old))
-                  .run(
-                      admin ->
-                          assertThat(settings(admin).set("shop.limit", "5"))
-                              .succeedsWithin(Cluster.PATIENCE)
-                              .returns(true, ClusterSettings.Receipt::heldByOthers));
+          admin()
+              .withPropertyValues(joining(old))
+              .run(admin ->
+                  assertThat(settings(admin).set("shop.limit", "5"))
+                      .succeedsWithin(Cluster.PATIENCE)
+                      .returns(true, ClusterSettings.Receipt::heldByOthers));
 
-              trusting("new")
-                  .withPropertyValues(joining(old))
-                  .run(
-                      restarted ->
-                          assertThat(settings(restarted).values())
-                              .isEqualTo(Map.of("shop.limit", "5")));
-            });
+          trusting("new")
+              .withPropertyValues(joining(old))
+              .run(restarted ->
+                  assertThat(settings(restarted).values()).isEqualTo(Map.of("shop.limit", "5")));
+        });
   }
 
   private ApplicationContextRunner admin() {

@@ -109,23 +109,21 @@ class TrialCopiesTest {
   void onlyTheBeanItselfStartsAJob(Class<?> type) {
     JOBS.set(0);
     with(() -> BeanUtils.instantiateClass(type, Limited.class))
-        .run(
-            context -> {
-              set(context, "shop.limit", "5");
-              assertThatThrownBy(() -> set(context, "shop.limit", "x")).hasMessageContaining("int");
-              assertThat(context.getBean(Limited.class).limit).isEqualTo(5);
-              assertThat(JOBS).hasValue(1);
-            });
+        .run(context -> {
+          set(context, "shop.limit", "5");
+          assertThatThrownBy(() -> set(context, "shop.limit", "x")).hasMessageContaining("int");
+          assertThat(context.getBean(Limited.class).limit).isEqualTo(5);
+          assertThat(JOBS).hasValue(1);
+        });
   }
 
   @Test
   void staticFieldKeepsTheBeanItself() {
     with(Published::new)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "5").applied()).isOne();
-              assertThat(Published.instance).isSameAs(context.getBean(Limited.class));
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "5").applied()).isOne();
+          assertThat(Published.instance).isSameAs(context.getBean(Limited.class));
+        });
   }
 
   @Test
@@ -133,13 +131,11 @@ class TrialCopiesTest {
     Checked bean = new Checked();
     bean.name = "from code";
     with(() -> bean)
-        .run(
-            context -> {
-              assertThat(set(context, "shop.limit", "10").applied()).isOne();
-              assertThatThrownBy(() -> set(context, "shop.limit", "11"))
-                  .hasMessageContaining("Max");
-              assertThatThrownBy(() -> set(context, "shop.name", "")).hasMessageContaining("Named");
-            });
+        .run(context -> {
+          assertThat(set(context, "shop.limit", "10").applied()).isOne();
+          assertThatThrownBy(() -> set(context, "shop.limit", "11")).hasMessageContaining("Max");
+          assertThatThrownBy(() -> set(context, "shop.name", "")).hasMessageContaining("Named");
+        });
   }
 
   private static ApplicationContextRunner with(Supplier<Limited> bean) {

@@ -30,40 +30,37 @@ class TypedLookUpsTest {
   })
   void valueThatCodeCouldNotConvertIsRefusedBeforeTheFirstRead(
       String key, String value, String type) {
-    shop.run(
-        context ->
-            assertThatThrownBy(() -> set(context, "shop." + key, value))
-                .hasMessageContaining("needs a value of type " + type));
+    shop.run(context ->
+        assertThatThrownBy(() -> set(context, "shop." + key, value))
+            .hasMessageContaining("needs a value of type " + type));
   }
 
   @Test
   void goodValuesApplyAndOnlyARequiredOneCannotBeDeleted() {
-    shop.run(
-        context -> {
-          Reader reader = context.getBean(Reader.class);
-          set(context, "shop.day", "MONDAY");
-          set(context, "shop.name", "any text");
-          assertThat(reader.read("shop.other")).isEqualTo("null 1 1 MONDAY any text null");
+    shop.run(context -> {
+      Reader reader = context.getBean(Reader.class);
+      set(context, "shop.day", "MONDAY");
+      set(context, "shop.name", "any text");
+      assertThat(reader.read("shop.other")).isEqualTo("null 1 1 MONDAY any text null");
 
-          assertThat(set(context, "shop.limit", "2").applied()).isOne();
-          settings(context).remove("shop.limit");
-          assertThatThrownBy(() -> settings(context).remove("shop.day"))
-              .hasMessageContaining("cannot be deleted");
-        });
+      assertThat(set(context, "shop.limit", "2").applied()).isOne();
+      settings(context).remove("shop.limit");
+      assertThatThrownBy(() -> settings(context).remove("shop.day"))
+          .hasMessageContaining("cannot be deleted");
+    });
   }
 
   @Test
   void norCanAKeyThatAConfiguredPlaceholderNeeds() {
     shop.withInitializer(configured(Map.of("greeting", "Hello ${shop.who} ${shop.mark:!}")))
-        .run(
-            context -> {
-              settings(context).update(Map.of("shop.who", "you", "shop.mark", "?"));
+        .run(context -> {
+          settings(context).update(Map.of("shop.who", "you", "shop.mark", "?"));
 
-              settings(context).remove("shop.mark");
-              assertThatThrownBy(() -> settings(context).remove("shop.who"))
-                  .hasMessageContaining("cannot be deleted");
-              assertThat(context.getEnvironment().getProperty("greeting")).isEqualTo("Hello you !");
-            });
+          settings(context).remove("shop.mark");
+          assertThatThrownBy(() -> settings(context).remove("shop.who"))
+              .hasMessageContaining("cannot be deleted");
+          assertThat(context.getEnvironment().getProperty("greeting")).isEqualTo("Hello you !");
+        });
   }
 
   record Reader(Environment environment) {

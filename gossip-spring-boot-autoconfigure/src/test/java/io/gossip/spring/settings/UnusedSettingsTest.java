@@ -38,31 +38,28 @@ class UnusedSettingsTest {
   void applicationWithoutKeysGetsNoPropertySourcePostProcessorOrScope() {
     List<String> sources = new ArrayList<>();
     Applications.withoutKeys()
-        .withInitializer(
-            context ->
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .forEach(each -> sources.add(each.getName())))
-        .run(
-            context -> {
-              context
-                  .getEnvironment()
-                  .getPropertySources()
-                  .forEach(each -> sources.add(each.getName()));
-              AbstractApplicationContext source =
-                  context.getSourceApplicationContext(AbstractApplicationContext.class);
+        .withInitializer(context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .forEach(each -> sources.add(each.getName())))
+        .run(context -> {
+          context
+              .getEnvironment()
+              .getPropertySources()
+              .forEach(each -> sources.add(each.getName()));
+          AbstractApplicationContext source =
+              context.getSourceApplicationContext(AbstractApplicationContext.class);
 
-              assertThat(sources).noneMatch(name -> name.startsWith("gossip"));
-              assertThat(((AbstractBeanFactory) context.getBeanFactory()).getBeanPostProcessors())
-                  .noneMatch(UnusedSettingsTest::isOurs);
-              assertThat(source.getBeanFactoryPostProcessors())
-                  .noneMatch(UnusedSettingsTest::isOurs);
-              assertThat(context.getBeansOfType(BeanFactoryPostProcessor.class).values())
-                  .noneMatch(UnusedSettingsTest::isOurs);
-              assertThat(context.getBeanFactory().getRegisteredScope("refresh"))
-                  .isInstanceOf(RefreshScope.class);
-            });
+          assertThat(sources).noneMatch(name -> name.startsWith("gossip"));
+          assertThat(((AbstractBeanFactory) context.getBeanFactory()).getBeanPostProcessors())
+              .noneMatch(UnusedSettingsTest::isOurs);
+          assertThat(source.getBeanFactoryPostProcessors()).noneMatch(UnusedSettingsTest::isOurs);
+          assertThat(context.getBeansOfType(BeanFactoryPostProcessor.class).values())
+              .noneMatch(UnusedSettingsTest::isOurs);
+          assertThat(context.getBeanFactory().getRegisteredScope("refresh"))
+              .isInstanceOf(RefreshScope.class);
+        });
   }
 
   private static boolean isOurs(Object processor) {

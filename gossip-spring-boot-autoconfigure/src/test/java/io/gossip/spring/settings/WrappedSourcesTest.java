@@ -22,16 +22,15 @@ class WrappedSourcesTest {
   @Test
   void settingsDoNotCountAsOverriddenByTheirOwnWrapper() {
     local(Shop.bean())
-        .run(
-            context -> {
-              set(context, "shop.limit", "8");
-              MutablePropertySources sources = context.getEnvironment().getPropertySources();
-              CompositePropertySource wrapper = new CompositePropertySource(SettingsSource.NAME);
-              wrapper.addPropertySource(Objects.requireNonNull(sources.get(SettingsSource.NAME)));
-              sources.replace(SettingsSource.NAME, wrapper);
+        .run(context -> {
+          set(context, "shop.limit", "8");
+          MutablePropertySources sources = context.getEnvironment().getPropertySources();
+          CompositePropertySource wrapper = new CompositePropertySource(SettingsSource.NAME);
+          wrapper.addPropertySource(Objects.requireNonNull(sources.get(SettingsSource.NAME)));
+          sources.replace(SettingsSource.NAME, wrapper);
 
-              assertThat(settings(context).outcome("shop.limit").applied()).isOne();
-            });
+          assertThat(settings(context).outcome("shop.limit").applied()).isOne();
+        });
   }
 
   @Test
@@ -54,10 +53,9 @@ class WrappedSourcesTest {
   void encryptedValueIsRefusedOnlyWhereItWouldBeDecrypted() {
     local()
         .withBean("lazyEncryptablePropertyDetector", Object.class)
-        .run(
-            context ->
-                assertThatThrownBy(() -> set(context, "shop.text", "ENC(a)"))
-                    .hasMessageContaining("Jasypt"));
+        .run(context ->
+            assertThatThrownBy(() -> set(context, "shop.text", "ENC(a)"))
+                .hasMessageContaining("Jasypt"));
     local().run(context -> assertThat(set(context, "shop.text", "ENC(a)").refused()).isEmpty());
   }
 }

@@ -148,10 +148,9 @@ public final class LeaseTable {
     int buckets = theirs.size();
     List<Long> own = sums(buckets);
     return listed.values().stream()
-        .filter(
-            row ->
-                row.entry.isInForce()
-                    && !own.get(row.bucket(buckets)).equals(theirs.get(row.bucket(buckets))))
+        .filter(row ->
+            row.entry.isInForce()
+                && !own.get(row.bucket(buckets)).equals(theirs.get(row.bucket(buckets))))
         .map(LeaseRow::key)
         .toList();
   }

@@ -53,12 +53,11 @@ public record ListConfirmation(long revision, long millis, String hash) {
   private static String hash(Map<String, String> values) {
     StringBuilder text = new StringBuilder();
     new TreeMap<>(values)
-        .forEach(
-            (key, value) -> {
-              if (!key.equals(KEY)) {
-                text.append(key).append('\n').append(value).append('\n');
-              }
-            });
+        .forEach((key, value) -> {
+          if (!key.equals(KEY)) {
+            text.append(key).append('\n').append(value).append('\n');
+          }
+        });
     return HexFormat.of().formatHex(Sha256.of(text.toString().getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -103,15 +103,14 @@ final class TablePublisher {
 
   private void repeat(long now) {
     new LinkedHashMap<>(unconfirmed)
-        .forEach(
-            (ticket, write) -> {
-              if (now - write.since >= GIVE_UP_NANOS) {
-                unconfirmed.remove(ticket);
-                output.held(ticket, false);
-              } else if (now - write.since >= REPEAT_NANOS) {
-                write.holders.keySet().forEach(unsent::add);
-              }
-            });
+        .forEach((ticket, write) -> {
+          if (now - write.since >= GIVE_UP_NANOS) {
+            unconfirmed.remove(ticket);
+            output.held(ticket, false);
+          } else if (now - write.since >= REPEAT_NANOS) {
+            write.holders.keySet().forEach(unsent::add);
+          }
+        });
     unsent.removeIf(key -> table.find(key) == null);
     isRepeating = !unconfirmed.isEmpty();
     if (isRepeating) {

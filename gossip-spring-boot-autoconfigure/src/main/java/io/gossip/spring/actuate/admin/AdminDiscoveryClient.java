@@ -90,11 +90,10 @@ public class AdminDiscoveryClient implements DiscoveryClient, DisposableBean {
       missing.values().stream()
           .filter(this::needsCheck)
           .map(this::marked)
-          .forEach(
-              each -> {
-                now.put(each.instance.getUri(), each);
-                found.add(each.instance);
-              });
+          .forEach(each -> {
+            now.put(each.instance.getUri(), each);
+            found.add(each.instance);
+          });
       shown.compute(serviceId, (name, former) -> now.isEmpty() ? null : now);
     }
     return found;

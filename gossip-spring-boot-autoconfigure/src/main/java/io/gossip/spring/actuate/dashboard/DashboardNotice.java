@@ -86,9 +86,8 @@ public final class DashboardNotice implements ApplicationListener<ApplicationRea
     }
     EndpointId id = EndpointId.of(DashboardEndpoint.ID);
     return exposed.getEndpoints().stream()
-            .anyMatch(
-                endpoint ->
-                    endpoint.getEndpointId().equals(id) && !endpoint.getOperations().isEmpty())
+            .anyMatch(endpoint ->
+                endpoint.getEndpointId().equals(id) && !endpoint.getOperations().isEmpty())
         ? mapped.getPath(id)
         : null;
   }

@@ -27,13 +27,12 @@ public final class ReactiveHeaders implements WebFilter {
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     exchange
         .getResponse()
-        .beforeCommit(
-            () -> {
-              if (isDashboard(exchange)) {
-                Headers.ALL.forEach(exchange.getResponse().getHeaders()::set);
-              }
-              return Mono.empty();
-            });
+        .beforeCommit(() -> {
+          if (isDashboard(exchange)) {
+            Headers.ALL.forEach(exchange.getResponse().getHeaders()::set);
+          }
+          return Mono.empty();
+        });
     return chain.filter(exchange);
   }
 

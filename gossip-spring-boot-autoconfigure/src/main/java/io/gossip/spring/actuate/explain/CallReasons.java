@@ -115,29 +115,28 @@ public final class CallReasons {
   List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
     quarantined()
-        .forEach(
-            (identity, quarantine) -> {
-              GossipInstance instance = services.peek().of(identity.id());
-              if (instance != null
-                  && instance.isRoutable()
-                  && services.revocations().find(instance.member()).isEmpty()
-                  && !instance.isSuspect()
-                  && quarantine.failingFor() != null
-                  && heardSinceFailure.contains(identity)
-                  && instance.member().identity().equals(identity)) {
-                problems.add(
-                    new Problem(
-                        Problem.Kind.CALLS_FAIL,
-                        identity.id(),
-                        "Calls to "
-                            + identity.id()
-                            + " at "
-                            + instance.service().uri()
-                            + " fail, though its process is alive: "
-                            + quarantine.error(),
-                        "Look for the cause in its log, and if it gives no answer, in the network. It is called again by itself when it works"));
-              }
-            });
+        .forEach((identity, quarantine) -> {
+          GossipInstance instance = services.peek().of(identity.id());
+          if (instance != null
+              && instance.isRoutable()
+              && services.revocations().find(instance.member()).isEmpty()
+              && !instance.isSuspect()
+              && quarantine.failingFor() != null
+              && heardSinceFailure.contains(identity)
+              && instance.member().identity().equals(identity)) {
+            problems.add(
+                new Problem(
+                    Problem.Kind.CALLS_FAIL,
+                    identity.id(),
+                    "Calls to "
+                        + identity.id()
+                        + " at "
+                        + instance.service().uri()
+                        + " fail, though its process is alive: "
+                        + quarantine.error(),
+                    "Look for the cause in its log, and if it gives no answer, in the network. It is called again by itself when it works"));
+          }
+        });
     for (NodeId id : scores == null ? Set.<NodeId>of() : scores.damped().until().keySet()) {
       if (services.peek().of(id) != null) {
         problems.add(

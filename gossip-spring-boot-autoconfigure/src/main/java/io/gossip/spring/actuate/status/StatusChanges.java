@@ -87,16 +87,15 @@ public final class StatusChanges {
     String origin = StatusCause.plain(through + " of " + node.id());
     return change
         .apply(origin)
-        .thenApply(
-            result -> {
-              log.info(
-                  "An operator sets {} for {} through {}: {}",
-                  status,
-                  OneLine.of(instance),
-                  origin,
-                  result);
-              return answer(result, OneLine.of(instance));
-            });
+        .thenApply(result -> {
+          log.info(
+              "An operator sets {} for {} through {}: {}",
+              status,
+              OneLine.of(instance),
+              origin,
+              result);
+          return answer(result, OneLine.of(instance));
+        });
   }
 
   private static Answer answer(WriteResult result, String instance) {

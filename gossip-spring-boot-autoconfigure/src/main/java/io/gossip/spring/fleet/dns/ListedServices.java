@@ -145,8 +145,7 @@ public final class ListedServices implements MembershipListener {
 
   private boolean hasDeparted(String service, MemberStatus how) {
     return view.get().departed().stream()
-        .anyMatch(
-            each ->
-                each.status() == how && service.equalsIgnoreCase(ServiceRecord.serviceId(each)));
+        .anyMatch(each ->
+            each.status() == how && service.equalsIgnoreCase(ServiceRecord.serviceId(each)));
   }
 }

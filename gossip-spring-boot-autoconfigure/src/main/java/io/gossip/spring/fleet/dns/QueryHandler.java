@@ -90,10 +90,9 @@ final class QueryHandler extends SimpleChannelInboundHandler<DnsQuery> {
       closeIfStream(context);
       context
           .executor()
-          .execute(
-              () -> { // no fault of the query: the loop deals with it
-                throw error;
-              });
+          .execute(() -> { // no fault of the query: the loop deals with it
+            throw error;
+          });
       return;
     }
     log.debug("A DNS query is not answered", OneLine.trace(cause));

@@ -135,13 +135,12 @@ final class ServiceDomain {
     long greatest = Math.max(MAX_UNITS, Collections.max(weights.values()));
     List<DnsRecord> records = new ArrayList<>();
     List<DnsRecord> additional = new ArrayList<>();
-    weights.forEach(
-        (address, weight) -> {
-          String target = TargetLabel.of(address) + "." + domain;
-          int scaled = (int) Math.max(1, (long) weight * WEIGHT_UNIT * MAX_UNITS / greatest);
-          records.add(Records.service(name, scaled, address.getPort(), target));
-          additional.add(Records.target(target, address.getAddress()));
-        });
+    weights.forEach((address, weight) -> {
+      String target = TargetLabel.of(address) + "." + domain;
+      int scaled = (int) Math.max(1, (long) weight * WEIGHT_UNIT * MAX_UNITS / greatest);
+      records.add(Records.service(name, scaled, address.getPort(), target));
+      additional.add(Records.target(target, address.getAddress()));
+    });
     return new Answer(DnsResponseCode.NOERROR, records, List.of(), additional);
   }
 

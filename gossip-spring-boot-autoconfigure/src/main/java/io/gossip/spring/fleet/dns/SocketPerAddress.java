@@ -60,23 +60,21 @@ final class SocketPerAddress {
   /** Addresses come and go, such as one that moves between two hosts. */
   void followOn(ServerThread thread) {
     thread.loop().execute(this::follow);
-    thread.eachSecond(
-        () -> {
-          if (++seconds % SECONDS_BETWEEN_LOOKS == 0) {
-            follow();
-          }
-        });
+    thread.eachSecond(() -> {
+      if (++seconds % SECONDS_BETWEEN_LOOKS == 0) {
+        follow();
+      }
+    });
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // nothing follows the close
   private void follow() {
     List<InetAddress> present = addresses.get();
-    sockets.forEach(
-        (address, socket) -> {
-          if (!present.contains(address)) {
-            socket.close();
-          }
-        });
+    sockets.forEach((address, socket) -> {
+      if (!present.contains(address)) {
+        socket.close();
+      }
+    });
     sockets.values().removeIf(socket -> !socket.isOpen());
     present.stream().filter(address -> !sockets.containsKey(address)).forEach(this::open);
   }

@@ -127,10 +127,8 @@ public final class ClusterInstances implements MembershipListener {
     Membership now = view.get();
     List<Member> lost =
         Stream.concat(now.members().stream(), now.departed().stream())
-            .filter(
-                each ->
-                    each.status() != MemberStatus.LEFT
-                        && !each.address().equals(now.self().address()))
+            .filter(each ->
+                each.status() != MemberStatus.LEFT && !each.address().equals(now.self().address()))
             .toList();
     return lost.stream().map(Member::address).distinct().count() > 1
         && lost.stream().anyMatch(each -> each.state().containsKey(GIVES_LIST));

@@ -49,10 +49,9 @@ record EurekaRequest(
     try {
       List<String> path =
           IntStream.rangeClosed(1, 4)
-              .mapToObj(
-                  i ->
-                      StringUtils.uriDecode(
-                          Objects.requireNonNullElse(parts.group(i), ""), StandardCharsets.UTF_8))
+              .mapToObj(i ->
+                  StringUtils.uriDecode(
+                      Objects.requireNonNullElse(parts.group(i), ""), StandardCharsets.UTF_8))
               .toList();
       return new EurekaRequest(head, path, url.parameters(), ByteBuffer.wrap(body), client);
     } catch (IllegalArgumentException e) {

@@ -95,13 +95,12 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
 
   /** An empty header takes four bytes on the wire, and a hundred in memory. */
   private HttpHeadersFactory counting(DefaultHttpHeadersFactory usual) {
-    return usual.withNameValidator(
-        name -> {
-          usual.getNameValidator().validateName(name);
-          if (++headers > MAX_HEADERS) {
-            throw new IllegalArgumentException("too many headers");
-          }
-        });
+    return usual.withNameValidator(name -> {
+      usual.getNameValidator().validateName(name);
+      if (++headers > MAX_HEADERS) {
+        throw new IllegalArgumentException("too many headers");
+      }
+    });
   }
 
   /** Counts what a client sends until it has shown the password, or its request is complete. */

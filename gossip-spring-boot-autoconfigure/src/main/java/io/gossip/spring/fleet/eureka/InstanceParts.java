@@ -42,13 +42,12 @@ final class InstanceParts {
   static void metadata(DocumentWriter out, Map<String, String> metadata, boolean hidesSecrets) {
     out.begin("metadata");
     (hidesSecrets ? MetadataSecrets.hide(metadata) : metadata)
-        .forEach(
-            (key, value) -> {
-              if (!key.isEmpty()
-                  && !key.equals("@class")) { // clients would take it for the type of the map
-                out.entry(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          if (!key.isEmpty()
+              && !key.equals("@class")) { // clients would take it for the type of the map
+            out.entry(key, value);
+          }
+        });
     out.end();
   }
 }

@@ -46,13 +46,12 @@ final class LateCancellations {
     for (Map.Entry<String, Long> each : Map.copyOf(waiting).entrySet()) {
       leases
           .find(each.getKey())
-          .ifPresent(
-              lease -> {
-                waiting.remove(each.getKey());
-                if (lease.writtenAt() <= each.getValue()) {
-                  cancel.accept(each.getKey());
-                }
-              });
+          .ifPresent(lease -> {
+            waiting.remove(each.getKey());
+            if (lease.writtenAt() <= each.getValue()) {
+              cancel.accept(each.getKey());
+            }
+          });
     }
   }
 }

@@ -53,12 +53,11 @@ final class LeaseKeeper {
   synchronized @Nullable String whyReadOnly() {
     return node.leases()
         .whyReadOnly()
-        .or(
-            () ->
-                Optional.ofNullable(
-                    keeping == null
-                        ? "the state of this node is full: remove some gossip.instance.metadata"
-                        : null))
+        .or(() ->
+            Optional.ofNullable(
+                keeping == null
+                    ? "the state of this node is full: remove some gossip.instance.metadata"
+                    : null))
         .map(why -> "The Eureka port takes no registrations, because " + why)
         .orElse(null);
   }

@@ -43,12 +43,11 @@ final class OverdueInstances {
       }
     }
     PortProbe.check(byAddress.keySet(), PROBE_TIMEOUT)
-        .forEach(
-            (address, result) -> {
-              if (result.isClosed()) {
-                byAddress.remove(address);
-              }
-            });
+        .forEach((address, result) -> {
+          if (result.isClosed()) {
+            byAddress.remove(address);
+          }
+        });
     return byAddress.values().stream().flatMap(List::stream).toList();
   }
 

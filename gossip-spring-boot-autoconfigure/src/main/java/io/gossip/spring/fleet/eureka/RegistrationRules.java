@@ -48,17 +48,16 @@ final class RegistrationRules {
     boolean isOfAmazon =
         name("dataCenterInfo.name", sent.get("dataCenterInfo.name")).equalsIgnoreCase("Amazon");
     Map<String, String> fields = new TreeMap<>();
-    sent.forEach(
-        (name, text) -> {
-          if (name.startsWith(OutsideRegistration.METADATA)) {
-            putMetadata(fields, name.substring(OutsideRegistration.METADATA.length()), text);
-          } else if (!text.isBlank()
-              && (KEPT.contains(name)
-                  || OutsideEntry.TEXTS.contains(name)
-                  || (isOfAmazon && name.startsWith(OutsideEntry.AMAZON)))) {
-            fields.put(name, text.strip());
-          }
-        });
+    sent.forEach((name, text) -> {
+      if (name.startsWith(OutsideRegistration.METADATA)) {
+        putMetadata(fields, name.substring(OutsideRegistration.METADATA.length()), text);
+      } else if (!text.isBlank()
+          && (KEPT.contains(name)
+              || OutsideEntry.TEXTS.contains(name)
+              || (isOfAmazon && name.startsWith(OutsideEntry.AMAZON)))) {
+        fields.put(name, text.strip());
+      }
+    });
     OutsideRegistration registration = new OutsideRegistration(fields, Map.of());
     checkAddresses(registration);
     fields.put("instanceId", name("instanceId", id(registration)));

@@ -76,13 +76,12 @@ final class Registrations {
     Map<String, String> fields = new TreeMap<>(held.fields);
     added.forEach((name, values) -> RegistrationRules.putMetadata(fields, name, values.get(0)));
     return write(key, new Value(fields, held.duration))
-        .thenApply(
-            result ->
-                result == WriteResult.UNCONFIRMED
-                    ? Reply.refusal(
-                        Outcome.UNAVAILABLE,
-                        "No other member has confirmed the metadata. Send them again")
-                    : reply(result, Reply.OK));
+        .thenApply(result ->
+            result == WriteResult.UNCONFIRMED
+                ? Reply.refusal(
+                    Outcome.UNAVAILABLE,
+                    "No other member has confirmed the metadata. Send them again")
+                : reply(result, Reply.OK));
   }
 
   private Value latest(String key) {

@@ -27,12 +27,11 @@ final class RegistryProblems {
 
   synchronized void logNew() {
     Map<String, String> problems = current();
-    problems.forEach(
-        (name, text) -> {
-          if (!logged.contains(name)) {
-            log.warn("{}", text);
-          }
-        });
+    problems.forEach((name, text) -> {
+      if (!logged.contains(name)) {
+        log.warn("{}", text);
+      }
+    });
     logged = problems.keySet();
   }
 

@@ -81,9 +81,8 @@ final class WriteRoutes {
       late.remove(registration.key());
       return registrations
           .register(registration, RegistrationRules.duration(sent))
-          .thenCompose(
-              reply ->
-                  override(registration.key(), RegistrationRules.override(sent), request, reply));
+          .thenCompose(reply ->
+              override(registration.key(), RegistrationRules.override(sent), request, reply));
     }
     boolean isOwnClient = members.stream().anyMatch(registration::isAtAddressOf);
     return (isOwnClient
@@ -117,9 +116,8 @@ final class WriteRoutes {
       // is.
       return registrations
           .cancel(key)
-          .thenApply(
-              removal ->
-                  what.equals("PUT") && removal.outcome == Outcome.OK ? Reply.NOT_FOUND : Reply.OK);
+          .thenApply(removal ->
+              what.equals("PUT") && removal.outcome == Outcome.OK ? Reply.NOT_FOUND : Reply.OK);
     }
     return switch (what) {
       case "PUT" -> renew(request).now();

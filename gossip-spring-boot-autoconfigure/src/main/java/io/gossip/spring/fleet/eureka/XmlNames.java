@@ -33,13 +33,12 @@ final class XmlNames {
   static String unescape(String name) {
     return ESCAPE
         .matcher(name)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    switch (found.group(1)) {
-                      case "_" -> "_";
-                      case "-" -> "$";
-                      default -> Character.toString(HexFormat.fromHexDigits(found.group(1), 1, 5));
-                    }));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                switch (found.group(1)) {
+                  case "_" -> "_";
+                  case "-" -> "$";
+                  default -> Character.toString(HexFormat.fromHexDigits(found.group(1), 1, 5));
+                }));
   }
 }

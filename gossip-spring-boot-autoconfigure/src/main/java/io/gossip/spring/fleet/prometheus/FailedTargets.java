@@ -80,10 +80,9 @@ final class FailedTargets {
     Map<MetricsUrl, GossipInstance> listed = new LinkedHashMap<>();
     failures
         .values()
-        .removeIf(
-            each ->
-                notDead.contains(each.instance.member().identity())
-                    || (!isIsolated && !each.at.plus(keep).isAfter(now)));
+        .removeIf(each ->
+            notDead.contains(each.instance.member().identity())
+                || (!isIsolated && !each.at.plus(keep).isAfter(now)));
     failures.forEach((url, failure) -> listed.put(url, failure.instance));
     return listed;
   }

@@ -126,13 +126,12 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
         groups.add(Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(each, url)));
       }
     }
-    members.forEach(
-        (url, instance) -> {
-          if ((wanted.isEmpty() || wanted.contains(instance.service().serviceId()))
-              && revoked.find(instance.member()).isEmpty()) {
-            groups.add(group(instance, url));
-          }
-        });
+    members.forEach((url, instance) -> {
+      if ((wanted.isEmpty() || wanted.contains(instance.service().serviceId()))
+          && revoked.find(instance.member()).isEmpty()) {
+        groups.add(group(instance, url));
+      }
+    });
     return new WebEndpointResponse<>(groups);
   }
 

@@ -346,13 +346,12 @@ public final class ServiceCalls {
   synchronized void describeQuarantined(Map<Identity, QuarantinedInstance> all) {
     long now = now();
     standings()
-        .forEach(
-            (identity, standing) -> {
-              InstanceCalls each = instances.find(identity);
-              if (each != null && each.quarantine.isOn() && now - calledAt < IN_USE_NANOS) {
-                all.put(identity, each.quarantine.describe(now, standing, times));
-              }
-            });
+        .forEach((identity, standing) -> {
+          InstanceCalls each = instances.find(identity);
+          if (each != null && each.quarantine.isOn() && now - calledAt < IN_USE_NANOS) {
+            all.put(identity, each.quarantine.describe(now, standing, times));
+          }
+        });
   }
 
   /** The calls of a session take no turns, and a trial must not be held up. */

@@ -46,15 +46,14 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
     AtomicBoolean wasRead = new AtomicBoolean();
     ServerWebExchange watched = notingRead(exchange, attempts, wasRead);
     Mono<Void> call =
-        Mono.defer(
-            () -> {
-              if (attempts.last() != null) {
-                ServerWebExchangeUtils.removeAlreadyRouted(exchange);
-                exchange.getAttributes().remove(GATEWAY_LOADBALANCER_RESPONSE_ATTR);
-                exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);
-              }
-              return chain.filter(watched);
-            });
+        Mono.defer(() -> {
+          if (attempts.last() != null) {
+            ServerWebExchangeUtils.removeAlreadyRouted(exchange);
+            exchange.getAttributes().remove(GATEWAY_LOADBALANCER_RESPONSE_ATTR);
+            exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);
+          }
+          return chain.filter(watched);
+        });
     return attempts
         .send(call, failure -> !wasRead.get() && !exchange.getResponse().isCommitted())
         .doOnSuccess(nothing -> GatewayAnswers.watch(exchange, attempts.last()));

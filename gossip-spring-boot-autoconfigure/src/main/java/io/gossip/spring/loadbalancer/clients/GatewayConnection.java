@@ -26,15 +26,13 @@ public final class GatewayConnection {
   /** Returns a client that reports to the object in the context of a call. */
   public static HttpClient reporting(HttpClient client) {
     return client
-        .mapConnect(
-            connecting ->
-                Mono.deferContextual(
-                    context -> {
-                      of(context).ask();
-                      return context.hasKey(WebSocketHandshake.class)
-                          ? context.get(WebSocketHandshake.class).watch(connecting)
-                          : connecting;
-                    }))
+        .mapConnect(connecting ->
+            Mono.deferContextual(context -> {
+              of(context).ask();
+              return context.hasKey(WebSocketHandshake.class)
+                  ? context.get(WebSocketHandshake.class).watch(connecting)
+                  : connecting;
+            }))
         .doOnRequest((request, connection) -> of(request.currentContextView()).use())
         .doOnResponseError(
             (response, failure) -> of(response.currentContextView()).bodyFailures.accept(failure));

@@ -42,24 +42,21 @@ public final class GatewayWebSockets implements GlobalFilter, Ordered {
     }
     Mono<Void> sending =
         Mono.defer(() -> chain.filter(exchange))
-            .contextWrite(
-                context ->
-                    context.put(
-                        WebSocketHandshake.class, new WebSocketHandshake(attempts, attempt)));
+            .contextWrite(context ->
+                context.put(WebSocketHandshake.class, new WebSocketHandshake(attempts, attempt)));
     if (!attempt.rules().repeatsUnsent()) {
       return sending;
     }
     return Mono.fromCallable(() -> PortProbe.isRefused(attempt.call().callee()))
         .subscribeOn(Schedulers.boundedElastic())
-        .flatMap(
-            isRefused -> {
-              if (isRefused) {
-                attempt.service().end(attempt.call(), Call.End.REFUSED, REFUSED);
-              }
-              // The last attempt goes on in any case: a proxy may reach the instance.
-              return isRefused && attempts.repeats()
-                  ? Mono.error(new ReactiveAttempts.GrantedRepeat(REFUSED))
-                  : sending;
-            });
+        .flatMap(isRefused -> {
+          if (isRefused) {
+            attempt.service().end(attempt.call(), Call.End.REFUSED, REFUSED);
+          }
+          // The last attempt goes on in any case: a proxy may reach the instance.
+          return isRefused && attempts.repeats()
+              ? Mono.error(new ReactiveAttempts.GrantedRepeat(REFUSED))
+              : sending;
+        });
   }
 }

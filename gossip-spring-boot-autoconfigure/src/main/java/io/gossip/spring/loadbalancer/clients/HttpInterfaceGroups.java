@@ -68,15 +68,14 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
 
   @Override
   public final void configureGroups(Groups<B> groups) {
-    groups.forEachClient(
-        (group, client) -> {
-          if (balanced.contains(group.name()) && !BaseUrls.isSet(client)) {
-            setBaseUrl(client, LoadBalancerUriTools.constructInterfaceClientsBaseUrl(group.name()));
-            if (group.httpServiceTypes().stream().anyMatch(new RelativeUrls(beans)::occurIn)) {
-              calledByName.add(group.name());
-            }
-          }
-        });
+    groups.forEachClient((group, client) -> {
+      if (balanced.contains(group.name()) && !BaseUrls.isSet(client)) {
+        setBaseUrl(client, LoadBalancerUriTools.constructInterfaceClientsBaseUrl(group.name()));
+        if (group.httpServiceTypes().stream().anyMatch(new RelativeUrls(beans)::occurIn)) {
+          calledByName.add(group.name());
+        }
+      }
+    });
     var all = beans.getBeanProvider(configurers).orderedStream().toList();
     if (equals(CollectionUtils.lastElement(all))) {
       groups.forEachClient((group, client) -> finish(client));
@@ -97,13 +96,12 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
   }
 
   private void addBalancers(HttpServiceGroupConfigurer<B> springClouds, Groups<B> groups) {
-    groups.forEachClient(
-        (group, client) -> {
-          if (baseUrlProperty(group) == null && BaseUrls.canBeRead(client)) {
-            addBalancer(client, group.name());
-            balanced.add(group.name());
-          }
-        });
+    groups.forEachClient((group, client) -> {
+      if (baseUrlProperty(group) == null && BaseUrls.canBeRead(client)) {
+        addBalancer(client, group.name());
+        balanced.add(group.name());
+      }
+    });
     springClouds.configureGroups(groups.filter(this::isLeftToSpringCloud));
   }
 

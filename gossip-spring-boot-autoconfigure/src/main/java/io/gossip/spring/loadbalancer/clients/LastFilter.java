@@ -19,20 +19,18 @@ final class LastFilter implements ExchangeFilterFunction {
 
   /** Adds the filter to a builder that gets no further ones. */
   static WebClient.Builder addTo(WebClient.Builder builder) {
-    return builder.filters(
-        all -> {
-          all.remove(FILTER);
-          all.add(FILTER);
-        });
+    return builder.filters(all -> {
+      all.remove(FILTER);
+      all.add(FILTER);
+    });
   }
 
   @Override
   public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction connector) {
-    return Mono.deferContextual(
-        context ->
-            connector.exchange(
-                context.hasKey(WebClientRequest.class)
-                    ? context.get(WebClientRequest.class).watch(request)
-                    : request));
+    return Mono.deferContextual(context ->
+        connector.exchange(
+            context.hasKey(WebClientRequest.class)
+                ? context.get(WebClientRequest.class).watch(request)
+                : request));
   }
 }

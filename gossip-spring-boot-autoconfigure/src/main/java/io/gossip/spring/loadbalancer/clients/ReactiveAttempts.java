@@ -37,22 +37,19 @@ final class ReactiveAttempts extends Attempts {
    * @param wrap makes the exception that the client's users expect
    */
   <T> Mono<T> endedWhenLost(Mono<T> sending, Function<InstanceLostException, Throwable> wrap) {
-    return Mono.defer(
-        () -> {
-          Attempt attempt = last();
-          return attempt == null
-                  || attempt.call().end() != null // as for a fallback after a failure
-              ? sending
-              : sending.takeUntilOther(new ReactiveWait(attempt).whenLost(wrap));
-        });
+    return Mono.defer(() -> {
+      Attempt attempt = last();
+      return attempt == null || attempt.call().end() != null // as for a fallback after a failure
+          ? sending
+          : sending.takeUntilOther(new ReactiveWait(attempt).whenLost(wrap));
+    });
   }
 
   private <T> Mono<T> repeated(Mono<T> call, Predicate<Throwable> canBeSentAgain) {
-    return call.onErrorResume(
-        failure ->
-            failure instanceof GrantedRepeat || (canBeSentAgain.test(failure) && repeats())
-                ? repeated(call, canBeSentAgain)
-                : Mono.error(failure));
+    return call.onErrorResume(failure ->
+        failure instanceof GrantedRepeat || (canBeSentAgain.test(failure) && repeats())
+            ? repeated(call, canBeSentAgain)
+            : Mono.error(failure));
   }
 
   @Override

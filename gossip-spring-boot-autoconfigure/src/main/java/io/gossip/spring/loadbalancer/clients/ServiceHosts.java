@@ -54,10 +54,8 @@ final class ServiceHosts {
   ServiceHosts(BeanFactory beans) {
     this.beans = beans;
     members =
-        SingletonSupplier.of(
-            () ->
-                Optional.ofNullable(
-                    beans.getBeanProvider(GossipDiscoveryClient.class).getIfUnique()));
+        SingletonSupplier.of(() ->
+            Optional.ofNullable(beans.getBeanProvider(GossipDiscoveryClient.class).getIfUnique()));
   }
 
   /**
@@ -129,10 +127,9 @@ final class ServiceHosts {
     return specification.getName().startsWith("default.")
         && Arrays.stream(specification.getConfiguration())
             .map(Class::getName)
-            .anyMatch(
-                name ->
-                    Stream.of("org.springframework.cloud.", "io.gossip.spring.loadbalancer.")
-                        .noneMatch(name::startsWith));
+            .anyMatch(name ->
+                Stream.of("org.springframework.cloud.", "io.gossip.spring.loadbalancer.")
+                    .noneMatch(name::startsWith));
   }
 
   private boolean isDiscovered(URI url) {

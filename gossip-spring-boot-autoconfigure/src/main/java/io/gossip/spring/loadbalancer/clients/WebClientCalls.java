@@ -90,14 +90,12 @@ public final class WebClientCalls extends SpringCloudProxies {
     }
     return response
         .mutate()
-        .body(
-            body ->
-                Flux.defer(
-                    () -> {
-                      ReactiveWait wait = new ReactiveWait(attempt);
-                      return wait.<DataBuffer>forBody(body.doOnError(attempt.bodyFailures()))
-                          .takeUntilOther(wait.duringBody(lost -> lost));
-                    }))
+        .body(body ->
+            Flux.defer(() -> {
+              ReactiveWait wait = new ReactiveWait(attempt);
+              return wait.<DataBuffer>forBody(body.doOnError(attempt.bodyFailures()))
+                  .takeUntilOther(wait.duringBody(lost -> lost));
+            }))
         .build();
   }
 

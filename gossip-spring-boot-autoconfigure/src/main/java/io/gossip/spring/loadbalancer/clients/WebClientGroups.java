@@ -35,10 +35,9 @@ public final class WebClientGroups extends HttpInterfaceGroups<WebClient.Builder
   void addBalancer(WebClient.Builder client, String group) {
     ExchangeFilterFunction balancer =
         beans.getBean(DeferringLoadBalancerExchangeFilterFunction.class);
-    client.filter(
-        (request, next) ->
-            Mono.defer(() -> isService(group, request.url()))
-                .flatMap(is -> is ? balancer.filter(request, next) : next.exchange(request)));
+    client.filter((request, next) ->
+        Mono.defer(() -> isService(group, request.url()))
+            .flatMap(is -> is ? balancer.filter(request, next) : next.exchange(request)));
   }
 
   @Override

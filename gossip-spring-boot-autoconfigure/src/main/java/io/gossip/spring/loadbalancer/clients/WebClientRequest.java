@@ -91,12 +91,11 @@ final class WebClientRequest {
             ? new ZeroCopyMessage(message, attempt)
             : new Message(message, attempt);
     return body.insert(watched, context)
-        .doOnError(
-            failure -> {
-              if (!watched.hasBody && !message.isCommitted()) {
-                attempt.uploadFailed(); // a value could not be made, or encoded
-              }
-            });
+        .doOnError(failure -> {
+          if (!watched.hasBody && !message.isCommitted()) {
+            attempt.uploadFailed(); // a value could not be made, or encoded
+          }
+        });
   }
 
   private synchronized void noteRead() {

@@ -247,12 +247,11 @@ public final class FlapScores implements MembershipListener {
   private synchronized AvoidedMembers<NodeId> refreshDamped() {
     long now = nanoTime.getAsLong();
     Map<NodeId, Long> until = new HashMap<>();
-    endpoints.forEach(
-        (id, endpoint) -> {
-          if (endpoint.isDamped(now)) {
-            until.put(id, endpoint.dampedUntil());
-          }
-        });
+    endpoints.forEach((id, endpoint) -> {
+      if (endpoint.isDamped(now)) {
+        until.put(id, endpoint.dampedUntil());
+      }
+    });
     damped = AvoidedMembers.of(until, now);
     return damped;
   }

@@ -136,18 +136,17 @@ public final class LostCalls {
     Map<Callee, Result> results = probe.apply(instances);
     boolean othersAnswer = witnesses.stream().anyMatch(each -> results.get(each) == Result.OPEN);
     Set<Callee> silentSuspects = new HashSet<>();
-    doubts.forEach(
-        (wait, doubt) -> {
-          boolean hasRefuted = doubt == Doubt.SUSPECTED && is(MemberStatus.ALIVE, wait.instance);
-          if (hasRefuted || results.get(wait.instance) != Result.SILENT) {
-            wait.hostAnswers();
-          } else if (othersAnswer || !doubt.needsWitness()) {
-            if (doubt == Doubt.SUSPECTED && silentSuspects.add(wait.instance)) {
-              vanished.accept(wait.instance);
-            }
-            endIfDue(wait, doubt, now);
-          }
-        });
+    doubts.forEach((wait, doubt) -> {
+      boolean hasRefuted = doubt == Doubt.SUSPECTED && is(MemberStatus.ALIVE, wait.instance);
+      if (hasRefuted || results.get(wait.instance) != Result.SILENT) {
+        wait.hostAnswers();
+      } else if (othersAnswer || !doubt.needsWitness()) {
+        if (doubt == Doubt.SUSPECTED && silentSuspects.add(wait.instance)) {
+          vanished.accept(wait.instance);
+        }
+        endIfDue(wait, doubt, now);
+      }
+    });
   }
 
   private void findDoubts(Map<Wait, Doubt> doubts, Set<Callee> witnesses) {
@@ -156,30 +155,29 @@ public final class LostCalls {
             .filter(each -> each.status() == MemberStatus.DEAD)
             .map(Member::identity)
             .collect(Collectors.toSet());
-    waits.forEach(
-        (service, all) -> {
-          SingletonSupplier<Set<Callee>> known =
-              SingletonSupplier.of(() -> new HashSet<>(listed.apply(service)));
-          boolean needsWitnesses = false;
-          for (Wait each : all) {
-            Doubt doubt =
-                DoubtedInstances.isMember(each.instance)
-                    ? doubtAboutMember(each.instance, dead)
-                    : doubtAboutOther(each, known.obtain());
-            if (doubt == null) {
-              each.hostAnswers();
-            } else {
-              doubts.put(each, doubt);
-              needsWitnesses |= doubt.needsWitness();
-            }
-          }
-          if (needsWitnesses) {
-            known.obtain().stream()
-                .filter(each -> !is(MemberStatus.SUSPECT, each))
-                .limit(WITNESSES)
-                .forEach(witnesses::add);
-          }
-        });
+    waits.forEach((service, all) -> {
+      SingletonSupplier<Set<Callee>> known =
+          SingletonSupplier.of(() -> new HashSet<>(listed.apply(service)));
+      boolean needsWitnesses = false;
+      for (Wait each : all) {
+        Doubt doubt =
+            DoubtedInstances.isMember(each.instance)
+                ? doubtAboutMember(each.instance, dead)
+                : doubtAboutOther(each, known.obtain());
+        if (doubt == null) {
+          each.hostAnswers();
+        } else {
+          doubts.put(each, doubt);
+          needsWitnesses |= doubt.needsWitness();
+        }
+      }
+      if (needsWitnesses) {
+        known.obtain().stream()
+            .filter(each -> !is(MemberStatus.SUSPECT, each))
+            .limit(WITNESSES)
+            .forEach(witnesses::add);
+      }
+    });
   }
 
   private @Nullable Doubt doubtAboutMember(Callee instance, Set<Identity> dead) {

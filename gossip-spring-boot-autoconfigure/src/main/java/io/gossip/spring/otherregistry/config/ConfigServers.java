@@ -161,9 +161,8 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function {
       failures.forEach(failure::addSuppressed);
       throw failure;
     }
-    failures.forEach(
-        each ->
-            log.info("Found the Config Server, but not in all registries: " + each.getMessage()));
+    failures.forEach(each ->
+        log.info("Found the Config Server, but not in all registries: " + each.getMessage()));
     return List.copyOf(found.values());
   }
 

@@ -36,11 +36,10 @@ public final class ListedMembers {
     }
     ListedInstances entries = new ListedInstances(listed);
     return instances.stream()
-        .map(
-            each ->
-                each instanceof GossipServiceInstance member
-                    ? replace(member, entries, asks)
-                    : asListed(each, entries))
+        .map(each ->
+            each instanceof GossipServiceInstance member
+                ? replace(member, entries, asks)
+                : asListed(each, entries))
         .toList();
   }
 

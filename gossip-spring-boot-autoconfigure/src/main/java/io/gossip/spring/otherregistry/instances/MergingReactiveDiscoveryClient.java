@@ -80,17 +80,16 @@ class MergingReactiveDiscoveryClient extends ReactiveCompositeDiscoveryClient {
             .concatMap(question)
             .collectList();
     return ofCluster
-        .flatMap(
-            first -> {
-              // Only the first reading can have to wait for the cluster.
-              Supplier<List<T>> local = () -> ofCluster.toFuture().getNow(first);
-              Callable<List<T>> all = () -> addRegistries.apply(local, registries);
-              if (!mayWait) {
-                return Mono.fromCallable(all);
-              }
-              others.get().prepareForOtherThread();
-              return LookUpThreads.run(all, keepsThread);
-            })
+        .flatMap(first -> {
+          // Only the first reading can have to wait for the cluster.
+          Supplier<List<T>> local = () -> ofCluster.toFuture().getNow(first);
+          Callable<List<T>> all = () -> addRegistries.apply(local, registries);
+          if (!mayWait) {
+            return Mono.fromCallable(all);
+          }
+          others.get().prepareForOtherThread();
+          return LookUpThreads.run(all, keepsThread);
+        })
         .flatMapIterable(Function.identity());
   }
 

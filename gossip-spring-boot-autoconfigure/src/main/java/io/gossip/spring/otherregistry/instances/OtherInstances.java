@@ -116,9 +116,8 @@ public final class OtherInstances implements InstanceSource {
   @Override
   public Map<String, List<ServiceInstance>> listed() {
     Map<String, List<ServiceInstance>> listed = registries.answers();
-    listed.replaceAll(
-        (name, all) ->
-            all.stream().filter(each -> !members.current().belongsToMember(name, each)).toList());
+    listed.replaceAll((name, all) ->
+        all.stream().filter(each -> !members.current().belongsToMember(name, each)).toList());
     return listed;
   }
 
@@ -186,11 +185,10 @@ public final class OtherInstances implements InstanceSource {
     KnownAddresses known = members.current();
     Set<WebAddress> seen = new HashSet<>();
     return instances.stream()
-        .filter(
-            each ->
-                !known.belongsToMember(serviceId, each)
-                    && whyNotListed(each) == null
-                    && seen.add(WebAddress.of(each)))
+        .filter(each ->
+            !known.belongsToMember(serviceId, each)
+                && whyNotListed(each) == null
+                && seen.add(WebAddress.of(each)))
         .toList();
   }
 

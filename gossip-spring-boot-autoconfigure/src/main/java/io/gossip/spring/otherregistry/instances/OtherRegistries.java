@@ -222,11 +222,10 @@ public final class OtherRegistries implements DisposableBean {
   public void refresh() {
     if (background.isRunning() && refreshing.compareAndSet(false, true)) {
       try {
-        background.soon(
-            () -> {
-              refreshing.set(false);
-              askForAll();
-            });
+        background.soon(() -> {
+          refreshing.set(false);
+          askForAll();
+        });
       } catch (OutOfMemoryError e) {
         refreshing.set(false);
         throw e;
@@ -301,13 +300,12 @@ public final class OtherRegistries implements DisposableBean {
    */
   private static List<List<Object>> visibleData(List<ServiceInstance> instances) {
     return instances.stream()
-        .map(
-            each ->
-                List.<Object>of(
-                    String.valueOf(each.getInstanceId()),
-                    each.getUri(),
-                    each.toString(), // has what the class adds, such as Consul's tags
-                    Objects.requireNonNullElse(each.getMetadata(), Map.of())))
+        .map(each ->
+            List.<Object>of(
+                String.valueOf(each.getInstanceId()),
+                each.getUri(),
+                each.toString(), // has what the class adds, such as Consul's tags
+                Objects.requireNonNullElse(each.getMetadata(), Map.of())))
         .toList();
   }
 

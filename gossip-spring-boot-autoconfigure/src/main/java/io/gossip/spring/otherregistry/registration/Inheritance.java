@@ -268,12 +268,11 @@ public final class Inheritance {
 
   private Map<String, String> metadata(Map<String, String> all, ServiceRecord own) {
     Map<String, String> metadata = new TreeMap<>();
-    all.forEach(
-        (key, value) -> {
-          if (value != null && !value.isEmpty() && !value.equals(own.metadata().get(key))) {
-            metadata.put(key, value);
-          }
-        });
+    all.forEach((key, value) -> {
+      if (value != null && !value.isEmpty() && !value.equals(own.metadata().get(key))) {
+        metadata.put(key, value);
+      }
+    });
     Binder.get(environment)
         .bind(GROUP + "metadata", Bindable.mapOf(String.class, String.class))
         .ifBound(set -> metadata.keySet().removeAll(set.keySet()));
@@ -299,12 +298,11 @@ public final class Inheritance {
     fields.put("scheme", values.scheme());
     fields.put("service-id", values.serviceId());
     List<String> properties = new ArrayList<>();
-    fields.forEach(
-        (name, value) -> {
-          if (value != null) {
-            properties.add(GROUP + name + "=" + value);
-          }
-        });
+    fields.forEach((name, value) -> {
+      if (value != null) {
+        properties.add(GROUP + name + "=" + value);
+      }
+    });
     Map<String, String> implied = settings.impliedMetadata();
     values.metadata().keySet().stream()
         .filter(key -> !AUTOMATIC.contains(key) && !implied.containsKey(key))

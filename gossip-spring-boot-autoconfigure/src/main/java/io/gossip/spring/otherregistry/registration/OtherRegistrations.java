@@ -201,19 +201,18 @@ public final class OtherRegistrations
   private List<RegistryEntry> entries(Registered of) {
     List<RegistryEntry> entries = new ArrayList<>();
     BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, ServiceRegistry.class)
-        .forEach(
-            (name, registry) -> {
-              Class<?> accepted =
-                  ResolvableType.forInstance(registry)
-                      .as(ServiceRegistry.class)
-                      .getGeneric()
-                      .resolve(Registration.class);
-              if (accepted.isInstance(of.registration) && settings.registers(name)) {
-                @SuppressWarnings("unchecked") // it gets only registrations of its own type
-                ServiceRegistry<Registration> any = registry;
-                entries.add(new RegistryEntry(any, of.registration, of.registrar));
-              }
-            });
+        .forEach((name, registry) -> {
+          Class<?> accepted =
+              ResolvableType.forInstance(registry)
+                  .as(ServiceRegistry.class)
+                  .getGeneric()
+                  .resolve(Registration.class);
+          if (accepted.isInstance(of.registration) && settings.registers(name)) {
+            @SuppressWarnings("unchecked") // it gets only registrations of its own type
+            ServiceRegistry<Registration> any = registry;
+            entries.add(new RegistryEntry(any, of.registration, of.registrar));
+          }
+        });
     return entries;
   }
 

@@ -111,12 +111,11 @@ public final class RegistrySettings implements InstanceDefaults, InitializingBea
       SWITCHES.stream()
           .filter(each -> properties.bind(each, String.class).orElse("").equalsIgnoreCase("false"))
           .findFirst()
-          .ifPresent(
-              each ->
-                  log.warn(
-                      "{}=false keeps this application out of that registry, but it gets calls through the cluster."
-                          + " To keep it out there too, set gossip.instance.register=false; to end this warning, set it to true",
-                      each));
+          .ifPresent(each ->
+              log.warn(
+                  "{}=false keeps this application out of that registry, but it gets calls through the cluster."
+                      + " To keep it out there too, set gossip.instance.register=false; to end this warning, set it to true",
+                  each));
     }
   }
 

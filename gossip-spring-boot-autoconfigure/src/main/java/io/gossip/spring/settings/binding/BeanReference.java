@@ -29,12 +29,11 @@ record BeanReference(String reader, String bean, ConfigurationPropertyName path)
     return REFERENCE
         .matcher(plain)
         .results()
-        .map(
-            found ->
-                new BeanReference(
-                    reader,
-                    Objects.requireNonNullElse(found.group(1), found.group(2)),
-                    SettingKeys.parse(found.group(3).replaceAll("\\.(get|is)(?=\\p{Lu})", "."))))
+        .map(found ->
+            new BeanReference(
+                reader,
+                Objects.requireNonNullElse(found.group(1), found.group(2)),
+                SettingKeys.parse(found.group(3).replaceAll("\\.(get|is)(?=\\p{Lu})", "."))))
         .toList();
   }
 

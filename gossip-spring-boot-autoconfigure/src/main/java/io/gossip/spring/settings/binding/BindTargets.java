@@ -56,10 +56,9 @@ public final class BindTargets {
         String element = property.getElement(i, ConfigurationPropertyName.Form.UNIFORM);
         Method next =
             Arrays.stream((getter == null ? type : getter.getReturnType()).getMethods())
-                .filter(
-                    each ->
-                        each.getParameterCount() == 0
-                            && Getters.propertyOf(each.getName()).equals(element))
+                .filter(each ->
+                    each.getParameterCount() == 0
+                        && Getters.propertyOf(each.getName()).equals(element))
                 .findFirst()
                 .orElse(null);
         if (next == null) {
@@ -168,10 +167,9 @@ public final class BindTargets {
     List<String> direct = usesOf(property).map(Use::bean).toList();
     Stream<BeanReference> indirect =
         references.stream()
-            .filter(
-                each ->
-                    direct.stream().anyMatch(each::isTo)
-                        || beans.stream().anyMatch(bean -> each.reads(bean, property)));
+            .filter(each ->
+                direct.stream().anyMatch(each::isTo)
+                    || beans.stream().anyMatch(bean -> each.reads(bean, property)));
     return Stream.concat(direct.stream(), indirect.map(BeanReference::reader))
         .distinct()
         .sorted()

@@ -88,14 +88,12 @@ final class ElementsFromCode extends AbstractBindHandler {
     BeanWrapper before = new BeanWrapperImpl(held);
     BeanWrapper after = new BeanWrapperImpl(bound);
     return Stream.of(after.getPropertyDescriptors())
-        .filter(
-            each ->
-                each.getReadMethod() != null
-                    && each.getWriteMethod() != null
-                    && BeanUtils.isSimpleValueType(each.getPropertyType()))
+        .filter(each ->
+            each.getReadMethod() != null
+                && each.getWriteMethod() != null
+                && BeanUtils.isSimpleValueType(each.getPropertyType()))
         .map(PropertyDescriptor::getName)
-        .filter(
-            field ->
-                !Objects.equals(before.getPropertyValue(field), after.getPropertyValue(field)));
+        .filter(field ->
+            !Objects.equals(before.getPropertyValue(field), after.getPropertyValue(field)));
   }
 }

@@ -56,9 +56,8 @@ public record Injection(String text, String need, Consumer<String> reader) {
   /** Returns the texts of an annotation such as {@code @KafkaListener}. */
   static List<Injection> ofListener(Annotation listener) {
     return AnnotationUtils.getAnnotationAttributes(listener).values().stream()
-        .flatMap(
-            value ->
-                value instanceof String[] texts ? Stream.of(texts) : Stream.of(value.toString()))
+        .flatMap(value ->
+            value instanceof String[] texts ? Stream.of(texts) : Stream.of(value.toString()))
         .map(Injection::ofText)
         .toList();
   }
@@ -70,20 +69,17 @@ public record Injection(String text, String need, Consumer<String> reader) {
   static Stream<Injection> ofRequestDefault(Parameter parameter) {
     Class<?> type = parameter.getType();
     return Stream.of(parameter.getAnnotations())
-        .filter(
-            each ->
-                ClassUtils.isPrimitiveOrWrapper(type)
-                    && each.annotationType().getName().startsWith("org.springframework.web.bind."))
-        .map(
-            each ->
-                String.valueOf(AnnotationUtils.getAnnotationAttributes(each).get("defaultValue")))
+        .filter(each ->
+            ClassUtils.isPrimitiveOrWrapper(type)
+                && each.annotationType().getName().startsWith("org.springframework.web.bind."))
+        .map(each ->
+            String.valueOf(AnnotationUtils.getAnnotationAttributes(each).get("defaultValue")))
         .filter(text -> text.contains("${"))
-        .map(
-            text ->
-                new Injection(
-                    text,
-                    "a value of type " + type.getSimpleName(),
-                    value -> DefaultConversionService.getSharedInstance().convert(value, type)));
+        .map(text ->
+            new Injection(
+                text,
+                "a value of type " + type.getSimpleName(),
+                value -> DefaultConversionService.getSharedInstance().convert(value, type)));
   }
 
   /** Returns the placeholder that would read the same as this code. */

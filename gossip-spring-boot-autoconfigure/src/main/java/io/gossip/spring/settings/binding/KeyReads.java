@@ -22,11 +22,10 @@ public final class KeyReads {
 
   /** Runs work of the starter that goes through all keys, which is no use of them. */
   public static void ignoring(Runnable work) {
-    ignoredIn(
-        () -> {
-          work.run();
-          return true;
-        });
+    ignoredIn(() -> {
+      work.run();
+      return true;
+    });
   }
 
   /** Like {@link #ignoring}, with a result. */

@@ -33,11 +33,10 @@ public final class Placeholders {
         for (String key : listed.getPropertyNames()) {
           if (read(source, key) instanceof String value) {
             namesIn(isNested(value) ? value + withWholeNames(value, environment) : value)
-                .forEach(
-                    used ->
-                        users
-                            .computeIfAbsent(used, name -> new ArrayList<>())
-                            .add(ConfigurationPropertyName.adapt(key, separator)));
+                .forEach(used ->
+                    users
+                        .computeIfAbsent(used, name -> new ArrayList<>())
+                        .add(ConfigurationPropertyName.adapt(key, separator)));
           }
         }
       }
@@ -61,10 +60,8 @@ public final class Placeholders {
       whole =
           NESTED
               .matcher(whole)
-              .replaceAll(
-                  found ->
-                      Matcher.quoteReplacement(
-                          found.group(1) + resolve(found.group(2), environment)));
+              .replaceAll(found ->
+                  Matcher.quoteReplacement(found.group(1) + resolve(found.group(2), environment)));
     }
     return whole;
   }

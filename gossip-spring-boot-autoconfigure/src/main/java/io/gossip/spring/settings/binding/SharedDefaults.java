@@ -61,12 +61,11 @@ final class SharedDefaults {
         fields::add,
         field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
     return fields.stream()
-        .anyMatch(
-            field ->
-                share(
-                    ReflectionUtils.getField(field, one),
-                    ReflectionUtils.getField(field, other),
-                    bean,
-                    depth + 1));
+        .anyMatch(field ->
+            share(
+                ReflectionUtils.getField(field, one),
+                ReflectionUtils.getField(field, other),
+                bean,
+                depth + 1));
   }
 }

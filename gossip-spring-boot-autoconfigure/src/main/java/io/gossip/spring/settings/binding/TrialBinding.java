@@ -59,10 +59,9 @@ public final class TrialBinding {
     this.context = context;
     this.undefined = new UndefinedBeans(context.getBeanFactory());
     this.targets =
-        SingletonSupplier.of(
-            () ->
-                new BindTargets(
-                    context.getBeanFactory(), context.getEnvironment(), undefined, inspection));
+        SingletonSupplier.of(() ->
+            new BindTargets(
+                context.getBeanFactory(), context.getEnvironment(), undefined, inspection));
   }
 
   /**
@@ -104,10 +103,9 @@ public final class TrialBinding {
     Binder binder = binder(sources);
     return deleted.stream()
         .filter(key -> !binder.bind(SettingKeys.parse(key), Bindable.of(Object.class)).isBound())
-        .filter(
-            key ->
-                placeholders.affectedBy(key).stream()
-                    .anyMatch(name -> lacks(name, key, sources) || failsWithout(name, key, values)))
+        .filter(key ->
+            placeholders.affectedBy(key).stream()
+                .anyMatch(name -> lacks(name, key, sources) || failsWithout(name, key, values)))
         .toList();
   }
 
@@ -123,10 +121,9 @@ public final class TrialBinding {
     WholeObjects objects = new WholeObjects(this);
     return withoutBean.stream()
         .filter(target -> target.declares(property))
-        .anyMatch(
-            target ->
-                !objects.canBind(target, binderWith(values))
-                    && objects.canBind(target, binderWith(with)));
+        .anyMatch(target ->
+            !objects.canBind(target, binderWith(values))
+                && objects.canBind(target, binderWith(with)));
   }
 
   private boolean lacks(
@@ -213,18 +210,17 @@ public final class TrialBinding {
     if (context.containsBean("lazyEncryptablePropertyDetector")) {
       String mark =
           context.getEnvironment().getProperty("jasypt.encryptor.property.prefix", "ENC(");
-      values.forEach(
-          (key, value) -> {
-            if (value.strip().startsWith(mark)) {
-              refusals.put(
-                  key,
-                  "the value of "
-                      + key
-                      + " begins with "
-                      + mark
-                      + ", which Jasypt would decrypt: keep secrets in the configuration");
-            }
-          });
+      values.forEach((key, value) -> {
+        if (value.strip().startsWith(mark)) {
+          refusals.put(
+              key,
+              "the value of "
+                  + key
+                  + " begins with "
+                  + mark
+                  + ", which Jasypt would decrypt: keep secrets in the configuration");
+        }
+      });
     }
     return refusals;
   }
@@ -236,33 +232,32 @@ public final class TrialBinding {
     Placeholders placeholders = new Placeholders(context.getEnvironment());
     MutablePropertySources sources = sourcesWith(values, true);
     PropertyResolver resolver = new PropertySourcesPropertyResolver(sources);
-    values.forEach(
-        (key, value) -> {
-          for (ConfigurationPropertyName name : placeholders.affectedBy(key)) {
-            if (LogLevels.LEVELS.isAncestorOf(name)) {
-              refusals.computeIfAbsent(
-                  key,
-                  any ->
-                      LogLevels.whyRefused(
-                          key,
-                          binder(sources)
-                              .bind(name, Bindable.of(String.class))
-                              .orElseGet(() -> value)));
-            }
-            for (Injection injection : targets.obtain().needsOf(name)) {
-              String need = injection.check(name, value, resolver::resolvePlaceholders);
-              if (need != null) {
-                refusals.put(key, key + " needs " + need);
-              }
-            }
-            if (choosesMissingProperty(key, name, values, sources)) {
-              refusals.put(
-                  key,
-                  key
-                      + " is a part of a name in a placeholder, and no property has that name: set that one first");
-            }
+    values.forEach((key, value) -> {
+      for (ConfigurationPropertyName name : placeholders.affectedBy(key)) {
+        if (LogLevels.LEVELS.isAncestorOf(name)) {
+          refusals.computeIfAbsent(
+              key,
+              any ->
+                  LogLevels.whyRefused(
+                      key,
+                      binder(sources)
+                          .bind(name, Bindable.of(String.class))
+                          .orElseGet(() -> value)));
+        }
+        for (Injection injection : targets.obtain().needsOf(name)) {
+          String need = injection.check(name, value, resolver::resolvePlaceholders);
+          if (need != null) {
+            refusals.put(key, key + " needs " + need);
           }
-        });
+        }
+        if (choosesMissingProperty(key, name, values, sources)) {
+          refusals.put(
+              key,
+              key
+                  + " is a part of a name in a placeholder, and no property has that name: set that one first");
+        }
+      }
+    });
   }
 
   /**
@@ -296,10 +291,8 @@ public final class TrialBinding {
               : binder(sources).bind(name, Bindable.of(String.class)).orElseGet(() -> "");
       Stream<String> injected =
           targets().injectionsOf(name).stream()
-              .map(
-                  each ->
-                      new PropertySourcesPropertyResolver(sources)
-                          .resolvePlaceholders(each.text()));
+              .map(each ->
+                  new PropertySourcesPropertyResolver(sources).resolvePlaceholders(each.text()));
       return Stream.concat(Stream.of(configured), injected).flatMap(Placeholders::namesIn).toList();
     } catch (RuntimeException unreadable) {
       return List.of();

@@ -94,10 +94,9 @@ final class TrialCopies {
   /** Such a setter would change the real bean, also if it only fills a static collection. */
   private static boolean setsStaticField(Class<?> type) {
     return Stream.of(type.getDeclaredFields())
-        .anyMatch(
-            field ->
-                Modifier.isStatic(field.getModifiers())
-                    && ClassUtils.hasAtLeastOneMethodWithName(
-                        type, "set" + StringUtils.capitalize(field.getName())));
+        .anyMatch(field ->
+            Modifier.isStatic(field.getModifiers())
+                && ClassUtils.hasAtLeastOneMethodWithName(
+                    type, "set" + StringUtils.capitalize(field.getName())));
   }
 }

@@ -47,25 +47,23 @@ public final class ConditionReads
       return;
     }
     NotingSource source = new NotingSource(environment, ConditionReads::isAskedByCondition);
-    context.addBeanFactoryPostProcessor(
-        factory -> {
-          Found found = new Found(source.remove());
-          if (!factory.containsSingleton(NAME)) {
-            factory.registerSingleton(NAME, found);
-          }
-        });
+    context.addBeanFactoryPostProcessor(factory -> {
+      Found found = new Found(source.remove());
+      if (!factory.containsSingleton(NAME)) {
+        factory.registerSingleton(NAME, found);
+      }
+    });
   }
 
   private static boolean isAskedByCondition() {
     Optional<String> condition =
         StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-            .walk(
-                frames ->
-                    frames
-                        .map(StackWalker.StackFrame::getDeclaringClass)
-                        .filter(Condition.class::isAssignableFrom)
-                        .map(Class::getName)
-                        .findFirst());
+            .walk(frames ->
+                frames
+                    .map(StackWalker.StackFrame::getDeclaringClass)
+                    .filter(Condition.class::isAssignableFrom)
+                    .map(Class::getName)
+                    .findFirst());
     return condition.filter(ConditionReads::dependsOnValue).isPresent();
   }
 }

@@ -102,10 +102,9 @@ final class CreationCalls {
                 new Call(owner.getName(), call.method()),
                 any -> MethodCalls.from(owner, call.method()))
             .stream()
-            .anyMatch(
-                inner ->
-                    inner.owner().equals(owner.getName())
-                        && propertyOf(inner.method()).equals(propertyOf(getter.getName())));
+            .anyMatch(inner ->
+                inner.owner().equals(owner.getName())
+                    && propertyOf(inner.method()).equals(propertyOf(getter.getName())));
   }
 
   private Set<Call> callsOf(String bean) {
@@ -123,12 +122,9 @@ final class CreationCalls {
         addCalls(calls, maker.getDeclaringClass(), maker.getName());
       }
       if (ClassUtils.isLambdaClass(type)) {
-        methods.forEach(
-            method ->
-                addCalls(
-                    calls,
-                    maker.getDeclaringClass(),
-                    MethodCalls.lambdas(maker.getName(), method)));
+        methods.forEach(method ->
+            addCalls(
+                calls, maker.getDeclaringClass(), MethodCalls.lambdas(maker.getName(), method)));
       }
     }
     if (phase == StartPhase.CREATION) {
@@ -159,10 +155,9 @@ final class CreationCalls {
       Class<?> owner = ClassUtils.forName(call.owner(), caller.getClassLoader());
       return call.method().equals(MethodCalls.CONSTRUCTOR)
               || Stream.of(owner.getDeclaredMethods())
-                  .anyMatch(
-                      each ->
-                          each.getName().equals(call.method())
-                              && Modifier.isStatic(each.getModifiers()))
+                  .anyMatch(each ->
+                      each.getName().equals(call.method())
+                          && Modifier.isStatic(each.getModifiers()))
           ? owner
           : null;
     } catch (ClassNotFoundException | LinkageError e) {

@@ -61,11 +61,10 @@ final class FieldAccess {
   /** Returns whether a setter does nothing but to write fields. */
   static boolean onlyStores(Method setter) {
     return MethodCalls.withInherited(setter.getDeclaringClass(), setter.getName()).stream()
-        .allMatch(
-            call ->
-                call.method().startsWith(MethodCalls.FIELD_WRITE)
-                    || call.method().equals(MethodCalls.SYNCHRONIZED)
-                    || call.owner().startsWith("kotlin."));
+        .allMatch(call ->
+            call.method().startsWith(MethodCalls.FIELD_WRITE)
+                || call.method().equals(MethodCalls.SYNCHRONIZED)
+                || call.owner().startsWith("kotlin."));
   }
 
   /** Returns the field that has all that a setter leaves behind; {@code null} if none has. */
@@ -87,9 +86,8 @@ final class FieldAccess {
   static boolean reads(Class<?> type, Method method, Field field) {
     String property = Getters.propertyOf(field.getName());
     return MethodCalls.withInherited(type, method.getName()).stream()
-        .anyMatch(
-            call ->
-                call.owner().equals(method.getDeclaringClass().getName())
-                    && Getters.propertyOf(call.method()).equals(property));
+        .anyMatch(call ->
+            call.owner().equals(method.getDeclaringClass().getName())
+                && Getters.propertyOf(call.method()).equals(property));
   }
 }

@@ -20,11 +20,10 @@ record KeptParts(ConfigurableListableBeanFactory factory, CreationCalls calls) {
   /** Returns the name of such a singleton; {@code null} if there is none. */
   @Nullable String keeperOf(String bean, Class<?> type) {
     return Stream.concat(Stream.of(type), ClassUtils.getAllInterfacesForClassAsSet(type).stream())
-        .flatMap(
-            owner ->
-                Stream.of(owner.getMethods())
-                    .filter(KeptParts::returnsPart)
-                    .flatMap(method -> keepers(bean, owner, method)))
+        .flatMap(owner ->
+            Stream.of(owner.getMethods())
+                .filter(KeptParts::returnsPart)
+                .flatMap(method -> keepers(bean, owner, method)))
         .findFirst()
         .orElse(null);
   }
@@ -42,14 +41,12 @@ record KeptParts(ConfigurableListableBeanFactory factory, CreationCalls calls) {
     return calls
         .callers(bean, new MethodCalls.Call(owner.getName(), method.getName())::equals)
         .stream()
-        .filter(
-            caller ->
-                heldTypes(caller).stream()
-                    .anyMatch(
-                        held ->
-                            held.isInterface()
-                                && held.getPackageName().equals(library)
-                                && !isInjected(caller, held)));
+        .filter(caller ->
+            heldTypes(caller).stream()
+                .anyMatch(held ->
+                    held.isInterface()
+                        && held.getPackageName().equals(library)
+                        && !isInjected(caller, held)));
   }
 
   /** The result of a {@code @Bean} method may itself be the part. */

@@ -35,12 +35,11 @@ final class ReadSite {
    */
   static boolean isListing() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .limit(MOST_FRAMES)
-                    .map(frame -> frame.getClassName() + "." + frame.getMethodName())
-                    .anyMatch(LISTS_ALL.asMatchPredicate()));
+        .walk(frames ->
+            frames
+                .limit(MOST_FRAMES)
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                .anyMatch(LISTS_ALL.asMatchPredicate()));
   }
 
   /**

@@ -28,16 +28,14 @@ record ReportedConditions(ConfigurableApplicationContext context) implements Con
     NotingSource source = new NotingSource(context.getEnvironment(), () -> true);
     ConditionEvaluationReport.get(context.getBeanFactory())
         .getConditionAndOutcomesBySource()
-        .forEach(
-            (place, outcomes) ->
-                outcomes.forEach(
-                    each -> {
-                      if (!place.startsWith("org.springframework.")
-                          && each.getCondition() instanceof SpringBootCondition condition
-                          && ConditionReads.dependsOnValue(condition.getClass().getName())) {
-                        new ReportedConditions(context).ask(condition, place);
-                      }
-                    }));
+        .forEach((place, outcomes) ->
+            outcomes.forEach(each -> {
+              if (!place.startsWith("org.springframework.")
+                  && each.getCondition() instanceof SpringBootCondition condition
+                  && ConditionReads.dependsOnValue(condition.getClass().getName())) {
+                new ReportedConditions(context).ask(condition, place);
+              }
+            }));
     return source.remove();
   }
 

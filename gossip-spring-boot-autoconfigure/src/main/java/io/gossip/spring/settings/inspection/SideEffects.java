@@ -107,30 +107,25 @@ final class SideEffects {
     ClassLoader loader = type.getClassLoader();
     return MethodCalls.withInherited(type, MethodCalls.CREATION, "afterPropertiesSet").stream()
         .filter(call -> !call.isField() && FILLS.matcher(call.method()).matches())
-        .filter(
-            call ->
-                Origins.areOfOneProject(call.owner(), type.getName())
-                    && ClassUtils.isPresent(call.owner(), loader))
-        .flatMap(
-            call ->
-                Stream.of(call.ownerIn(loader).getDeclaredMethods())
-                    .filter(method -> method.getName().equals(call.method())))
-        .filter(
-            method ->
-                Modifier.isStatic(method.getModifiers()) && method.getReturnType() == void.class)
-        .filter(
-            method ->
-                Stream.of(method.getParameterTypes())
-                    .anyMatch(each -> each != Object.class && each.isAssignableFrom(type)))
+        .filter(call ->
+            Origins.areOfOneProject(call.owner(), type.getName())
+                && ClassUtils.isPresent(call.owner(), loader))
+        .flatMap(call ->
+            Stream.of(call.ownerIn(loader).getDeclaredMethods())
+                .filter(method -> method.getName().equals(call.method())))
+        .filter(method ->
+            Modifier.isStatic(method.getModifiers()) && method.getReturnType() == void.class)
+        .filter(method ->
+            Stream.of(method.getParameterTypes())
+                .anyMatch(each -> each != Object.class && each.isAssignableFrom(type)))
         .anyMatch(
             method -> has(MethodCalls.from(method.getDeclaringClass(), method.getName()), APPENDS));
   }
 
   static boolean has(Set<Call> calls, Pattern method) {
     return calls.stream()
-        .anyMatch(
-            call ->
-                !call.isField() && method.matcher(call.owner() + "." + call.method()).matches());
+        .anyMatch(call ->
+            !call.isField() && method.matcher(call.owner() + "." + call.method()).matches());
   }
 
   private static boolean isLasting(Class<?> type, Set<Call> calls) {

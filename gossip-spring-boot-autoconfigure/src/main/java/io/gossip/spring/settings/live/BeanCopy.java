@@ -50,12 +50,11 @@ final class BeanCopy {
         .filter(slot -> !present.values.containsKey(slot))
         .forEach(slot -> slot.set(valueFor(slot)));
     Map<Slot, @Nullable Object> changed = new LinkedHashMap<>();
-    result.values.forEach(
-        (slot, value) -> {
-          if (present.values.containsKey(slot) && !present.has(slot, value)) {
-            changed.put(slot, valueFor(slot));
-          }
-        });
+    result.values.forEach((slot, value) -> {
+      if (present.values.containsKey(slot) && !present.has(slot, value)) {
+        changed.put(slot, valueFor(slot));
+      }
+    });
     VarHandle.releaseFence(); // the fields need not be volatile
     changed.forEach(Slot::set);
   }

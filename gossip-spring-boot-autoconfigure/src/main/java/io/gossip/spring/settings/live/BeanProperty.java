@@ -50,9 +50,8 @@ record BeanProperty(
     Method setter =
         methods(owner, "set" + property, 1)
             .max(
-                Comparator.comparing(
-                    each ->
-                        getter != null && each.getParameterTypes()[0] == getter.getReturnType()))
+                Comparator.comparing(each ->
+                    getter != null && each.getParameterTypes()[0] == getter.getReturnType()))
             .orElse(null);
     return getter == null && setter == null
         ? null
@@ -152,15 +151,11 @@ record BeanProperty(
     return Arrays.stream(ReflectionUtils.getAllDeclaredMethods(owner.getClass()))
         .filter(
             each -> each.getParameterCount() == parameters && uniform(each.getName()).equals(name))
-        .filter(
-            each ->
-                (each.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED | Modifier.STATIC))
-                        == 0
-                    && !each.isBridge())
-        .filter(
-            each ->
-                each.getDeclaringClass() != Object.class
-                    && each.getDeclaringClass() != Class.class);
+        .filter(each ->
+            (each.getModifiers() & (Modifier.PRIVATE | Modifier.PROTECTED | Modifier.STATIC)) == 0
+                && !each.isBridge())
+        .filter(each ->
+            each.getDeclaringClass() != Object.class && each.getDeclaringClass() != Class.class);
   }
 
   private static String nameOf(Field field) {

@@ -56,9 +56,8 @@ final class BeanState {
   /** Returns this state for another instance of the bean. */
   BeanState movedTo(Object replacement) {
     BeanState moved = new BeanState(replacement, parts);
-    values.forEach(
-        (slot, value) ->
-            moved.values.put(slot.owner == bean ? new Slot(replacement, slot.field) : slot, value));
+    values.forEach((slot, value) ->
+        moved.values.put(slot.owner == bean ? new Slot(replacement, slot.field) : slot, value));
     return moved;
   }
 

@@ -45,11 +45,10 @@ public final class ConnectionTrial {
   static void connect(Callable<AutoCloseable> open, int seconds)
       throws ExecutionException, TimeoutException {
     FutureTask<Boolean> trial =
-        new FutureTask<>(
-            () -> {
-              open.call().close();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          open.call().close();
+          return true;
+        });
     Thread thread = new Thread(trial, "gossip-settings-connection");
     thread.setDaemon(true);
     thread.start();

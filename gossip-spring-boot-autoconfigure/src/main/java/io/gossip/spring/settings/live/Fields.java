@@ -58,11 +58,10 @@ final class Fields {
   /** Returns the static fields that can be read, and that a setter could fill. */
   static Stream<Field> staticOf(Class<?> type) {
     return Stream.of(ClassUtils.getUserClass(type).getDeclaredFields())
-        .filter(
-            field ->
-                Modifier.isStatic(field.getModifiers())
-                    && !Modifier.isFinal(field.getModifiers())
-                    && field.trySetAccessible());
+        .filter(field ->
+            Modifier.isStatic(field.getModifiers())
+                && !Modifier.isFinal(field.getModifiers())
+                && field.trySetAccessible());
   }
 
   /**

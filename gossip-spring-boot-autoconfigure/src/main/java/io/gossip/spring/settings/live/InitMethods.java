@@ -117,11 +117,8 @@ final class InitMethods {
     Field field = property.field();
     return field != null
         && methods.stream()
-            .anyMatch(
-                method ->
-                    property
-                        .inspection()
-                        .needsInit(bean.getClass(), method, field, property.setter()));
+            .anyMatch(method ->
+                property.inspection().needsInit(bean.getClass(), method, field, property.setter()));
   }
 
   /**
@@ -156,12 +153,11 @@ final class InitMethods {
   private BeanState withoutDerived(BeanState present) {
     BeanState undone = new BeanState(bean, parts);
     undone.values.putAll(before.values);
-    present.values.forEach(
-        (slot, value) -> {
-          if (!before.values.containsKey(slot) || !after.has(slot, value)) {
-            undone.values.put(slot, value);
-          }
-        });
+    present.values.forEach((slot, value) -> {
+      if (!before.values.containsKey(slot) || !after.has(slot, value)) {
+        undone.values.put(slot, value);
+      }
+    });
     return undone;
   }
 
@@ -181,11 +177,10 @@ final class InitMethods {
     Supplier<BeanState> second = SingletonSupplier.of(() -> runOnCopy(input).result);
     return input.values.keySet().stream()
         .filter(present.values::containsKey)
-        .filter(
-            slot ->
-                differs(slot, result, present)
-                    && differs(slot, result, input)
-                    && differs(slot, result, second.get()))
+        .filter(slot ->
+            differs(slot, result, present)
+                && differs(slot, result, input)
+                && differs(slot, result, second.get()))
         .toList();
   }
 
@@ -203,11 +198,10 @@ final class InitMethods {
   /** Returns whether the copy begins again with something that the application has filled. */
   private boolean losesCollected(BeanState present, BeanState result) {
     return after.values.keySet().stream()
-        .anyMatch(
-            slot ->
-                isBlank(result.values.get(slot))
-                    && !isBlank(present.values.get(slot))
-                    && (isCounter(after.values.get(slot)) || isBlank(after.values.get(slot))));
+        .anyMatch(slot ->
+            isBlank(result.values.get(slot))
+                && !isBlank(present.values.get(slot))
+                && (isCounter(after.values.get(slot)) || isBlank(after.values.get(slot))));
   }
 
   private static boolean isBlank(@Nullable Object value) {
@@ -230,11 +224,8 @@ final class InitMethods {
         method -> found.add(0, method),
         method ->
             Arrays.stream(method.getDeclaredAnnotations())
-                .anyMatch(
-                    each ->
-                        each.annotationType()
-                            .getName()
-                            .equals("jakarta.annotation." + annotation)));
+                .anyMatch(each ->
+                    each.annotationType().getName().equals("jakarta.annotation." + annotation)));
     return found;
   }
 

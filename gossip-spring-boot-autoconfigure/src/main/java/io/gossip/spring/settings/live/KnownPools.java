@@ -31,11 +31,9 @@ final class KnownPools {
   static boolean isUnstarted(Object bean) {
     return bean instanceof AutoCloseable
         && Fields.of(bean.getClass()).stream()
-            .anyMatch(
-                field ->
-                    SET_AT_START.contains(
-                            field.getDeclaringClass().getName() + "." + field.getName())
-                        && ReflectionUtils.getField(field, bean) == null);
+            .anyMatch(field ->
+                SET_AT_START.contains(field.getDeclaringClass().getName() + "." + field.getName())
+                    && ReflectionUtils.getField(field, bean) == null);
   }
 
   /** Returns whether a bean follows a property; {@code null} if it is no known pool. */

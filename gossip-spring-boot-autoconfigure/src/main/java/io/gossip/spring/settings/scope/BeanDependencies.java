@@ -63,11 +63,10 @@ public record BeanDependencies(ConfigurableListableBeanFactory factory) {
     }
     creators.forEach(each -> inputs.addAll(List.of(each.getGenericParameterTypes())));
     return findable.stream()
-        .filter(
-            other ->
-                inputs.stream()
-                    .map(ResolvableType::forType)
-                    .anyMatch(input -> leadsTo(input, typeOf(other))))
+        .filter(other ->
+            inputs.stream()
+                .map(ResolvableType::forType)
+                .anyMatch(input -> leadsTo(input, typeOf(other))))
         .toList();
   }
 

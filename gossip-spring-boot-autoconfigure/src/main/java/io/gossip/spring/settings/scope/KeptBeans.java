@@ -86,10 +86,9 @@ public final class KeptBeans {
   private static boolean isConsumer(Class<?> type) {
     return Stream.<AnnotatedElement>concat(
             Stream.of(type), Stream.of(ReflectionUtils.getAllDeclaredMethods(type)))
-        .flatMap(
-            element ->
-                MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-                    .stream())
+        .flatMap(element ->
+            MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                .stream())
         .anyMatch(annotation -> CONSUMER.matcher(annotation.getType().getSimpleName()).matches());
   }
 }

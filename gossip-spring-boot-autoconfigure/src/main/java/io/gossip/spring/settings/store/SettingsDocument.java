@@ -102,18 +102,17 @@ final class SettingsDocument {
               + ": give each cluster its own file");
     }
     root.fields()
-        .forEach(
-            (name, field) -> {
-              if (!isLater && !List.of("version", "cluster", SETTINGS, WRITES).contains(name)) {
-                skipped.add(
-                    "line "
-                        + field.line()
-                        + ": "
-                        + JsonText.quote(name)
-                        + " has no effect here: move it into "
-                        + JsonText.quote(SETTINGS));
-              }
-            });
+        .forEach((name, field) -> {
+          if (!isLater && !List.of("version", "cluster", SETTINGS, WRITES).contains(name)) {
+            skipped.add(
+                "line "
+                    + field.line()
+                    + ": "
+                    + JsonText.quote(name)
+                    + " has no effect here: move it into "
+                    + JsonText.quote(SETTINGS));
+          }
+        });
     settingsText = section(SETTINGS);
     writesText =
         isLater || root.fields().containsKey(WRITES) ? section(WRITES) : new JsonText("{}", 1, 1);

@@ -71,13 +71,12 @@ public final class SettingsFile {
 
   private boolean canRecordEdits() {
     try {
-      file.locked(
-          () -> {
-            byte[] content = file.read();
-            if (content != null) {
-              file.replace(content, content);
-            }
-          });
+      file.locked(() -> {
+        byte[] content = file.read();
+        if (content != null) {
+          file.replace(content, content);
+        }
+      });
       return true;
     } catch (IOException e) {
       return false; // FileSync reports it

@@ -94,10 +94,9 @@ public abstract class ProxyingPostProcessor implements SmartInstantiationAwareBe
     return !type.isInterface()
         && !Modifier.isFinal(type.getModifiers())
         && Arrays.stream(ClassUtils.getUserClass(type).getMethods())
-            .noneMatch(
-                method ->
-                    method.getDeclaringClass() != Object.class
-                        && Modifier.isFinal(method.getModifiers()));
+            .noneMatch(method ->
+                method.getDeclaringClass() != Object.class
+                    && Modifier.isFinal(method.getModifiers()));
   }
 
   /** Returns a proxy that has only these interfaces of the bean. */

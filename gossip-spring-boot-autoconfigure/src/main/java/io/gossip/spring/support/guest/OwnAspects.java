@@ -18,12 +18,11 @@ final class OwnAspects implements ApplicationContextInitializer<ConfigurableAppl
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
-    context.addBeanFactoryPostProcessor(
-        factory -> {
-          if (factory instanceof DefaultListableBeanFactory beans) {
-            beans.addBeanPostProcessor(new Exemption(beans));
-          }
-        });
+    context.addBeanFactoryPostProcessor(factory -> {
+      if (factory instanceof DefaultListableBeanFactory beans) {
+        beans.addBeanPostProcessor(new Exemption(beans));
+      }
+    });
   }
 
   private record Exemption(DefaultListableBeanFactory beans) implements BeanPostProcessor {
@@ -46,10 +45,9 @@ final class OwnAspects implements ApplicationContextInitializer<ConfigurableAppl
     private boolean wouldGetProxy(Class<?> type, String name) {
       try {
         return beans.getBeanPostProcessors().stream()
-            .anyMatch(
-                each ->
-                    each instanceof AbstractAutoProxyCreator proxies
-                        && proxies.determineBeanType(type, name) != type);
+            .anyMatch(each ->
+                each instanceof AbstractAutoProxyCreator proxies
+                    && proxies.determineBeanType(type, name) != type);
       } catch (AopConfigException e) {
         return true; // it has tried to extend the class
       }

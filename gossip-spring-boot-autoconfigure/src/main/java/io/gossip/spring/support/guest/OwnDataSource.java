@@ -22,18 +22,17 @@ final class OwnDataSource implements ApplicationContextInitializer<ConfigurableA
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
-    context.addBeanFactoryPostProcessor(
-        beans -> {
-          if (beans.containsBeanDefinition(CHECK)
-              && String.valueOf(beans.getBeanDefinition(CHECK).getFactoryBeanName())
-                  .startsWith("org.springframework.boot.")
-              && !context
-                  .getEnvironment()
-                  .getProperty(
-                      "management.health.db.ignore-routing-data-sources", Boolean.class, false)) {
-            beans.addBeanPostProcessor(new Replacement(beans));
-          }
-        });
+    context.addBeanFactoryPostProcessor(beans -> {
+      if (beans.containsBeanDefinition(CHECK)
+          && String.valueOf(beans.getBeanDefinition(CHECK).getFactoryBeanName())
+              .startsWith("org.springframework.boot.")
+          && !context
+              .getEnvironment()
+              .getProperty(
+                  "management.health.db.ignore-routing-data-sources", Boolean.class, false)) {
+        beans.addBeanPostProcessor(new Replacement(beans));
+      }
+    });
   }
 
   private record Replacement(ConfigurableListableBeanFactory beans)

@@ -14,11 +14,10 @@ final class OwnHandlerMapping
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
-    context.addBeanFactoryPostProcessor(
-        beans -> {
-          if (beans.containsBeanDefinition(OF_ACTUATOR)) {
-            beans.getBeanDefinition(OF_ACTUATOR).setFallback(true);
-          }
-        });
+    context.addBeanFactoryPostProcessor(beans -> {
+      if (beans.containsBeanDefinition(OF_ACTUATOR)) {
+        beans.getBeanDefinition(OF_ACTUATOR).setFallback(true);
+      }
+    });
   }
 }

@@ -44,14 +44,13 @@ final class OwnInterceptors
       return;
     }
     // Not earlier: for lazy repositories Spring Data replaces the resolver, but only Spring's own.
-    context.addBeanFactoryPostProcessor(
-        factory -> {
-          if (factory instanceof DefaultListableBeanFactory beans
-              && beans.getAutowireCandidateResolver()
-                  instanceof ContextAnnotationAutowireCandidateResolver original) {
-            beans.setAutowireCandidateResolver(around(original, beans));
-          }
-        });
+    context.addBeanFactoryPostProcessor(factory -> {
+      if (factory instanceof DefaultListableBeanFactory beans
+          && beans.getAutowireCandidateResolver()
+              instanceof ContextAnnotationAutowireCandidateResolver original) {
+        beans.setAutowireCandidateResolver(around(original, beans));
+      }
+    });
   }
 
   private static AutowireCandidateResolver around(

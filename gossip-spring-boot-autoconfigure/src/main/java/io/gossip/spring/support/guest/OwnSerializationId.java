@@ -18,12 +18,11 @@ final class OwnSerializationId
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
-    context.addBeanFactoryPostProcessor(
-        beans -> {
-          if (beans instanceof DefaultListableBeanFactory factory
-              && HASH.matcher(String.valueOf(factory.getSerializationId())).matches()) {
-            factory.setSerializationId(context.getId());
-          }
-        });
+    context.addBeanFactoryPostProcessor(beans -> {
+      if (beans instanceof DefaultListableBeanFactory factory
+          && HASH.matcher(String.valueOf(factory.getSerializationId())).matches()) {
+        factory.setSerializationId(context.getId());
+      }
+    });
   }
 }

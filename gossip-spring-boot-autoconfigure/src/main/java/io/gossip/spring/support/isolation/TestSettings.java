@@ -41,9 +41,8 @@ final class TestSettings {
     List<PropertySource<?>> others =
         environment.getPropertySources().stream()
             .filter(source -> !source.getName().equals(Isolation.NAME)) // it may be wrapped
-            .filter(
-                source ->
-                    !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
+            .filter(source ->
+                !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
             .toList();
     this.sources = ConfigurationPropertySources.from(others);
     this.binder = new Binder(sources, new PropertySourcesPlaceholdersResolver(others));

@@ -167,11 +167,10 @@ final class Browser implements AutoCloseable {
     List<Map<String, Object>> actions = new ArrayList<>();
     keys.chars()
         .mapToObj(key -> String.valueOf((char) key))
-        .forEach(
-            key -> {
-              actions.add(Map.of("type", "keyDown", "value", key));
-              actions.add(Map.of("type", "keyUp", "value", key));
-            });
+        .forEach(key -> {
+          actions.add(Map.of("type", "keyDown", "value", key));
+          actions.add(Map.of("type", "keyUp", "value", key));
+        });
     send(
         "POST",
         session + "/actions",

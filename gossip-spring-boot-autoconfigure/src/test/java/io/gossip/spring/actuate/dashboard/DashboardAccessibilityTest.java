@@ -47,7 +47,8 @@ class DashboardAccessibilityTest {
                 'button, input, meter, summary, [tabindex="0"], [role=dialog], [role=group], [role=img]')]
             .filter((each) => name(each).trim() === ''
                 || (each.matches('.member') && !plain(name(each)).startsWith(seen(each))))
-            .map((each) => each.outerHTML)""";
+            .map((each) => each.outerHTML)\
+        """;
     assertThat(browser.run(unnamed)).extracting(JsonNode::asString).isEmpty();
   }
 
@@ -58,7 +59,8 @@ class DashboardAccessibilityTest {
         const among = (parents, children) => [...document.querySelectorAll(`:is(${parents}) > *`)]
             .filter((each) => !each.matches(children)).map((each) => each.outerHTML);
         return [...among('dl', 'div'), ...among('dl > div', 'dt, dd'), ...among('ul, ol', 'li'),
-            ...[...document.querySelectorAll('aside[role]')].map((each) => each.outerHTML)]""";
+            ...[...document.querySelectorAll('aside[role]')].map((each) => each.outerHTML)]\
+        """;
     assertThat(browser.run(wrong)).extracting(JsonNode::asString).isEmpty();
   }
 
@@ -99,7 +101,8 @@ class DashboardAccessibilityTest {
         """
         return [...document.querySelectorAll('main section')]
             .filter((each) => getComputedStyle(each).opacity !== '1')
-            .map((each) => each.innerText)""";
+            .map((each) => each.innerText)\
+        """;
     assertThat(browser.run(faded)).extracting(JsonNode::asString).isEmpty();
     assertThat(browser.text("return getComputedStyle(document.querySelector('.tiles')).filter"))
         .isEqualTo("grayscale(1)");

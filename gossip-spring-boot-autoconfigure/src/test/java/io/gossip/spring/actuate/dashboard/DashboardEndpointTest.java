@@ -51,23 +51,21 @@ class DashboardEndpointTest {
 
   static Stream<Arguments> placesAndStacks() {
     return Stream.of(WebApplicationType.SERVLET, WebApplicationType.REACTIVE)
-        .flatMap(
-            type ->
-                Stream.of(
-                    Arguments.of(type, "/actuator", new String[] {}),
-                    Arguments.of(
-                        type,
-                        "/ops/inner",
-                        new String[] {
-                          "management.server.port=0",
-                          "management.endpoints.web.base-path=/ops/inner"
-                        }),
-                    Arguments.of(
-                        type,
-                        "/admin/actuator",
-                        new String[] {
-                          "management.server.port=0", "management.server.base-path=/admin"
-                        })));
+        .flatMap(type ->
+            Stream.of(
+                Arguments.of(type, "/actuator", new String[] {}),
+                Arguments.of(
+                    type,
+                    "/ops/inner",
+                    new String[] {
+                      "management.server.port=0", "management.endpoints.web.base-path=/ops/inner"
+                    }),
+                Arguments.of(
+                    type,
+                    "/admin/actuator",
+                    new String[] {
+                      "management.server.port=0", "management.server.base-path=/admin"
+                    })));
   }
 
   @ParameterizedTest
@@ -184,11 +182,10 @@ class DashboardEndpointTest {
     stream.close();
     await()
         .atMost(Cluster.PATIENCE)
-        .until(
-            () -> {
-              Cluster.node(context).put("beat", Long.toString(System.nanoTime()));
-              return signals.count() == 0;
-            });
+        .until(() -> {
+          Cluster.node(context).put("beat", Long.toString(System.nanoTime()));
+          return signals.count() == 0;
+        });
   }
 
   @Test

@@ -62,15 +62,14 @@ class DashboardSizeTest {
     stub.cut(IntStream.range(0, 200).mapToObj(i -> "zone-" + i).toArray(String[]::new));
     stub.set(
         IntStream.range(0, 1000)
-            .mapToObj(
-                i ->
-                    Stub.member(
-                        "member-" + i,
-                        "service-" + i % 250,
-                        "zone-" + i % 250,
-                        i < 300 ? "SUSPECT" : "ALIVE",
-                        i < 300 ? List.of("member-999") : List.of(),
-                        Map.of()))
+            .mapToObj(i ->
+                Stub.member(
+                    "member-" + i,
+                    "service-" + i % 250,
+                    "zone-" + i % 250,
+                    i < 300 ? "SUSPECT" : "ALIVE",
+                    i < 300 ? List.of("member-999") : List.of(),
+                    Map.of()))
             .toArray(GossipDescriptor.Member[]::new));
     browser.size(1200, 900);
     browser.open(stub.page());

@@ -59,29 +59,27 @@ class DashboardStacksTest {
       FilteredClassLoader classes, CapturedOutput log) {
     runner
         .withClassLoader(classes)
-        .run(
-            context -> {
-              assertThat(context)
-                  .hasNotFailed()
-                  .hasSingleBean(GossipEndpoint.class)
-                  .doesNotHaveBean(DashboardEndpoint.class);
-              ready(context.getSourceApplicationContext());
-              assertThat(log)
-                  .contains("does not serve its endpoints with Spring MVC or WebFlux")
-                  .contains("spring-boot-webmvc")
-                  .doesNotContain("The dashboard is at");
-            });
+        .run(context -> {
+          assertThat(context)
+              .hasNotFailed()
+              .hasSingleBean(GossipEndpoint.class)
+              .doesNotHaveBean(DashboardEndpoint.class);
+          ready(context.getSourceApplicationContext());
+          assertThat(log)
+              .contains("does not serve its endpoints with Spring MVC or WebFlux")
+              .contains("spring-boot-webmvc")
+              .doesNotContain("The dashboard is at");
+        });
   }
 
   @Test
   void aServletApplicationWithSpringMvcHasADashboard() {
     runner
         .withConfiguration(AutoConfigurations.of(DispatcherServletAutoConfiguration.class))
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(DispatcherServlet.class)
-                    .hasSingleBean(DashboardEndpoint.class));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(DispatcherServlet.class)
+                .hasSingleBean(DashboardEndpoint.class));
   }
 
   private static void ready(ConfigurableApplicationContext context) {

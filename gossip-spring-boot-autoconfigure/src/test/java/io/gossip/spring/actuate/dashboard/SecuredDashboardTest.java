@@ -169,13 +169,12 @@ class SecuredDashboardTest {
     @Bean
     SecurityFilterChain endpoints(HttpSecurity http) {
       return http.securityMatcher(EndpointRequest.toAnyEndpoint())
-          .authorizeHttpRequests(
-              requests ->
-                  requests
-                      .requestMatchers(EndpointRequest.to("gossip"))
-                      .hasRole("OPERATOR")
-                      .anyRequest()
-                      .authenticated())
+          .authorizeHttpRequests(requests ->
+              requests
+                  .requestMatchers(EndpointRequest.to("gossip"))
+                  .hasRole("OPERATOR")
+                  .anyRequest()
+                  .authenticated())
           .httpBasic(withDefaults())
           .build();
     }
@@ -192,15 +191,14 @@ class SecuredDashboardTest {
     @Bean
     SecurityWebFilterChain endpoints(ServerHttpSecurity http) {
       return http.securityMatcher(toAnyEndpoint())
-          .authorizeExchange(
-              exchanges ->
-                  exchanges
-                      .matchers(
-                          org.springframework.boot.security.autoconfigure.actuate.web.reactive
-                              .EndpointRequest.to("gossip"))
-                      .hasRole("OPERATOR")
-                      .anyExchange()
-                      .authenticated())
+          .authorizeExchange(exchanges ->
+              exchanges
+                  .matchers(
+                      org.springframework.boot.security.autoconfigure.actuate.web.reactive
+                          .EndpointRequest.to("gossip"))
+                  .hasRole("OPERATOR")
+                  .anyExchange()
+                  .authenticated())
           .httpBasic(withDefaults())
           .build();
     }

@@ -50,14 +50,13 @@ final class Stub implements AutoCloseable {
   private final Assets assets = new Assets();
   private final Map<String, Part> parts = new ConcurrentHashMap<>();
   private final Paths paths =
-      new Paths(
-          () ->
-              new PathMappedEndpoints("/actuator", List.of()) {
-                @Override
-                public @Nullable String getRootPath(EndpointId id) {
-                  return parts.containsKey("/actuator/" + id) ? id.toString() : null;
-                }
-              });
+      new Paths(() ->
+          new PathMappedEndpoints("/actuator", List.of()) {
+            @Override
+            public @Nullable String getRootPath(EndpointId id) {
+              return parts.containsKey("/actuator/" + id) ? id.toString() : null;
+            }
+          });
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<OutputStream> streams = new CopyOnWriteArrayList<>();
   private final HttpServer server;
@@ -124,18 +123,17 @@ final class Stub implements AutoCloseable {
   synchronized void shiftTrail(Duration later) {
     trail =
         trail.stream()
-            .map(
-                entry ->
-                    new GossipDescriptor.Trail(
-                        entry.at().plus(later),
-                        entry.step(),
-                        entry.by(),
-                        entry.evidence(),
-                        entry.accuserHealth(),
-                        entry.memberHealth(),
-                        entry.rttMillis(),
-                        entry.timerMillis(),
-                        entry.detail()))
+            .map(entry ->
+                new GossipDescriptor.Trail(
+                    entry.at().plus(later),
+                    entry.step(),
+                    entry.by(),
+                    entry.evidence(),
+                    entry.accuserHealth(),
+                    entry.memberHealth(),
+                    entry.rttMillis(),
+                    entry.timerMillis(),
+                    entry.detail()))
             .toList();
   }
 

@@ -92,11 +92,10 @@ class ApplicationProblemsTest {
         .contains("SlowListener.onChange", "has been busy for");
     release.countDown();
     await()
-        .untilAsserted(
-            () -> {
-              problems.check(later(30));
-              assertThat(problems.current()).asString().doesNotContain("SlowListener");
-            });
+        .untilAsserted(() -> {
+          problems.check(later(30));
+          assertThat(problems.current()).asString().doesNotContain("SlowListener");
+        });
   }
 
   private static ConfigurableApplicationContext blocked() throws InterruptedException {

@@ -33,10 +33,8 @@ class DnsApplicationTest {
     int port = edge.getBean(DnsServer.class).port();
     await()
         .atMost(Cluster.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(Programs.dig(port, "+short books.service.consul"))
-                    .isEqualTo("127.0.0.1"));
+        .untilAsserted(() ->
+            assertThat(Programs.dig(port, "+short books.service.consul")).isEqualTo("127.0.0.1"));
     assertThat(
             edge.getBean(MeterRegistry.class)
                 .get("gossip.dns.queries")

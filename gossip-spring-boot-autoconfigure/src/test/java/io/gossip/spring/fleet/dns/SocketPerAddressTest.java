@@ -32,14 +32,13 @@ class SocketPerAddressTest {
         client.setSoTimeout(20_000);
         await()
             .atMost(Cluster.PATIENCE)
-            .untilAsserted(
-                () -> {
-                  byte[] query = ServedView.query();
-                  client.send(new DatagramPacket(query, query.length, second, server.port()));
-                  DatagramPacket answer = new DatagramPacket(new byte[512], 512);
-                  client.receive(answer);
-                  assertThat(answer.getAddress()).isEqualTo(second);
-                });
+            .untilAsserted(() -> {
+              byte[] query = ServedView.query();
+              client.send(new DatagramPacket(query, query.length, second, server.port()));
+              DatagramPacket answer = new DatagramPacket(new byte[512], 512);
+              client.receive(answer);
+              assertThat(answer.getAddress()).isEqualTo(second);
+            });
       } finally {
         server.stop();
       }

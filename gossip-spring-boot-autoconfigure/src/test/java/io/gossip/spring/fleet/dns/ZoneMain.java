@@ -105,11 +105,8 @@ final class ZoneMain {
     String answer =
         client
             .sendAsync(request, HttpResponse.BodyHandlers.ofString())
-            .thenApply(
-                response ->
-                    response.statusCode() == 200
-                        ? response.body()
-                        : "status " + response.statusCode())
+            .thenApply(response ->
+                response.statusCode() == 200 ? response.body() : "status " + response.statusCode())
             .exceptionally(Throwable::toString)
             .join();
     if (!answer.matches("\\d+")) {

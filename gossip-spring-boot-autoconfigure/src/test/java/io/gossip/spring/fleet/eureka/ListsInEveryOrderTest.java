@@ -150,12 +150,11 @@ class ListsInEveryOrderTest {
           () ->
               running.values().stream()
                   .filter(each -> each.node == observer)
-                  .forEach(
-                      each -> {
-                        each.phase.onEvent(event, after);
-                        each.instances.onEvent(event, after);
-                        each.hasJoined |= after.members().size() > 1;
-                      }));
+                  .forEach(each -> {
+                    each.phase.onEvent(event, after);
+                    each.instances.onEvent(event, after);
+                    each.hasJoined |= after.members().size() > 1;
+                  }));
     }
 
     World play() {
@@ -178,15 +177,12 @@ class ListsInEveryOrderTest {
       partition();
       running.values().forEach(this::noteCut);
       pass(100);
-      running.forEach(
-          (index, each) -> {
-            boolean hasLostPeersInSilence = hasBeenCut && each.node.view().members().size() == 1;
-            assertThat(each.answers() || hasLostPeersInSilence)
-                .as(
-                    "%s: whether %s answers: %s",
-                    history, each.node, each.instances.whyIncomplete())
-                .isEqualTo(each.hasJoined || index < seeds || hasLostPeersInSilence);
-          });
+      running.forEach((index, each) -> {
+        boolean hasLostPeersInSilence = hasBeenCut && each.node.view().members().size() == 1;
+        assertThat(each.answers() || hasLostPeersInSilence)
+            .as("%s: whether %s answers: %s", history, each.node, each.instances.whyIncomplete())
+            .isEqualTo(each.hasJoined || index < seeds || hasLostPeersInSilence);
+      });
     }
 
     List<Integer> answering() {

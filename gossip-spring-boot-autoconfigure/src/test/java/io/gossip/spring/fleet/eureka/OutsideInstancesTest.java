@@ -118,9 +118,8 @@ class OutsideInstancesTest {
         .startsWith("405");
     assertThat(setStatus(instances, "none", "DOWN")).startsWith("404");
 
-    ids.forEach(
-        id ->
-            assertThat(setStatus(instances, id, "out-of-service")).isEqualTo("200 OUT_OF_SERVICE"));
+    ids.forEach(id ->
+        assertThat(setStatus(instances, id, "out-of-service")).isEqualTo("200 OUT_OF_SERVICE"));
     Cluster.awaitInstances(ops, "seed", 0);
     String who = "through the endpoint gossipinstances of " + Cluster.node(ops).id();
     assertThat(send("GET", instances, "")).containsSubsequence(who, who);
@@ -161,10 +160,9 @@ class OutsideInstancesTest {
   }
 
   private static List<String> call(ConfigurableApplicationContext shop) {
-    return Stream.generate(
-            () ->
-                String.valueOf(
-                    shop.getBean(RestTemplate.class).getForObject("http://old/", String.class)))
+    return Stream.generate(() ->
+            String.valueOf(
+                shop.getBean(RestTemplate.class).getForObject("http://old/", String.class)))
         .limit(40)
         .toList();
   }

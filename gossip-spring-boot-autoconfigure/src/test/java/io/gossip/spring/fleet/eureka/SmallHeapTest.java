@@ -96,17 +96,16 @@ class SmallHeapTest {
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(20))
         .ignoreExceptions()
-        .until(
-            () -> {
-              try (DatagramSocket udp = new DatagramSocket()) {
-                udp.send(query());
-                new Socket(NetUtil.LOCALHOST4, dnsPort).close();
-                new Socket(NetUtil.LOCALHOST4, eurekaPort).close();
-              } catch (IOException e) {
-                assertThat(process.isAlive()).isTrue(); // a port may be closed meanwhile
-              }
-              return log().lines().filter(line -> line.endsWith("is free again")).count() >= round;
-            });
+        .until(() -> {
+          try (DatagramSocket udp = new DatagramSocket()) {
+            udp.send(query());
+            new Socket(NetUtil.LOCALHOST4, dnsPort).close();
+            new Socket(NetUtil.LOCALHOST4, eurekaPort).close();
+          } catch (IOException e) {
+            assertThat(process.isAlive()).isTrue(); // a port may be closed meanwhile
+          }
+          return log().lines().filter(line -> line.endsWith("is free again")).count() >= round;
+        });
   }
 
   @Test
@@ -177,16 +176,15 @@ class SmallHeapTest {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
-        .until(
-            () -> {
-              try (DatagramSocket udp = new DatagramSocket()) {
-                udp.setSoTimeout(2_000);
-                udp.send(query());
-                udp.receive(new DatagramPacket(new byte[512], 512));
-              }
-              new Socket(NetUtil.LOCALHOST4, dnsPort).close();
-              return send(request("/apps")).statusCode() == 200;
-            });
+        .until(() -> {
+          try (DatagramSocket udp = new DatagramSocket()) {
+            udp.setSoTimeout(2_000);
+            udp.send(query());
+            udp.receive(new DatagramPacket(new byte[512], 512));
+          }
+          new Socket(NetUtil.LOCALHOST4, dnsPort).close();
+          return send(request("/apps")).statusCode() == 200;
+        });
   }
 
   private DatagramPacket query() {

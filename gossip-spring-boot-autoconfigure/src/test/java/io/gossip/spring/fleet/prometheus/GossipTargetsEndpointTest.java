@@ -322,12 +322,11 @@ class GossipTargetsEndpointTest {
   private List<String> urls() {
     return groups()
         .valueStream()
-        .map(
-            group ->
-                group.at("/labels/__scheme__").asString()
-                    + "://"
-                    + group.at("/targets/0").asString()
-                    + group.at("/labels/__metrics_path__").asString())
+        .map(group ->
+            group.at("/labels/__scheme__").asString()
+                + "://"
+                + group.at("/targets/0").asString()
+                + group.at("/labels/__metrics_path__").asString())
         .toList();
   }
 }

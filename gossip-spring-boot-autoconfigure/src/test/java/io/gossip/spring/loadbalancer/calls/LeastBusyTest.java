@@ -29,174 +29,156 @@ class LeastBusyTest {
     "20000, true"
   })
   void anInstanceThatIsTenTimesSlowerGetsAtMostThreePercent(double rate, boolean scattered) {
-    simulate(
-        traffic -> {
-          DoubleSupplier usual = () -> scattered ? 10 * traffic.random.nextExponential() : 10;
-          traffic.servers.forEach(server -> server.millis = usual);
-          traffic.atRate(rate, 500);
-          traffic.first().millis = () -> 10 * usual.getAsDouble();
-          traffic.atRate(rate, 8_000);
-          assertOnlyTheFirstIsAvoided(traffic);
-        });
+    simulate(traffic -> {
+      DoubleSupplier usual = () -> scattered ? 10 * traffic.random.nextExponential() : 10;
+      traffic.servers.forEach(server -> server.millis = usual);
+      traffic.atRate(rate, 500);
+      traffic.first().millis = () -> 10 * usual.getAsDouble();
+      traffic.atRate(rate, 8_000);
+      assertOnlyTheFirstIsAvoided(traffic);
+    });
   }
 
   @Test
   void anInstanceWhoseStreamsLastLongerGetsFewerOfThem() {
-    simulate(
-        traffic -> {
-          traffic.servers.forEach(server -> server.bodyMillis = 1000);
-          traffic.first().bodyMillis = 3000;
-          traffic.atRate(60, 3000);
-          assertThat(traffic.first().mostBodies)
-              .as("36 on average with an equal share")
-              .isLessThan(28);
-        });
+    simulate(traffic -> {
+      traffic.servers.forEach(server -> server.bodyMillis = 1000);
+      traffic.first().bodyMillis = 3000;
+      traffic.atRate(60, 3000);
+      assertThat(traffic.first().mostBodies).as("36 on average with an equal share").isLessThan(28);
+    });
   }
 
   @Test
   void quickErrorsAttractNoCallsFromInstancesWithStreams() {
-    simulate(
-        traffic -> {
-          traffic.servers.stream().skip(1).forEach(server -> server.bodyMillis = 10_000);
-          traffic.first().end = () -> Call.End.FAILED;
-          traffic.atRate(60, 3000);
-          assertThat(traffic.share(traffic.first())).isLessThan(0.05);
-        });
+    simulate(traffic -> {
+      traffic.servers.stream().skip(1).forEach(server -> server.bodyMillis = 10_000);
+      traffic.first().end = () -> Call.End.FAILED;
+      traffic.atRate(60, 3000);
+      assertThat(traffic.share(traffic.first())).isLessThan(0.05);
+    });
   }
 
   @ParameterizedTest
   @CsvSource({"1, 300", "8, 500", "64, 3000", "512, 20000"})
   void soDoesOneThatIsSlowFromTheFirstCall(int threads, int calls) {
-    simulate(
-        traffic -> {
-          traffic.first().millis = () -> 100;
-          traffic.inThreads(threads, calls);
-          assertOnlyTheFirstIsAvoided(traffic);
-        });
+    simulate(traffic -> {
+      traffic.first().millis = () -> 100;
+      traffic.inThreads(threads, calls);
+      assertOnlyTheFirstIsAvoided(traffic);
+    });
   }
 
   @ParameterizedTest
   @CsvSource({"1, FAILED, 0.1", "256, FAILED, 0.1", "1, CANCELLED, 100"})
   void soDoesOneThatFailsAtOnceOrWhoseCallersGiveUp(int threads, Call.End end, double millis) {
-    simulate(
-        traffic -> {
-          traffic.first().millis = () -> millis;
-          traffic.first().end = () -> end;
-          traffic.inThreads(threads, 5_000);
-          assertOnlyTheFirstIsAvoided(traffic);
-        });
+    simulate(traffic -> {
+      traffic.first().millis = () -> millis;
+      traffic.first().end = () -> end;
+      traffic.inThreads(threads, 5_000);
+      assertOnlyTheFirstIsAvoided(traffic);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 500})
   void anInstanceThatRecoversGetsItsShareAgain(int rate) {
-    simulate(
-        traffic -> {
-          traffic.first().millis = () -> 1_000;
-          traffic.atRate(rate, 1_000);
-          traffic.first().millis = () -> 10;
-          traffic.atRate(rate, 300 + 2 * rate);
-          traffic.atRate(rate, 1_000);
-          assertThat(traffic.share(traffic.first())).isBetween(0.15, 0.25);
-        });
+    simulate(traffic -> {
+      traffic.first().millis = () -> 1_000;
+      traffic.atRate(rate, 1_000);
+      traffic.first().millis = () -> 10;
+      traffic.atRate(rate, 300 + 2 * rate);
+      traffic.atRate(rate, 1_000);
+      assertThat(traffic.share(traffic.first())).isBetween(0.15, 0.25);
+    });
   }
 
   @Test
   void instancesThatAreAboutEqualShareEvenly() {
-    simulate(
-        traffic -> {
-          traffic.first().millis = () -> 13;
-          traffic.inThreads(1, 1_000);
-          assertThat(traffic.servers)
-              .allSatisfy(server -> assertThat(traffic.share(server)).isBetween(0.15, 0.25));
-        });
+    simulate(traffic -> {
+      traffic.first().millis = () -> 13;
+      traffic.inThreads(1, 1_000);
+      assertThat(traffic.servers)
+          .allSatisfy(server -> assertThat(traffic.share(server)).isBetween(0.15, 0.25));
+    });
   }
 
   @Test
   void anInstanceThatIsTwiceAsSlowGetsCallsToWarmUp() {
-    simulate(
-        traffic -> {
-          traffic.first().millis = () -> 20;
-          traffic.inThreads(1, 1_000);
-          assertThat(traffic.share(traffic.first())).isBetween(0.05, 0.1);
-        });
+    simulate(traffic -> {
+      traffic.first().millis = () -> 20;
+      traffic.inThreads(1, 1_000);
+      assertThat(traffic.share(traffic.first())).isBetween(0.05, 0.1);
+    });
   }
 
   @Test
   void aNewcomerWithASlowFirstAnswerIsNeitherFloodedNorStarved() {
-    simulate(
-        traffic -> {
-          traffic.atRate(100, 200);
-          Server newcomer = traffic.add();
-          newcomer.millis = () -> newcomer.calls == 1 ? 200 : 10;
-          traffic.inThreads(1, 300);
-          assertThat(traffic.share(newcomer)).isBetween(0.09, 0.25);
-        });
+    simulate(traffic -> {
+      traffic.atRate(100, 200);
+      Server newcomer = traffic.add();
+      newcomer.millis = () -> newcomer.calls == 1 ? 200 : 10;
+      traffic.inThreads(1, 300);
+      assertThat(traffic.share(newcomer)).isBetween(0.09, 0.25);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 8, 200})
   void weightsHold(int threads) {
-    simulate(
-        traffic -> {
-          traffic.servers.addAll(Collections.nCopies(15, traffic.first()));
-          traffic.inThreads(threads, 2_000);
-          assertThat(traffic.share(traffic.first())).isBetween(0.75, 0.87);
-        });
+    simulate(traffic -> {
+      traffic.servers.addAll(Collections.nCopies(15, traffic.first()));
+      traffic.inThreads(threads, 2_000);
+      assertThat(traffic.share(traffic.first())).isBetween(0.75, 0.87);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {8, 200})
   void weightsHoldWithAMixOfQuickAndLongCalls(int threads) {
-    simulate(
-        traffic -> {
-          DoubleSupplier mixed = () -> traffic.random.nextInt(7) == 0 ? 2_000 : 25;
-          traffic.servers.forEach(server -> server.millis = mixed);
-          traffic.servers.addAll(Collections.nCopies(15, traffic.first()));
-          traffic.inThreads(threads, 10_000);
-          assertThat(traffic.share(traffic.first())).isBetween(0.7, 0.87);
-        });
+    simulate(traffic -> {
+      DoubleSupplier mixed = () -> traffic.random.nextInt(7) == 0 ? 2_000 : 25;
+      traffic.servers.forEach(server -> server.millis = mixed);
+      traffic.servers.addAll(Collections.nCopies(15, traffic.first()));
+      traffic.inThreads(threads, 10_000);
+      assertThat(traffic.share(traffic.first())).isBetween(0.7, 0.87);
+    });
   }
 
   @Test
   void announcedLoadWeighsOnlyInstancesThatWereNotCalledLately() {
-    simulate(
-        traffic -> {
-          traffic.inThreads(1, 100);
-          traffic.servers.forEach(server -> server.load = 0.1);
-          traffic.first().load = 0.9;
-          traffic.inThreads(1, 1_000);
-          assertThat(traffic.share(traffic.first())).isGreaterThan(0.15);
-          traffic.pass(Duration.ofSeconds(10));
-          assertThat(
-                  Stream.generate(traffic::choose)
-                      .limit(1_000)
-                      .filter(traffic.first()::equals)
-                      .count())
-              .isBetween(1L, 30L);
-        });
+    simulate(traffic -> {
+      traffic.inThreads(1, 100);
+      traffic.servers.forEach(server -> server.load = 0.1);
+      traffic.first().load = 0.9;
+      traffic.inThreads(1, 1_000);
+      assertThat(traffic.share(traffic.first())).isGreaterThan(0.15);
+      traffic.pass(Duration.ofSeconds(10));
+      assertThat(
+              Stream.generate(traffic::choose).limit(1_000).filter(traffic.first()::equals).count())
+          .isBetween(1L, 30L);
+    });
   }
 
   @Test
   void countsReturnToZeroHoweverCallsEnd() {
-    simulate(
-        traffic -> {
-          for (Server server : traffic.servers) {
-            server.end =
-                () ->
-                    traffic.random.nextInt(4) == 0
-                        ? null
-                        : List.of(Call.End.values())
-                            .get(traffic.random.nextInt(Call.End.values().length));
-          }
-          traffic.atRate(100, 1_000);
-          traffic.pass(InstanceTable.LONGEST_CALL);
-          assertThat(traffic.described())
-              .hasSize(5)
-              .allMatch(each -> each.underWay() == 0 && each.forgotten() > 0);
-          traffic.pass(InstanceTable.LONGEST_UNUSED);
-          assertThat(traffic.described()).isEmpty();
-        });
+    simulate(traffic -> {
+      for (Server server : traffic.servers) {
+        server.end =
+            () ->
+                traffic.random.nextInt(4) == 0
+                    ? null
+                    : List.of(Call.End.values())
+                        .get(traffic.random.nextInt(Call.End.values().length));
+      }
+      traffic.atRate(100, 1_000);
+      traffic.pass(InstanceTable.LONGEST_CALL);
+      assertThat(traffic.described())
+          .hasSize(5)
+          .allMatch(each -> each.underWay() == 0 && each.forgotten() > 0);
+      traffic.pass(InstanceTable.LONGEST_UNUSED);
+      assertThat(traffic.described()).isEmpty();
+    });
   }
 
   @Test

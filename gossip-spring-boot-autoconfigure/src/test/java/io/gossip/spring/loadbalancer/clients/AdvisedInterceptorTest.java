@@ -44,21 +44,19 @@ class AdvisedInterceptorTest {
     runner
         .withBean(
             Counter.class, Counter::new, bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
-        .run(
-            context -> {
-              assertThat(call(context)).isEqualTo(HttpStatus.ACCEPTED);
-              assertThat(context.getBean(Counter.class).calls).hasValue(1);
-            });
+        .run(context -> {
+          assertThat(call(context)).isEqualTo(HttpStatus.ACCEPTED);
+          assertThat(context.getBean(Counter.class).calls).hasValue(1);
+        });
   }
 
   @Test
   void withoutAnAspectNoClassIsGenerated() {
-    runner.run(
-        context -> {
-          assertThat(call(context)).isEqualTo(HttpStatus.ACCEPTED);
-          assertThat(context.getBean(LoadBalancerInterceptor.class))
-              .isExactlyInstanceOf(WatchedLoadBalancerInterceptor.class);
-        });
+    runner.run(context -> {
+      assertThat(call(context)).isEqualTo(HttpStatus.ACCEPTED);
+      assertThat(context.getBean(LoadBalancerInterceptor.class))
+          .isExactlyInstanceOf(WatchedLoadBalancerInterceptor.class);
+    });
   }
 
   private static HttpStatusCode call(ApplicationContext context) {

@@ -26,43 +26,38 @@ class RequestFactoriesTest {
 
   @Test
   void aLoadBalancedClientIsWatchedWheneverItGetsItsFactory() {
-    both.run(
-        context -> {
-          RestClient.Builder builder = context.getBean("balancedBuilder", RestClient.Builder.class);
-          assertThat(builder.build()).extracting(FACTORY).isInstanceOf(WatchedRequestFactory.class);
-          assertThat(
-                  builder
-                      .clone()
-                      .apply(copy -> copy.requestFactory(new JdkClientHttpRequestFactory()))
-                      .build())
-              .extracting(FACTORY)
-              .isInstanceOf(WatchedRequestFactory.class);
-          assertThat(builder.baseUrl("http://stock")).isSameAs(builder).isEqualTo(builder);
-          assertThat(context.getBean("balancedTemplate", RestTemplate.class).getRequestFactory())
-              .isInstanceOf(WatchedRequestFactory.class);
-        });
+    both.run(context -> {
+      RestClient.Builder builder = context.getBean("balancedBuilder", RestClient.Builder.class);
+      assertThat(builder.build()).extracting(FACTORY).isInstanceOf(WatchedRequestFactory.class);
+      assertThat(
+              builder
+                  .clone()
+                  .apply(copy -> copy.requestFactory(new JdkClientHttpRequestFactory()))
+                  .build())
+          .extracting(FACTORY)
+          .isInstanceOf(WatchedRequestFactory.class);
+      assertThat(builder.baseUrl("http://stock")).isSameAs(builder).isEqualTo(builder);
+      assertThat(context.getBean("balancedTemplate", RestTemplate.class).getRequestFactory())
+          .isInstanceOf(WatchedRequestFactory.class);
+    });
   }
 
   @Test
   void otherClientsStayAsTheyAre() {
-    both.run(
-        context -> {
-          RestClient.Builder builder = context.getBean("plainBuilder", RestClient.Builder.class);
-          assertThat(builder).hasSameClassAs(RestClient.builder());
-          assertThat(builder.build())
-              .extracting(FACTORY)
-              .isNotInstanceOf(WatchedRequestFactory.class);
-          assertThat(context.getBean("plainTemplate", RestTemplate.class).getRequestFactory())
-              .hasSameClassAs(new RestTemplate().getRequestFactory());
-        });
+    both.run(context -> {
+      RestClient.Builder builder = context.getBean("plainBuilder", RestClient.Builder.class);
+      assertThat(builder).hasSameClassAs(RestClient.builder());
+      assertThat(builder.build()).extracting(FACTORY).isNotInstanceOf(WatchedRequestFactory.class);
+      assertThat(context.getBean("plainTemplate", RestTemplate.class).getRequestFactory())
+          .hasSameClassAs(new RestTemplate().getRequestFactory());
+    });
   }
 
   @Test
   void soDoesTheConfigurerOfAnApplicationWithoutALoadBalancedBuilder() {
-    plain.run(
-        context ->
-            assertThat(context.getBean(RestClientBuilderConfigurer.class))
-                .isExactlyInstanceOf(RestClientBuilderConfigurer.class));
+    plain.run(context ->
+        assertThat(context.getBean(RestClientBuilderConfigurer.class))
+            .isExactlyInstanceOf(RestClientBuilderConfigurer.class));
   }
 
   @Test

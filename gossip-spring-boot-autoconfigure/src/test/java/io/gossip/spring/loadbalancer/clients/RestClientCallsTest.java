@@ -126,11 +126,10 @@ class RestClientCallsTest {
     try (Socket unused = accept(START)) {
       ClientHttpResponse response = call.get();
       FutureTask<?> closing =
-          inThread(
-              () -> {
-                response.close();
-                return true;
-              });
+          inThread(() -> {
+            response.close();
+            return true;
+          });
       silenceUntilDone(closing);
     }
     assertThat(flags).containsOnly(false);
@@ -225,23 +224,21 @@ class RestClientCallsTest {
 
   private void silenceUntilDone(FutureTask<?> call) {
     await()
-        .until(
-            () -> {
-              host.staySilent();
-              return call.isDone();
-            });
+        .until(() -> {
+          host.staySilent();
+          return call.isDone();
+        });
   }
 
   private <T> FutureTask<T> inThread(Callable<T> call) {
     FutureTask<T> task =
-        new FutureTask<>(
-            () -> {
-              try {
-                return call.call();
-              } finally {
-                flags.add(Thread.currentThread().isInterrupted());
-              }
-            });
+        new FutureTask<>(() -> {
+          try {
+            return call.call();
+          } finally {
+            flags.add(Thread.currentThread().isInterrupted());
+          }
+        });
     caller = new Thread(task);
     caller.start();
     return task;

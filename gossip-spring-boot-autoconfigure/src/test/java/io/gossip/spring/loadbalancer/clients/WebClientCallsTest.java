@@ -150,14 +150,13 @@ class WebClientCallsTest {
 
   /** Returns a load balancer that always chooses the one instance. */
   private ExchangeFilterFunction balancer() {
-    return WebClientCalls.watched(
-        (request, next) -> {
-          attempts.incrementAndGet();
-          Call call = stock.begin(instance, new Object());
-          Objects.requireNonNull(Attempts.of(request.attributes()))
-              .began(new Attempt(stock, call, new AttemptRules(true, null), failure -> {}));
-          return next.exchange(request).doOnError(failure -> stock.end(call, Call.End.REFUSED, ""));
-        });
+    return WebClientCalls.watched((request, next) -> {
+      attempts.incrementAndGet();
+      Call call = stock.begin(instance, new Object());
+      Objects.requireNonNull(Attempts.of(request.attributes()))
+          .began(new Attempt(stock, call, new AttemptRules(true, null), failure -> {}));
+      return next.exchange(request).doOnError(failure -> stock.end(call, Call.End.REFUSED, ""));
+    });
   }
 
   static class Balanced {

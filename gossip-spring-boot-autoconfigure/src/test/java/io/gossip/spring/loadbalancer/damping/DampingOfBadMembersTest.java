@@ -60,13 +60,12 @@ class DampingOfBadMembersTest {
     for (SimNode node : sim.nodes()) {
       scores.put(node, new FlapScores(DEFAULTS, () -> sim.time().toNanos()));
     }
-    sim.listen(
-        (observer, event) -> {
-          FlapScores known = scores.get(observer);
-          if (known != null) {
-            known.onEvent(event, observer.view());
-          }
-        });
+    sim.listen((observer, event) -> {
+      FlapScores known = scores.get(observer);
+      if (known != null) {
+        known.onEvent(event, observer.view());
+      }
+    });
   }
 
   private void isCalledLastByAllWithin(Duration limit) {

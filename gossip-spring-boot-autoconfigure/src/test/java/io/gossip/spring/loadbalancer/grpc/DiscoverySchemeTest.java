@@ -99,10 +99,9 @@ class DiscoverySchemeTest {
       show(Members.with(oak, "service.status", "OUT_OF_SERVICE"));
       await()
           .atMost(Cluster.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> call(channel))
-                      .hasMessageStartingWith("UNAVAILABLE: No instances available for stock"));
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> call(channel))
+                  .hasMessageStartingWith("UNAVAILABLE: No instances available for stock"));
       show(oak);
       awaitAnswers(channel, "oak");
     }
@@ -218,11 +217,10 @@ class DiscoverySchemeTest {
   /** Starts a server that answers with its name. Its member also announces a web port. */
   private Member server(String name) throws IOException {
     ServerCallHandler<String, String> handler =
-        ServerCalls.asyncUnaryCall(
-            (question, answer) -> {
-              answer.onNext(name);
-              answer.onCompleted();
-            });
+        ServerCalls.asyncUnaryCall((question, answer) -> {
+          answer.onNext(name);
+          answer.onCompleted();
+        });
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress(NetUtil.LOCALHOST4, 0))
             .addService(ServerServiceDefinition.builder("Server").addMethod(NAME, handler).build())
@@ -237,10 +235,9 @@ class DiscoverySchemeTest {
     await()
         .atMost(Cluster.PATIENCE)
         .ignoreException(StatusRuntimeException.class)
-        .untilAsserted(
-            () ->
-                assertThat(Stream.generate(() -> call(channel)).limit(names.length + 3L))
-                    .containsOnly(names));
+        .untilAsserted(() ->
+            assertThat(Stream.generate(() -> call(channel)).limit(names.length + 3L))
+                .containsOnly(names));
   }
 
   private static String call(Channel channel) {

@@ -40,13 +40,11 @@ class CheckedOtherInstancesTest {
             "spring.cloud.loadbalancer.retry.enabled=false",
             "spring.cloud.loadbalancer.configurations=health-check",
             "spring.cloud.loadbalancer.health-check.path.stock=")
-        .run(
-            context -> {
-              await()
-                  .untilAsserted(() -> assertThat(picks(context, 4)).containsOnly("near", "other"));
-              view.set(Members.view(SELF));
-              assertThat(picks(context, 2)).containsOnly("other");
-            });
+        .run(context -> {
+          await().untilAsserted(() -> assertThat(picks(context, 4)).containsOnly("near", "other"));
+          view.set(Members.view(SELF));
+          assertThat(picks(context, 2)).containsOnly("other");
+        });
   }
 
   private static List<String> picks(ApplicationContext context, int count) {

@@ -18,10 +18,9 @@ class MergedDiscoveryClientsTest {
   void anAspectOrASpyAroundTheDiscoveryClientWrapsTheOneThatMerges() {
     Caller.with()
         .withBean(Spies.class)
-        .run(
-            context ->
-                assertThat(AopUtils.getTargetClass(context.getBean(DiscoveryClient.class)))
-                    .hasSuperclass(CompositeDiscoveryClient.class));
+        .run(context ->
+            assertThat(AopUtils.getTargetClass(context.getBean(DiscoveryClient.class)))
+                .hasSuperclass(CompositeDiscoveryClient.class));
   }
 
   @Test

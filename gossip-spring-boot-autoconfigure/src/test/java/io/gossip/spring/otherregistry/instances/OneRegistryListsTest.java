@@ -20,22 +20,20 @@ class OneRegistryListsTest {
   @Test
   void theListOfOneRegistryIsReplacedByThatOfAll() {
     Caller.with(ListOfOneRegistryConfiguration.class)
-        .run(
-            context ->
-                assertThat(bean(context, ServiceInstanceListSupplier.class))
-                    .isInstanceOf(GossipServiceInstanceListSupplier.class));
+        .run(context ->
+            assertThat(bean(context, ServiceInstanceListSupplier.class))
+                .isInstanceOf(GossipServiceInstanceListSupplier.class));
   }
 
   @Test
   void aListOfTheApplicationStaysEvenIfItIsBasedOnThatOfOneRegistry() {
     Caller.with(Around.class)
         .withPropertyValues("spring.cloud.loadbalancer.retry.enabled=true")
-        .run(
-            context ->
-                assertThat(bean(context, ServiceInstanceListSupplier.class))
-                    .isInstanceOfSatisfying(
-                        RetryAwareServiceInstanceListSupplier.class,
-                        list -> assertThat(list.getDelegate()).isExactlyInstanceOf(Around.class)));
+        .run(context ->
+            assertThat(bean(context, ServiceInstanceListSupplier.class))
+                .isInstanceOfSatisfying(
+                    RetryAwareServiceInstanceListSupplier.class,
+                    list -> assertThat(list.getDelegate()).isExactlyInstanceOf(Around.class)));
   }
 
   static final class Around extends DelegatingServiceInstanceListSupplier {

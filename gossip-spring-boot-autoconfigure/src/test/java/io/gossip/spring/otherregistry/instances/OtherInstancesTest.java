@@ -81,10 +81,9 @@ class OtherInstancesTest {
             services, new OtherInstances(known, registries, closed, RegistryFilter.NONE));
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(all.askOtherRegistries("stock").all())
-                    .containsExactly(eureka.instances.get(0)));
+        .untilAsserted(() ->
+            assertThat(all.askOtherRegistries("stock").all())
+                .containsExactly(eureka.instances.get(0)));
   }
 
   @Test

@@ -32,16 +32,14 @@ class EurekaServerViewTest {
     EurekaInstance instance = mock();
     when(instance.fetchInterval()).thenReturn(Duration.ofMillis(400));
     when(instance.askServer())
-        .thenAnswer(
-            call -> {
-              EurekaEntry known = view.entry();
-              if (known != null) {
-                shown.add(known.status());
-              }
-              String status =
-                  statuses.get(Math.min(requests.getAndIncrement(), statuses.size() - 1));
-              return new EurekaEntry(status, status.equals("UP") ? "UNKNOWN" : status, 0, Map.of());
-            });
+        .thenAnswer(call -> {
+          EurekaEntry known = view.entry();
+          if (known != null) {
+            shown.add(known.status());
+          }
+          String status = statuses.get(Math.min(requests.getAndIncrement(), statuses.size() - 1));
+          return new EurekaEntry(status, status.equals("UP") ? "UNKNOWN" : status, 0, Map.of());
+        });
 
     view.update(instance);
 

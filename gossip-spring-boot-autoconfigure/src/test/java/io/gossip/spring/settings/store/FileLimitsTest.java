@@ -81,16 +81,15 @@ class FileLimitsTest {
 
   private static List<Setting> writes(String prefix, int count, @Nullable String value) {
     return IntStream.range(0, count)
-        .mapToObj(
-            index ->
-                new TableEntry(
-                    TableName.SETTINGS,
-                    prefix + index,
-                    value,
-                    1_798_000_000_000L,
-                    "w".repeat(128),
-                    List.of(),
-                    null))
+        .mapToObj(index ->
+            new TableEntry(
+                TableName.SETTINGS,
+                prefix + index,
+                value,
+                1_798_000_000_000L,
+                "w".repeat(128),
+                List.of(),
+                null))
         .map(Setting::of)
         .toList();
   }

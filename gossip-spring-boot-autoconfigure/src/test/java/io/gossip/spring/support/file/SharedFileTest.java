@@ -58,11 +58,10 @@ class SharedFileTest {
   private static void append(Path path) {
     SharedFile file = new SharedFile(path, 100);
     try {
-      file.locked(
-          () -> {
-            byte[] old = file.read();
-            file.replace(old, "x".repeat(old == null ? 1 : old.length + 1).getBytes(UTF_8));
-          });
+      file.locked(() -> {
+        byte[] old = file.read();
+        file.replace(old, "x".repeat(old == null ? 1 : old.length + 1).getBytes(UTF_8));
+      });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -16,9 +16,8 @@ class GuestRulesTest {
         .withPropertyValues(property)
         .withInitializer(new GuestRules())
         .withBean(name, String.class, () -> "of Actuator")
-        .run(
-            context ->
-                assertThat(context.getBeanFactory().getBeanDefinition(name).isFallback())
-                    .isEqualTo(applies));
+        .run(context ->
+            assertThat(context.getBeanFactory().getBeanDefinition(name).isFallback())
+                .isEqualTo(applies));
   }
 }

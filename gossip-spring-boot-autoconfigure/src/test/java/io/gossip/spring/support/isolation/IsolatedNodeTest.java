@@ -133,19 +133,18 @@ class IsolatedNodeTest {
     NodeReport report =
         report(
             isolated(new MapPropertySource("application", Map.of("gossip.cluster-name", "shop")))
-                .withInitializer(
-                    context ->
-                        addFirst(
-                            context,
-                            new MapPropertySource(
-                                "Dynamic Test Properties",
-                                Map.of(
-                                    "gossip.seeds",
-                                    seed,
-                                    "gossip.bind.host",
-                                    "127.0.0.1",
-                                    "gossip.bind.port",
-                                    0)))));
+                .withInitializer(context ->
+                    addFirst(
+                        context,
+                        new MapPropertySource(
+                            "Dynamic Test Properties",
+                            Map.of(
+                                "gossip.seeds",
+                                seed,
+                                "gossip.bind.host",
+                                "127.0.0.1",
+                                "gossip.bind.port",
+                                0)))));
     assertThat(report.cluster()).isEqualTo("shop");
     assertThat(report.swim().seeds()).hasSize(1);
   }
@@ -214,24 +213,23 @@ class IsolatedNodeTest {
   private ApplicationContextRunner isolated(PropertySource<?> settings) {
     return new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
-        .withInitializer(
-            context -> {
-              context
-                  .getEnvironment()
-                  .getPropertySources()
-                  .addLast(
-                      new MapPropertySource(
-                          "defaults",
-                          Map.of(
-                              "gossip.bind.host", "127.0.0.1",
-                              "gossip.join.startup-timeout", "0s")));
-              addFirst(context, settings);
-              new IsolatedTests()
-                  .customizeContext(
-                      context,
-                      new MergedContextConfiguration(
-                          getClass(), null, null, null, new DelegatingSmartContextLoader()));
-            });
+        .withInitializer(context -> {
+          context
+              .getEnvironment()
+              .getPropertySources()
+              .addLast(
+                  new MapPropertySource(
+                      "defaults",
+                      Map.of(
+                          "gossip.bind.host", "127.0.0.1",
+                          "gossip.join.startup-timeout", "0s")));
+          addFirst(context, settings);
+          new IsolatedTests()
+              .customizeContext(
+                  context,
+                  new MergedContextConfiguration(
+                      getClass(), null, null, null, new DelegatingSmartContextLoader()));
+        });
   }
 
   private static void addFirst(ConfigurableApplicationContext context, PropertySource<?> source) {
@@ -240,9 +238,8 @@ class IsolatedNodeTest {
 
   private static NodeReport report(ApplicationContextRunner application) {
     List<NodeReport> reports = new ArrayList<>();
-    application.run(
-        context ->
-            reports.add(context.getBean(GossipNode.class).report().toCompletableFuture().join()));
+    application.run(context ->
+        reports.add(context.getBean(GossipNode.class).report().toCompletableFuture().join()));
     return reports.get(0);
   }
 }

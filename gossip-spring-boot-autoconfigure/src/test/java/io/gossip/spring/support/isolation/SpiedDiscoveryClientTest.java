@@ -5,7 +5,6 @@ import static org.mockito.Mockito.doReturn;
 
 import io.gossip.spring.Cluster;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;

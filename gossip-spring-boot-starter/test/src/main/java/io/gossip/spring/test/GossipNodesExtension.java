@@ -65,9 +65,8 @@ final class GossipNodesExtension
 
   private static int count(ExtensionContext context) {
     return AnnotationSupport.findAnnotation(context.getElement(), GossipNodes.class)
-        .or(
-            () ->
-                AnnotationSupport.findAnnotation(context.getRequiredTestClass(), GossipNodes.class))
+        .or(() ->
+            AnnotationSupport.findAnnotation(context.getRequiredTestClass(), GossipNodes.class))
         .orElseThrow()
         .value();
   }

@@ -29,17 +29,16 @@ final class ThreadPause {
   private boolean holdAfter(CompletionStage<?> answer) {
     Thread caller = Thread.currentThread();
     CompletableFuture<Boolean> held = new CompletableFuture<>();
-    answer.whenComplete(
-        (ignored, failure) -> {
-          if (failure != null) {
-            held.completeExceptionally(failure);
-          } else if (caller.equals(Thread.currentThread())) {
-            held.complete(false);
-          } else {
-            held.complete(true);
-            resumed.join();
-          }
-        });
+    answer.whenComplete((ignored, failure) -> {
+      if (failure != null) {
+        held.completeExceptionally(failure);
+      } else if (caller.equals(Thread.currentThread())) {
+        held.complete(false);
+      } else {
+        held.complete(true);
+        resumed.join();
+      }
+    });
     return held.join();
   }
 

@@ -89,12 +89,11 @@ class AdminTest {
   void eachInstanceIsListedAsUpWithoutRegistration() {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              assertThat(statusOf("shop")).isEqualTo("UP");
-              assertThat(statusOf("stock")).isEqualTo("UP");
-              assertThat(statusOf("admin")).isEqualTo("UP");
-            });
+        .untilAsserted(() -> {
+          assertThat(statusOf("shop")).isEqualTo("UP");
+          assertThat(statusOf("stock")).isEqualTo("UP");
+          assertThat(statusOf("admin")).isEqualTo("UP");
+        });
   }
 
   @Test

@@ -57,14 +57,13 @@ final class JGroupsBroadcast implements Broadcast {
             "FD_SOCK2", Map.of("bind_addr", "127.0.0.1", "port_range", "0"),
             "pbcast.GMS", Map.of("print_local_addr", "false"));
     ProtocolStackConfigurator stack = ConfiguratorFactory.getStackConfigurator("tcp.xml");
-    changes.forEach(
-        (name, properties) ->
-            stack.getProtocolStack().stream()
-                .filter(protocol -> protocol.getProtocolName().equals(name))
-                .findFirst()
-                .orElseThrow()
-                .getProperties()
-                .putAll(properties));
+    changes.forEach((name, properties) ->
+        stack.getProtocolStack().stream()
+            .filter(protocol -> protocol.getProtocolName().equals(name))
+            .findFirst()
+            .orElseThrow()
+            .getProperties()
+            .putAll(properties));
     return stack;
   }
 

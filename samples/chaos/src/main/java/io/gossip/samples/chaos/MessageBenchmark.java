@@ -85,15 +85,14 @@ public final class MessageBenchmark extends Measurement {
     long peer = percentile(Objects.requireNonNull(rates.get(Carrier.JGROUPS)), 50);
     System.out.println("\n| carrier | messages a second, median (least to most) | of JGroups |");
     System.out.println("|---|---|---|");
-    rates.forEach(
-        (carrier, sorted) ->
-            System.out.printf(
-                "| %s | %,d (%,d to %,d) | %.0f %% |%n",
-                carrier,
-                percentile(sorted, 50),
-                sorted[0],
-                percentile(sorted, 100),
-                100.0 * percentile(sorted, 50) / peer));
+    rates.forEach((carrier, sorted) ->
+        System.out.printf(
+            "| %s | %,d (%,d to %,d) | %.0f %% |%n",
+            carrier,
+            percentile(sorted, 50),
+            sorted[0],
+            percentile(sorted, 100),
+            100.0 * percentile(sorted, 50) / peer));
   }
 
   private void delays() throws Exception {
@@ -106,11 +105,10 @@ public final class MessageBenchmark extends Measurement {
             },
             trial -> trial.delayNanos(seconds));
     System.out.println("\n| carrier | at all five, median | 99 % |\n|---|---|---|");
-    delays.forEach(
-        (carrier, sorted) ->
-            System.out.printf(
-                "| %s | %.3f ms | %.3f ms |%n",
-                carrier, percentile(sorted, 50) / 1e6, percentile(sorted, 99) / 1e6));
+    delays.forEach((carrier, sorted) ->
+        System.out.printf(
+            "| %s | %.3f ms | %.3f ms |%n",
+            carrier, percentile(sorted, 50) / 1e6, percentile(sorted, 99) / 1e6));
   }
 
   /** Lets the carriers take turns, and returns the sorted values of all rounds. */
@@ -131,11 +129,10 @@ public final class MessageBenchmark extends Measurement {
         trials.values().forEach(trial -> measure.apply(trial).close());
       }
       for (int round = 0; round < rounds; round++) {
-        trials.forEach(
-            (carrier, trial) -> {
-              LongStream earlier = Arrays.stream(values.getOrDefault(carrier, new long[0]));
-              values.put(carrier, LongStream.concat(earlier, measure.apply(trial)).toArray());
-            });
+        trials.forEach((carrier, trial) -> {
+          LongStream earlier = Arrays.stream(values.getOrDefault(carrier, new long[0]));
+          values.put(carrier, LongStream.concat(earlier, measure.apply(trial)).toArray());
+        });
       }
     } finally {
       trials.values().forEach(BroadcastTrial::close);

@@ -53,29 +53,28 @@ public final class MessagingInstance implements MessageListener {
     node.subscribe((event, view) -> report(event));
     node.start();
     NumberedPublisher publisher = new NumberedPublisher(node.messages(), index);
-    Worker.serve(
-        words ->
-            switch (words.get(0)) {
-              case "members" -> List.of(node.members().count(MemberStatus.ALIVE));
-              case "publish" -> {
-                publisher.start(Integer.parseInt(words.get(1)));
-                yield List.of();
-              }
-              case "busy" -> {
-                for (int left = Integer.parseInt(words.get(1)); left > 0; left--) {
-                  new Thread(MessagingInstance::spin, "busy").start();
-                }
-                yield List.of();
-              }
-              case "stop" -> List.of(publisher.stop());
-              case "receipts" ->
-                  listener
-                      .receipts
-                      .get(Integer.parseInt(words.get(1)))
-                      .summary(Long.parseLong(words.get(2)))
-                      .words();
-              default -> throw new IllegalArgumentException("Unknown command " + words);
-            });
+    Worker.serve(words ->
+        switch (words.get(0)) {
+          case "members" -> List.of(node.members().count(MemberStatus.ALIVE));
+          case "publish" -> {
+            publisher.start(Integer.parseInt(words.get(1)));
+            yield List.of();
+          }
+          case "busy" -> {
+            for (int left = Integer.parseInt(words.get(1)); left > 0; left--) {
+              new Thread(MessagingInstance::spin, "busy").start();
+            }
+            yield List.of();
+          }
+          case "stop" -> List.of(publisher.stop());
+          case "receipts" ->
+              listener
+                  .receipts
+                  .get(Integer.parseInt(words.get(1)))
+                  .summary(Long.parseLong(words.get(2)))
+                  .words();
+          default -> throw new IllegalArgumentException("Unknown command " + words);
+        });
   }
 
   static String name(int index) {

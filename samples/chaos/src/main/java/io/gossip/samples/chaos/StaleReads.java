@@ -128,15 +128,14 @@ public final class StaleReads extends NetworkMeasurement<StaleReads.Trouble> {
       }
       case CUT, CUT_KILL, CUT_START, CUT_START_KILL -> {
         network.losePackets(true);
-        during(
-            () -> {
-              group.change(1, 0);
-              group.change(FAR, 1);
-              if (trouble == Trouble.CUT_KILL || trouble == Trouble.CUT_START_KILL) {
-                ProcessGroup.pause(killAfterMillis);
-                group.remove(1).kill();
-              }
-            });
+        during(() -> {
+          group.change(1, 0);
+          group.change(FAR, 1);
+          if (trouble == Trouble.CUT_KILL || trouble == Trouble.CUT_START_KILL) {
+            ProcessGroup.pause(killAfterMillis);
+            group.remove(1).kill();
+          }
+        });
         yield () -> network.losePackets(false);
       }
     };

@@ -48,21 +48,20 @@ public class TwoCacheInstance {
     }
     GossipNode node = context.getBean(GossipNode.class);
     Wait.until("all have joined", () -> node.members().count(MemberStatus.ALIVE) == INSTANCES);
-    Worker.serve(
-        words -> {
-          CacheLoad load = CacheLoad.valueOf(words.get(1));
-          return switch (words.get(0)) {
-            case "fill" -> {
-              caches.of(load).gossip().fill();
-              caches.of(load).redis().fill();
-              yield List.of();
-            }
-            case "run" -> run(caches, tables, load, Integer.parseInt(words.get(2)));
-            case "gossip" -> caches.of(load).gossip().counts();
-            case "redis" -> caches.of(load).redis().counts();
-            default -> throw new IllegalArgumentException("Unknown command " + words);
-          };
-        });
+    Worker.serve(words -> {
+      CacheLoad load = CacheLoad.valueOf(words.get(1));
+      return switch (words.get(0)) {
+        case "fill" -> {
+          caches.of(load).gossip().fill();
+          caches.of(load).redis().fill();
+          yield List.of();
+        }
+        case "run" -> run(caches, tables, load, Integer.parseInt(words.get(2)));
+        case "gossip" -> caches.of(load).gossip().counts();
+        case "redis" -> caches.of(load).redis().counts();
+        default -> throw new IllegalArgumentException("Unknown command " + words);
+      };
+    });
   }
 
   /** Returns the numbers of reads and writes. */

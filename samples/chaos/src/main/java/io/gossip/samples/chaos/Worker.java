@@ -47,11 +47,10 @@ final class Worker {
   /** Prepares the child: it ends with its parent, or when one of its threads fails. */
   static void begin() {
     Parent.endWithParent();
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, failure) -> {
-          failure.printStackTrace();
-          Runtime.getRuntime().halt(1);
-        });
+    Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+      failure.printStackTrace();
+      Runtime.getRuntime().halt(1);
+    });
   }
 
   /** Answers the commands of the parent, in the child. */

@@ -28,16 +28,15 @@ class PrintableTest {
     String printable = Printable.of(evil);
     assertThat(printable).contains("?");
     assertThat(printable.codePoints())
-        .allSatisfy(
-            point -> {
-              assertThat(Character.isISOControl(point)).isFalse();
-              assertThat(Character.getType(point))
-                  .isNotIn(
-                      (int) Character.FORMAT,
-                      (int) Character.SURROGATE,
-                      (int) Character.PRIVATE_USE,
-                      (int) Character.LINE_SEPARATOR);
-            });
+        .allSatisfy(point -> {
+          assertThat(Character.isISOControl(point)).isFalse();
+          assertThat(Character.getType(point))
+              .isNotIn(
+                  (int) Character.FORMAT,
+                  (int) Character.SURROGATE,
+                  (int) Character.PRIVATE_USE,
+                  (int) Character.LINE_SEPARATOR);
+        });
   }
 
   @Test

@@ -57,18 +57,17 @@ public final class Load {
       pending.add(
           client
               .sendAsync(request, BodyHandlers.discarding())
-              .handle(
-                  (response, failure) -> {
-                    long latency = System.nanoTime() - due;
-                    if (failure != null) {
-                      result.failed(kind(failure), due - start);
-                    } else if (response.statusCode() != 200) {
-                      result.failed("status " + response.statusCode(), due - start);
-                    } else {
-                      result.succeeded(latency);
-                    }
-                    return null;
-                  }));
+              .handle((response, failure) -> {
+                long latency = System.nanoTime() - due;
+                if (failure != null) {
+                  result.failed(kind(failure), due - start);
+                } else if (response.statusCode() != 200) {
+                  result.failed("status " + response.statusCode(), due - start);
+                } else {
+                  result.succeeded(latency);
+                }
+                return null;
+              }));
     }
     CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)).join();
     return result;

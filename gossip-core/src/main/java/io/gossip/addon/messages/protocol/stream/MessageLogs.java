@@ -35,10 +35,8 @@ final class MessageLogs {
   List<MessageLog> offered(long now, StreamView view) {
     return byPublisher.values().stream()
         .filter(log -> log.last() > 0)
-        .filter(
-            log ->
-                view.isActive(log.publisher.handle())
-                    || now - log.lastPublishedAt() < DEPARTED_NANOS)
+        .filter(log ->
+            view.isActive(log.publisher.handle()) || now - log.lastPublishedAt() < DEPARTED_NANOS)
         .toList();
   }
 
@@ -62,10 +60,9 @@ final class MessageLogs {
   void forgetDeparted(long now, StreamView view) {
     byPublisher
         .values()
-        .removeIf(
-            log ->
-                now - log.lastPublishedAt() > 2 * DEPARTED_NANOS
-                    && log.publisher.handle() != view.self().handle()
-                    && !view.others().containsKey(log.publisher.handle()));
+        .removeIf(log ->
+            now - log.lastPublishedAt() > 2 * DEPARTED_NANOS
+                && log.publisher.handle() != view.self().handle()
+                && !view.others().containsKey(log.publisher.handle()));
   }
 }

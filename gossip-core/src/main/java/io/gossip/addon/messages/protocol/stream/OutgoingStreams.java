@@ -69,9 +69,8 @@ final class OutgoingStreams {
       }
     }
     targets.keySet().retainAll(nearest.keySet());
-    nearest.forEach(
-        (handle, member) ->
-            targets.computeIfAbsent(handle, key -> new Target(member)).member = member);
+    nearest.forEach((handle, member) ->
+        targets.computeIfAbsent(handle, key -> new Target(member)).member = member);
     connect(now, view);
   }
 

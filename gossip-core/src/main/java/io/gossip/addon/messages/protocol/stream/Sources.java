@@ -106,9 +106,8 @@ final class Sources {
       return null;
     }
     return all().stream()
-        .filter(
-            source ->
-                source.offer.dropped() > last && (source.isPublisher() || silentTicks >= GAP_TICKS))
+        .filter(source ->
+            source.offer.dropped() > last && (source.isPublisher() || silentTicks >= GAP_TICKS))
         .min(Comparator.comparingLong(source -> source.offer.dropped()))
         .orElse(null);
   }

@@ -38,11 +38,10 @@ class FrameFormatTest {
             "06 #1 #2 #3 01 00000001 6d 09 00 00000000",
             new Frame.Confirm(1, 2, 3, 4),
             "08 #1 #2 #3 #4")
-        .forEach(
-            (frame, text) -> {
-              assertThat(MessageStreamFuzz.bytesOf(frame)).isEqualTo(bytes(text));
-              assertThat(FrameFormat.read(bytes(text))).usingRecursiveComparison().isEqualTo(frame);
-            });
+        .forEach((frame, text) -> {
+          assertThat(MessageStreamFuzz.bytesOf(frame)).isEqualTo(bytes(text));
+          assertThat(FrameFormat.read(bytes(text))).usingRecursiveComparison().isEqualTo(frame);
+        });
   }
 
   @ParameterizedTest

@@ -56,15 +56,14 @@ class OrderController {
         .uri("/price/{item}", item)
         .retrieve()
         .bodyToMono(Price.class)
-        .map(
-            price ->
-                new Order(
-                    item,
-                    stock.stock(),
-                    sale.get().reduce(price.price()),
-                    freeShipping,
-                    stock.instance(),
-                    price.instance()));
+        .map(price ->
+            new Order(
+                item,
+                stock.stock(),
+                sale.get().reduce(price.price()),
+                freeShipping,
+                stock.instance(),
+                price.instance()));
   }
 
   /** Answers in one line, so that no stack trace hides what the starter logs about it. */
