@@ -46,6 +46,7 @@ final class OwnState {
   /**
    * Connects a new run that was started with {@code initial}, and tells it what has changed since.
    */
+  @SuppressWarnings("ReferenceEquality") // each change creates a new map
   synchronized void attach(Shell started, Map<String, String> initial) {
     running = started;
     if (current == initial) {

@@ -41,7 +41,7 @@ class PausedMemberTest {
   private final LoopbackNodes nodes = new LoopbackNodes();
   private final CountDownLatch resumed = new CountDownLatch(1);
 
-  private enum Protected {
+  enum Protected {
     NOT,
     BY_KEYS,
     BY_TLS,

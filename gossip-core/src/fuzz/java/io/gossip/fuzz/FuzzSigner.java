@@ -39,28 +39,22 @@ final class FuzzSigner {
       return message;
     }
     String other = choice == 1 ? "f" : null;
-    if (message instanceof Update.Alive alive) {
-      return record(alive, SimSigner.of(other == null ? alive.id().value() : other));
-    } else if (message instanceof Update.Refuted refuted) {
-      return refuted(refuted, other);
-    } else if (message instanceof Update.Left left) {
-      byte[] statement = SignedBytes.left(HASH, left.handle(), left.incarnation());
-      return new Update.Left(
-          left.handle(), left.incarnation(), sign(left.handle(), other, statement));
-    } else if (message instanceof Update.State state) {
-      return state(state, other);
-    } else if (message instanceof Update.Suspect suspect) {
-      long handle = suspect.handle();
-      int incarnation = suspect.incarnation();
-      return new Update.Suspect(
-          handle, incarnation, charges(handle, incarnation, suspect.charges(), other));
-    } else if (message instanceof Update.Dead dead) {
-      return new Update.Dead(
-          dead.handle(),
-          dead.incarnation(),
-          charges(dead.handle(), dead.incarnation(), dead.charges(), other));
-    }
-    return message;
+    return switch (message) {
+      case Update.Alive alive ->
+          record(alive, SimSigner.of(other == null ? alive.id().value() : other));
+      case Update.Refuted refuted -> refuted(refuted, other);
+      case Update.Left left -> {
+        byte[] statement = SignedBytes.left(HASH, left.handle(), left.incarnation());
+        yield new Update.Left(
+            left.handle(), left.incarnation(), sign(left.handle(), other, statement));
+      }
+      case Update.State state -> state(state, other);
+      case Update.Suspect(long handle, int incarnation, var charges) ->
+          new Update.Suspect(handle, incarnation, charges(handle, incarnation, charges, other));
+      case Update.Dead(long handle, int incarnation, var charges) ->
+          new Update.Dead(handle, incarnation, charges(handle, incarnation, charges, other));
+      default -> message;
+    };
   }
 
   private Update.Alive record(Update.Alive alive, SimSigner by) {

@@ -78,102 +78,51 @@ public enum MessageType {
    * with their types.
    */
   public static MessageType of(Message message) {
-    if (message instanceof Message.Ping) {
-      return PING;
-    } else if (message instanceof Message.Ack) {
-      return ACK;
-    } else if (message instanceof Update update) {
-      return of(update);
-    } else if (message instanceof Message.WrongTarget) {
-      return WRONG_TARGET;
-    } else if (message instanceof Message.PingReq) {
-      return PING_REQ;
-    } else if (message instanceof Message.RelayedAck) {
-      return RELAYED_ACK;
-    } else if (message instanceof Message.Nack) {
-      return NACK;
-    } else if (message instanceof Message.Watch) {
-      return WATCH;
-    } else if (message instanceof Message.BucketHashes) {
-      return BUCKET_HASHES;
-    } else if (message instanceof Message.Digest) {
-      return DIGEST;
-    } else if (message instanceof Message.Fetch) {
-      return FETCH;
-    } else if (message instanceof Message.Offer) {
-      return OFFER;
-    } else if (message instanceof ViewFilter) {
-      return VIEW_FILTER;
-    } else if (message instanceof UnreachableZone) {
-      return UNREACHABLE_ZONE;
-    } else if (message instanceof Message.Join) {
-      return JOIN;
-    } else if (message instanceof Message.JoinAccepted) {
-      return JOIN_ACCEPTED;
-    } else if (message instanceof Message.JoinRefused) {
-      return JOIN_REFUSED;
-    } else if (message instanceof Message.Busy) {
-      return BUSY;
-    } else if (message instanceof Message.PageRequest) {
-      return PAGE_REQUEST;
-    } else if (message instanceof Message.Page) {
-      return PAGE;
-    } else if (message instanceof Message.Introduction) {
-      return INTRODUCTION;
-    } else if (message instanceof Message.IntroductionAnswer) {
-      return INTRODUCTION_ANSWER;
-    } else if (message instanceof Message.Range) {
-      return RANGE;
-    } else if (message instanceof Message.RangeAck) {
-      return RANGE_ACK;
-    } else if (message instanceof Message.JournalRoot) {
-      return JOURNAL_ROOT;
-    } else if (message instanceof JournalEntry) {
-      return JOURNAL_ENTRY;
-    } else if (message instanceof Message.JournalDigest) {
-      return JOURNAL_DIGEST;
-    } else if (message instanceof NumberList) {
-      return NUMBER_LIST;
-    } else if (message instanceof Message.TableRoot) {
-      return TABLE_ROOT;
-    } else if (message instanceof TableEntry) {
-      return TABLE_ENTRY;
-    } else if (message instanceof Message.TableRequest) {
-      return TABLE_REQUEST;
-    } else if (message instanceof Message.TablePage) {
-      return TABLE_PAGE;
-    } else if (message instanceof Message.TableQuestion) {
-      return TABLE_QUESTION;
-    } else if (message instanceof Message.TableAnswer) {
-      return TABLE_ANSWER;
-    } else if (message instanceof LeaseEntry) {
-      return LEASE_ENTRY;
-    } else if (message instanceof LeaseSums) {
-      return LEASE_SUMS;
-    } else if (message instanceof LeaseRenewals) {
-      return LEASE_RENEWALS;
-    } else if (message instanceof StatusRequest) {
-      return STATUS_REQUEST;
-    } else if (message instanceof StatusAnswer) {
-      return STATUS_ANSWER;
-    }
-    throw new AssertionError(message);
-  }
-
-  private static MessageType of(Update update) {
-    if (update instanceof Update.Alive) {
-      return ALIVE;
-    } else if (update instanceof Update.Suspect) {
-      return SUSPECT;
-    } else if (update instanceof Update.Dead) {
-      return DEAD;
-    } else if (update instanceof Update.Left) {
-      return LEFT;
-    } else if (update instanceof Update.State) {
-      return STATE;
-    } else if (update instanceof Update.Refuted) {
-      return REFUTED;
-    }
-    throw new AssertionError(update);
+    return switch (message) {
+      case Message.Ping _ -> PING;
+      case Message.Ack _ -> ACK;
+      case Update.Alive _ -> ALIVE;
+      case Update.Suspect _ -> SUSPECT;
+      case Update.Dead _ -> DEAD;
+      case Update.Left _ -> LEFT;
+      case Update.State _ -> STATE;
+      case Update.Refuted _ -> REFUTED;
+      case Message.WrongTarget _ -> WRONG_TARGET;
+      case Message.PingReq _ -> PING_REQ;
+      case Message.RelayedAck _ -> RELAYED_ACK;
+      case Message.Nack _ -> NACK;
+      case Message.Watch _ -> WATCH;
+      case Message.BucketHashes _ -> BUCKET_HASHES;
+      case Message.Digest _ -> DIGEST;
+      case Message.Fetch _ -> FETCH;
+      case Message.Offer _ -> OFFER;
+      case ViewFilter _ -> VIEW_FILTER;
+      case UnreachableZone _ -> UNREACHABLE_ZONE;
+      case Message.Join _ -> JOIN;
+      case Message.JoinAccepted _ -> JOIN_ACCEPTED;
+      case Message.JoinRefused _ -> JOIN_REFUSED;
+      case Message.Busy _ -> BUSY;
+      case Message.PageRequest _ -> PAGE_REQUEST;
+      case Message.Page _ -> PAGE;
+      case Message.Introduction _ -> INTRODUCTION;
+      case Message.IntroductionAnswer _ -> INTRODUCTION_ANSWER;
+      case Message.Range _ -> RANGE;
+      case Message.RangeAck _ -> RANGE_ACK;
+      case Message.JournalRoot _ -> JOURNAL_ROOT;
+      case JournalEntry _ -> JOURNAL_ENTRY;
+      case Message.JournalDigest _ -> JOURNAL_DIGEST;
+      case NumberList _ -> NUMBER_LIST;
+      case Message.TableRoot _ -> TABLE_ROOT;
+      case TableEntry _ -> TABLE_ENTRY;
+      case Message.TableRequest _ -> TABLE_REQUEST;
+      case Message.TablePage _ -> TABLE_PAGE;
+      case Message.TableQuestion _ -> TABLE_QUESTION;
+      case Message.TableAnswer _ -> TABLE_ANSWER;
+      case LeaseEntry _ -> LEASE_ENTRY;
+      case LeaseSums _ -> LEASE_SUMS;
+      case LeaseRenewals _ -> LEASE_RENEWALS;
+      case StatusRequest _ -> STATUS_REQUEST;
+      case StatusAnswer _ -> STATUS_ANSWER;
+    };
   }
 }

@@ -263,14 +263,11 @@ final class Loop {
   }
 
   private void trace(Input input) {
-    if (input instanceof Input.Datagram datagram) {
-      world.trace('d', node, datagram.bytes());
-    } else if (input instanceof Input.Frame frame) {
-      world.trace('f', node, frame.bytes());
-    } else if (input instanceof Input.OfStream ofStream) {
-      world.trace('s', node, ofStream.stream(), 0);
-    } else {
-      world.trace('i', node);
+    switch (input) {
+      case Input.Datagram datagram -> world.trace('d', node, datagram.bytes());
+      case Input.Frame frame -> world.trace('f', node, frame.bytes());
+      case Input.OfStream ofStream -> world.trace('s', node, ofStream.stream(), 0);
+      default -> world.trace('i', node);
     }
   }
 

@@ -46,6 +46,6 @@ final class NodeDefaults {
       String host = Simulation.address(i).getAddress().getHostAddress();
       seeds.add(new Seed(host, Simulation.PORT));
     }
-    return seeds;
+    return List.copyOf(seeds);
   }
 }

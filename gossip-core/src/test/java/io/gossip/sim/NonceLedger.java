@@ -40,6 +40,7 @@ public final class NonceLedger {
    * @param process the process; a restarted member is another process
    * @throws Violation if its key and nonce have been used before, or might have been
    */
+  @SuppressWarnings("ReferenceEquality") // a process is known by its identity
   public void sealed(Object process, ByteBuffer datagram) {
     int at = datagram.position();
     Use use =

@@ -49,10 +49,10 @@ final class SimCipher {
    */
   @Nullable ByteBuffer open(InetSocketAddress from, ByteBuffer datagram) {
     OpenResult opened = cipher.open(datagram.duplicate(), from, world.now());
-    switch (opened.outcome()) {
+    return switch (opened.outcome()) {
       case DELIVER -> {
         requireGenuine(datagram);
-        return copy(opened.bytes());
+        yield copy(opened.bytes());
       }
       case ANSWER, RESEND -> {
         if (opened.outcome() == OpenResult.Outcome.ANSWER
@@ -60,12 +60,10 @@ final class SimCipher {
           throw new Violation("B5: " + node + " answers with more bytes than it received");
         }
         node.output().sendSealed(from, logged(from, opened.bytes()));
-        return null;
+        yield null;
       }
-      default -> {
-        return null;
-      }
-    }
+      default -> null;
+    };
   }
 
   private ByteBuffer logged(InetSocketAddress to, ByteBuffer sealed) {

@@ -322,18 +322,18 @@ final class StreamSide {
       }
       return;
     }
-    if (segment instanceof Segment.Open open) {
-      other.established = true;
-      other.stream = other.sockets.accept(other);
-      other.sockets.offer(new Input.Accepted(other.stream, open.from()));
-    } else if (segment instanceof Segment.Data data) {
-      if (!other.closedByProcess) {
-        other.sockets.offer(new Input.Frame(other.stream, data.bytes()));
+    switch (segment) {
+      case Segment.Open open -> {
+        other.established = true;
+        other.stream = other.sockets.accept(other);
+        other.sockets.offer(new Input.Accepted(other.stream, open.from()));
       }
-    } else if (segment instanceof Segment.End end) {
-      other.fail(end.how());
-    } else {
-      throw new AssertionError(segment);
+      case Segment.Data data -> {
+        if (!other.closedByProcess) {
+          other.sockets.offer(new Input.Frame(other.stream, data.bytes()));
+        }
+      }
+      case Segment.End end -> other.fail(end.how());
     }
   }
 }

@@ -313,6 +313,7 @@ class StateReplicaTest {
   }
 
   @Test
+  @SuppressWarnings("ReferenceEquality") // the view is a new object only after a change
   void replicasThatUpdateEachOtherAllBecomeEqualToTheOwner() {
     PacketWriter packet = new PacketWriter(1_400);
     for (int seed = 0; seed < 30; seed++) {

@@ -46,6 +46,7 @@ record FleetSetup(
     Seeding.STALLED_TABLE
   };
 
+  @SuppressWarnings("DistinctVarargsChecker") // two draws make a later seed more likely
   static FleetSetup draw(SplittableRandom random, int members) {
     Seeding seeding =
         members == 1 && random.nextBoolean()

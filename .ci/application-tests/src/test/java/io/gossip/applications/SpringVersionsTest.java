@@ -26,7 +26,7 @@ class SpringVersionsTest {
   private static final Pom WEB =
       Pom.of(STARTER, boot("webmvc"), boot("restclient"), boot("webclient"));
 
-  private record Spring(String boot, String cloud) {}
+  record Spring(String boot, String cloud) {}
 
   static List<Spring> oldestOfEachRow() {
     return ROW.matcher(ManualPage.read("docs/guide/GETTING-STARTED.md").text())

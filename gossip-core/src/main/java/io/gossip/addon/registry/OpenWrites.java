@@ -4,7 +4,8 @@ import io.gossip.internal.delivery.CallQueue;
 import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.internal.run.NodeDriver;
 import io.gossip.registry.WriteResult;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +29,8 @@ final class OpenWrites {
 
   private final EventDispatcher dispatcher;
   private final RegistryTrust trust;
-  private final Set<CompletableFuture<WriteResult>> open = new HashSet<>();
+  private final Set<CompletableFuture<WriteResult>> open =
+      Collections.newSetFromMap(new IdentityHashMap<>());
   private volatile @Nullable NodeDriver driver;
   private @Nullable CallQueue calls;
 

@@ -64,6 +64,6 @@ record SearchList(List<String> domains, int ndots) {
     domains.forEach(domain -> names.add(name + "." + domain));
     long dots = name.chars().filter(c -> c == '.').count();
     names.add(dots >= ndots ? 0 : names.size(), name);
-    return names;
+    return List.copyOf(names);
   }
 }

@@ -20,7 +20,7 @@ enum SocketErrors {
 
   /** The JDK has one class for several errors, and does not keep their numbers. */
   NIO {
-    /** No kernel gives a connection up sooner. Windows takes two seconds to report a refusal. */
+    // No kernel gives a connection up sooner. Windows takes two seconds to report a refusal.
     private static final Duration LATEST_REFUSAL = Duration.ofMillis(2_500);
 
     @Override
@@ -37,7 +37,7 @@ enum SocketErrors {
       return cause instanceof BindException && Objects.equals(cause.getMessage(), inUse(host));
     }
 
-    /** Binds one port twice, and returns what this system says about it. */
+    // Binds one port twice, and returns what this system says about it.
     private @Nullable String inUse(@Nullable InetAddress host) {
       try (DatagramChannel first = DatagramChannel.open();
           DatagramChannel second = DatagramChannel.open()) {

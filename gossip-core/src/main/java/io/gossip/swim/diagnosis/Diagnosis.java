@@ -128,7 +128,7 @@ public final class Diagnosis {
     if (!apart.isEmpty()) {
       problems.add(keptApart(apart));
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   /** Returns what separates this node from other members; {@code null} if nothing does. */

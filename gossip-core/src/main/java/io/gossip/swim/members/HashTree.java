@@ -58,7 +58,7 @@ public final class HashTree {
    * the term is negated.
    */
   void add(long handle, long term) {
-    if (leaves != NOT_KEPT) {
+    if (leaves.length > 0) {
       leaves[bucket(handle, LEAF_BITS)] += term;
     }
   }
@@ -70,7 +70,7 @@ public final class HashTree {
    * @param active the members that count
    */
   long[] sums(int bits, List<Peer> active) {
-    if (leaves == NOT_KEPT) {
+    if (leaves.length == 0) {
       leaves = sumLeaves(active);
     }
     long[] sums = new long[1 << bits];

@@ -39,14 +39,14 @@ public final class PendingEvents {
   }
 
   private boolean merge(int index, MembershipEvent earlier, Updated update) {
-    if (earlier instanceof Joined joined) {
-      pending.set(index, new Joined(update.member(), joined.previous()));
-    } else if (earlier instanceof Restarted restarted) {
-      pending.set(index, new Restarted(update.member(), restarted.previous()));
-    } else if (earlier instanceof Updated first) {
-      pending.set(index, new Updated(update.member(), first.previous()));
-    } else {
-      return false;
+    switch (earlier) {
+      case Joined joined -> pending.set(index, new Joined(update.member(), joined.previous()));
+      case Restarted restarted ->
+          pending.set(index, new Restarted(update.member(), restarted.previous()));
+      case Updated first -> pending.set(index, new Updated(update.member(), first.previous()));
+      default -> {
+        return false;
+      }
     }
     return true;
   }

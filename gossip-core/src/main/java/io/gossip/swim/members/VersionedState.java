@@ -223,6 +223,7 @@ public record VersionedState(StateCopy copy, List<Reset> resets) {
   }
 
   /** Makes a copy the visible one. Resets to a newer version go on. */
+  @SuppressWarnings("ReferenceEquality") // reusingValuesOf keeps the map if nothing has changed
   private Outcome show(StateCopy newer) {
     assert newer.entries().isEmpty() || newer.version() > newer.purged() : newer;
     StateCopy shown = newer.reusingValuesOf(copy);

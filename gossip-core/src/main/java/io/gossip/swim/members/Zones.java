@@ -139,7 +139,7 @@ public final class Zones {
             new UnreachableZone(zone.name, zone.suspects, Math.min(millis, Limits.MAX_AGE_MILLIS)));
       }
     }
-    return described;
+    return List.copyOf(described);
   }
 
   /** Returns the number of suspected members, whether they have a zone or not. */

@@ -211,16 +211,13 @@ public final class UrgentNews {
   }
 
   private static boolean isAhead(Update update, Peer peer) {
-    if (update instanceof Update.Alive alive) {
-      return isAhead(alive.incarnation(), MemberStatus.ALIVE, peer);
-    } else if (update instanceof Update.Refuted refuted) {
-      return isAhead(refuted.incarnation(), MemberStatus.ALIVE, peer);
-    } else if (update instanceof Update.Suspect suspect) {
-      return isAhead(suspect.incarnation(), MemberStatus.SUSPECT, peer);
-    } else if (update instanceof Update.Dead dead) {
-      return isAhead(dead.incarnation(), MemberStatus.DEAD, peer);
-    }
-    return true;
+    return switch (update) {
+      case Update.Alive alive -> isAhead(alive.incarnation(), MemberStatus.ALIVE, peer);
+      case Update.Refuted refuted -> isAhead(refuted.incarnation(), MemberStatus.ALIVE, peer);
+      case Update.Suspect suspect -> isAhead(suspect.incarnation(), MemberStatus.SUSPECT, peer);
+      case Update.Dead dead -> isAhead(dead.incarnation(), MemberStatus.DEAD, peer);
+      case Update.Left _, Update.State _ -> true;
+    };
   }
 
   private static boolean isAhead(int incarnation, MemberStatus status, Peer peer) {

@@ -90,28 +90,28 @@ public final class Reconciler {
    *     other members have them
    */
   public Outcome apply(long now, Update update, boolean spread) {
-    if (update instanceof Update.Alive alive) {
-      Peer known = list.find(alive.id());
-      if (!returns.areNeeded(alive, known)) {
-        records.apply(now, alive, spread);
-      } else if (records.isGenuine(alive, known)) {
-        returns.ask(now, alive);
+    return switch (update) {
+      case Update.Alive alive -> {
+        Peer known = list.find(alive.id());
+        if (!returns.areNeeded(alive, known)) {
+          records.apply(now, alive, spread);
+        } else if (records.isGenuine(alive, known)) {
+          returns.ask(now, alive);
+        }
+        yield Outcome.NONE;
       }
-      return Outcome.NONE;
-    } else if (update instanceof Update.State state) {
-      return state(now, state, spread);
-    } else if (update instanceof Update.Suspect suspect) {
-      return remoteSuspicions.suspect(now, suspect);
-    } else if (update instanceof Update.Dead dead) {
-      return remoteSuspicions.dead(now, dead);
-    } else if (update instanceof Update.Refuted refuted) {
-      refuted(now, refuted, spread);
-      return Outcome.NONE;
-    } else if (update instanceof Update.Left left) {
-      left(now, left);
-      return Outcome.NONE;
-    }
-    throw new AssertionError(update);
+      case Update.State state -> state(now, state, spread);
+      case Update.Suspect suspect -> remoteSuspicions.suspect(now, suspect);
+      case Update.Dead dead -> remoteSuspicions.dead(now, dead);
+      case Update.Refuted refuted -> {
+        refuted(now, refuted, spread);
+        yield Outcome.NONE;
+      }
+      case Update.Left left -> {
+        left(now, left);
+        yield Outcome.NONE;
+      }
+    };
   }
 
   /** Takes back a member that was declared dead and has answered at its announced address. */
@@ -133,22 +133,18 @@ public final class Reconciler {
     PacketOrigin.Key from = signatures.areChecked() ? source.key() : null;
     VersionedState.Outcome outcome = peer.state.applyDelta(update, from);
     VersionedState.Applied applied = outcome.applied();
-    switch (applied) {
-      case OLD -> {
-        return Outcome.NONE;
-      }
+    return switch (applied) {
+      case OLD -> Outcome.NONE;
       case PARTIAL -> {
         peer.state = outcome.state();
-        return Outcome.NONE;
+        yield Outcome.NONE;
       }
-      case GAP -> {
-        return Outcome.GAP;
-      }
+      case GAP -> Outcome.GAP;
       case ADVANCED, CHANGED -> {
         if (!signatures.admits(peer, outcome.state().copy())) {
           signatures.misconduct().forged("a state", peer.member.id());
           peer.state = peer.state.without(from); // a part of it may be forged
-          return Outcome.NONE;
+          yield Outcome.NONE;
         }
         Member before = peer.member;
         list.replaceState(now, peer, outcome.state());
@@ -161,10 +157,9 @@ public final class Reconciler {
         if (spread && storm.allowsRumor(now, update)) {
           peer.spreadState(rumors, update.hops() == 0 ? 0 : update.hops() + 1);
         }
-        return Outcome.NONE;
+        yield Outcome.NONE;
       }
-    }
-    throw new AssertionError(applied);
+    };
   }
 
   private void refuted(long now, Update.Refuted update, boolean spread) {

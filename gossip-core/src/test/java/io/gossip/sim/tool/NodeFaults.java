@@ -34,53 +34,41 @@ final class NodeFaults {
   }
 
   private static Means means(String verb, StatementReader words) {
-    switch (verb) {
-      case "pause" -> {
-        return (faults, afflicted, all) -> faults.pause(afflicted);
-      }
-      case "block" -> {
-        return (faults, afflicted, all) -> faults.block(afflicted);
-      }
+    return switch (verb) {
+      case "pause" -> (faults, afflicted, all) -> faults.pause(afflicted);
+      case "block" -> (faults, afflicted, all) -> faults.block(afflicted);
       case "starve" -> {
         Duration late = words.expect("by").length();
-        return (faults, afflicted, all) -> faults.starve(afflicted, late);
+        yield (faults, afflicted, all) -> faults.starve(afflicted, late);
       }
       case "slow" -> {
         Duration each = words.expect("to").length();
-        return (faults, afflicted, all) -> faults.slow(afflicted, each);
+        yield (faults, afflicted, all) -> faults.slow(afflicted, each);
       }
-      case "deafen" -> {
-        return (faults, afflicted, all) -> faults.oneWay(all, afflicted);
-      }
-      case "mute" -> {
-        return (faults, afflicted, all) -> faults.oneWay(afflicted, all);
-      }
+      case "deafen" -> (faults, afflicted, all) -> faults.oneWay(all, afflicted);
+      case "mute" -> (faults, afflicted, all) -> faults.oneWay(afflicted, all);
       case "flap" -> {
         Duration up = words.expect("up").length();
         Duration down = words.expect("down").length();
-        return (faults, afflicted, all) -> faults.flap(afflicted, others(all, afflicted), up, down);
+        yield (faults, afflicted, all) -> faults.flap(afflicted, others(all, afflicted), up, down);
       }
-      case "clog" -> {
-        return (faults, afflicted, all) -> faults.clog(all, afflicted);
-      }
+      case "clog" -> (faults, afflicted, all) -> faults.clog(all, afflicted);
       case "choke" -> {
         long bytes = words.expect("to").bytes();
         long queue = words.expect("queue").bytes();
-        return (faults, afflicted, all) -> faults.upload(afflicted, bytes, queue);
+        yield (faults, afflicted, all) -> faults.upload(afflicted, bytes, queue);
       }
-      case "fill" -> {
-        return (faults, afflicted, all) -> faults.fillSendBuffers(afflicted);
-      }
+      case "fill" -> (faults, afflicted, all) -> faults.fillSendBuffers(afflicted);
       case "drift" -> {
         double pace = words.expect("to").decimal();
-        return (faults, afflicted, all) -> faults.drift(afflicted, pace);
+        yield (faults, afflicted, all) -> faults.drift(afflicted, pace);
       }
       case "flood" -> {
         int rate = words.expect("with").count(1);
-        return (faults, afflicted, all) -> faults.flood(afflicted.get(0), rate);
+        yield (faults, afflicted, all) -> faults.flood(afflicted.get(0), rate);
       }
       default -> throw new IllegalArgumentException("unknown fault: " + verb);
-    }
+    };
   }
 
   /**

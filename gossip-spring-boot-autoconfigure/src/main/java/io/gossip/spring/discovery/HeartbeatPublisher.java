@@ -83,7 +83,7 @@ public final class HeartbeatPublisher
 
   @Override
   public void onApplicationEvent(ApplicationContextEvent event) {
-    if (event.getApplicationContext() != context) {
+    if (!context.equals(event.getApplicationContext())) {
       return;
     }
     if (event instanceof ContextRefreshedEvent) {

@@ -192,6 +192,7 @@ public final class ServiceInstances {
     return List.copyOf(registered.allNames());
   }
 
+  @SuppressWarnings("ReferenceEquality") // each change creates new lists
   private InstanceLists of(String name) {
     String serviceId = name.toLowerCase(Locale.ROOT);
     List<GossipInstance> now = services.peek().instances(serviceId);

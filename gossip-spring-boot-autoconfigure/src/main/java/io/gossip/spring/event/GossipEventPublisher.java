@@ -98,7 +98,7 @@ public final class GossipEventPublisher
 
   @Override
   public void onApplicationEvent(ApplicationContextEvent event) {
-    if (event.getApplicationContext() != context) {
+    if (!context.equals(event.getApplicationContext())) {
       return; // child contexts publish their events to their parents, too
     }
     if (event instanceof ContextRefreshedEvent || event instanceof ContextStartedEvent) {

@@ -83,12 +83,12 @@ public final class GossipLeaveLifecycle
   @Override
   public void onApplicationEvent(ContextClosedEvent event) {
     ApplicationContext closing = event.getApplicationContext();
-    if (running && (closing == context || announcement.isServedBy(closing))) {
+    if (running && (context.equals(closing) || announcement.isServedBy(closing))) {
       leave();
       if (hasDrained.compareAndSet(false, true)) {
         awaitDrained();
       }
-      running = closing != context;
+      running = !context.equals(closing);
     }
   }
 

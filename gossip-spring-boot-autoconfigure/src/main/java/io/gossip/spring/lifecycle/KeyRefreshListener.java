@@ -37,7 +37,7 @@ public final class KeyRefreshListener implements ApplicationListener<Environment
 
   @Override
   public void onApplicationEvent(EnvironmentChangeEvent event) {
-    if (event.getSource() instanceof ApplicationContext source && source != context) {
+    if (event.getSource() instanceof ApplicationContext source && !context.equals(source)) {
       return;
     }
     if (keys == null || event.getKeys().stream().noneMatch(key -> key.startsWith(PROPERTY))) {

@@ -20,7 +20,7 @@ public final class ReadinessListener
 
   @Override
   public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
-    if (event.getSource() instanceof ApplicationContext source && source != context) {
+    if (event.getSource() instanceof ApplicationContext source && !context.equals(source)) {
       return; // the readiness of a child context is not that of the application
     }
     boolean accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;

@@ -31,7 +31,7 @@ public final class RefreshListener implements ApplicationListener<EnvironmentCha
 
   @Override
   public void onApplicationEvent(EnvironmentChangeEvent event) {
-    if (event.getSource() instanceof ApplicationContext source && source != context) {
+    if (event.getSource() instanceof ApplicationContext source && !context.equals(source)) {
       return;
     }
     if (event.getKeys().stream().noneMatch(key -> key.startsWith(GROUP))) {

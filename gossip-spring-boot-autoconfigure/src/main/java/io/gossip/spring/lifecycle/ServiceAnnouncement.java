@@ -104,7 +104,7 @@ public final class ServiceAnnouncement {
 
   /** Returns whether the service is called at the web server of this context. */
   boolean isServedBy(ApplicationContext context) {
-    return context == served;
+    return context.equals(served);
   }
 
   /**

@@ -25,7 +25,7 @@ public final class SiblingContexts {
     while (root.getParent() != null) {
       root = root.getParent();
     }
-    if (root == context
+    if (context.equals(root)
         || !(root instanceof ConfigurableApplicationContext outer)
         || !outer.isActive()) {
       return new SiblingContexts();
@@ -43,14 +43,14 @@ public final class SiblingContexts {
 
   /** Notes that a context creates a node, and returns whether another open one has a node. */
   public synchronized boolean addNode(ApplicationContext context) {
-    nodes.removeIf(other -> other == context || !isOpen(other));
+    nodes.removeIf(other -> context.equals(other) || !isOpen(other));
     nodes.add(context);
     return nodes.size() > 1;
   }
 
   /** Notes a web server, and returns the port of another one that serves the same service. */
   synchronized OptionalInt addServer(ApplicationContext context, String serviceId, int port) {
-    servers.removeIf(other -> other.context() == context || !isOpen(other.context()));
+    servers.removeIf(other -> context.equals(other.context()) || !isOpen(other.context()));
     OptionalInt earlier =
         servers.stream()
             .filter(other -> other.serviceId().equalsIgnoreCase(serviceId))

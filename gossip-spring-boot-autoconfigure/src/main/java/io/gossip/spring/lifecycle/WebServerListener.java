@@ -48,7 +48,7 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
       if (counts(source)) {
         announcement.webServer(port, source);
         warnOfSecondServer(source, port);
-        if (source != context && source instanceof ConfigurableApplicationContext child) {
+        if (!context.equals(source) && source instanceof ConfigurableApplicationContext child) {
           child.addApplicationListener(
               leaving); // the parent hears of a close after the child's beans
         }
@@ -70,7 +70,7 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
           name,
           earlier.getAsInt(),
           port,
-          source == context
+          context.equals(source)
               ? "Calls alternate between them. Give each its own spring.application.name, or set"
                   + " gossip.instance.register=false in the one that needs no calls"
               : "They share a node, so only the second gets calls. Set gossip.instance.port to the"
@@ -80,7 +80,7 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
 
   /** Returns whether the service can be called at the web server of this context. */
   private boolean counts(@Nullable ApplicationContext source) {
-    return source == context || (isWithin(source) && !hasOwnServer());
+    return context.equals(source) || (isWithin(source) && !hasOwnServer());
   }
 
   private boolean hasOwnServer() {
@@ -91,7 +91,7 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
 
   private boolean isWithin(@Nullable ApplicationContext inner) {
     for (ApplicationContext each = inner; each != null; each = each.getParent()) {
-      if (each == context) {
+      if (context.equals(each)) {
         return true;
       }
     }

@@ -36,7 +36,7 @@ enum Decoration {
               .filter(each -> each.name().replace('_', '-').equalsIgnoreCase(name))
               .findFirst();
       if (known.isEmpty()) {
-        return Set.of();
+        return EnumSet.noneOf(Decoration.class);
       }
       found.add(known.get());
     }
@@ -77,7 +77,7 @@ enum Decoration {
         switch (this) {
           case DEFAULT -> builder;
           case ZONE_PREFERENCE -> builder.withZonePreference();
-          case WEIGHTED -> builder.with((unused, base) -> new WeightedList(base));
+          case WEIGHTED -> builder.with((_, base) -> new WeightedList(base));
           case SAME_INSTANCE_PREFERENCE -> builder.withSameInstancePreference();
           case REQUEST_BASED_STICKY_SESSION ->
               builder.with((unused, base) ->

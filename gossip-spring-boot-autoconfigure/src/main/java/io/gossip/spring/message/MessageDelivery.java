@@ -125,7 +125,7 @@ public final class MessageDelivery
       add(source);
       release(source);
       mayListen().forEach(MessageListeners::lookAgain);
-    } else if (event instanceof ContextClosedEvent && source != context) {
+    } else if (event instanceof ContextClosedEvent && !context.equals(source)) {
       remove(source);
     }
   }
@@ -213,7 +213,7 @@ public final class MessageDelivery
     public boolean isListening() {
       synchronized (MessageDelivery.this) {
         return !observers.isEmpty()
-            || starting.stream().anyMatch(each -> each != context)
+            || starting.stream().anyMatch(each -> !context.equals(each))
             || listeners.values().stream().anyMatch(MessageListeners::mayListen);
       }
     }

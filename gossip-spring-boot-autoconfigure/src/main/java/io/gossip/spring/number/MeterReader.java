@@ -173,16 +173,14 @@ final class MeterReader implements DoubleSupplier {
   }
 
   private static double count(Meter meter) {
-    if (meter instanceof Counter counter) {
-      return counter.count();
-    } else if (meter instanceof FunctionCounter counter) {
-      return counter.count();
-    } else if (meter instanceof Timer timer) {
-      return (double) timer.count();
-    } else if (meter instanceof FunctionTimer timer) {
-      return timer.count();
-    }
-    return meter instanceof DistributionSummary summary ? (double) summary.count() : Double.NaN;
+    return switch (meter) {
+      case Counter counter -> counter.count();
+      case FunctionCounter counter -> counter.count();
+      case Timer timer -> (double) timer.count();
+      case FunctionTimer timer -> timer.count();
+      case DistributionSummary summary -> (double) summary.count();
+      default -> Double.NaN;
+    };
   }
 
   /** The events of all series up to a time. */

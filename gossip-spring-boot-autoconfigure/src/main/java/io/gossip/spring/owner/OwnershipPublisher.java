@@ -58,7 +58,7 @@ public final class OwnershipPublisher
 
   @Override
   public void onApplicationEvent(ApplicationContextEvent event) {
-    if (event.getApplicationContext() != context) {
+    if (!context.equals(event.getApplicationContext())) {
       return;
     }
     if (event instanceof ContextRefreshedEvent) {

@@ -106,6 +106,7 @@ public final class ServiceDirectory {
    * Returns the instance of a member that changed. This is the previous object if the change does
    * not concern the instance.
    */
+  @SuppressWarnings("ReferenceEquality") // each change creates a new state
   private static @Nullable GossipInstance instance(Member member, @Nullable GossipInstance former) {
     if (former != null
         && former.member().status() == member.status()

@@ -160,7 +160,7 @@ final class BoundContext {
     setLogLevels(changed);
     List<LateRefusal> refusals = new ArrayList<>(handles.prepare(changed, settled));
     refusals.addAll(beans.follow(changed, settled, this::mayChange));
-    return refusals;
+    return List.copyOf(refusals);
   }
 
   /**

@@ -385,6 +385,8 @@ final class LocalUse {
 
   private void add(String key, SettingUse use) {
     uses.merge(
-        key, use, BinaryOperator.minBy(Comparator.comparing(each -> ORDER.indexOf(each.state()))));
+        key,
+        use,
+        BinaryOperator.minBy(Comparator.comparingInt(each -> ORDER.indexOf(each.state()))));
   }
 }

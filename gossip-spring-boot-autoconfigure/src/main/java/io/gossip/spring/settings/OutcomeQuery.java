@@ -48,7 +48,7 @@ final class OutcomeQuery {
         .filter(entry -> SettingKeys.parse(entry.key()).equals(name))
         .max(
             Comparator.comparing((Setting entry) -> entry.value() != null)
-                .thenComparing(Setting::stamp))
+                .thenComparingLong(Setting::stamp))
         .orElse(null);
   }
 

@@ -227,7 +227,7 @@ final class PropertiesBeans {
         refusals.addAll(LateRefusal.of(List.of(change.key), true, bean.name(), failure, before));
       }
     }
-    return refusals;
+    return List.copyOf(refusals);
   }
 
   private boolean isTool(String bean) {

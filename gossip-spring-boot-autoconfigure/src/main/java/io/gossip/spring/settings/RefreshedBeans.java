@@ -310,7 +310,7 @@ final class RefreshedBeans {
             .filter(name -> Collections.disjoint(busy, dependencies.of(name, beans)))
             .sorted(
                 Comparator.<String, Boolean>comparing(unknown::contains)
-                    .thenComparing(name -> dependencies.of(name, beans).size()))
+                    .thenComparingInt(name -> dependencies.of(name, beans).size()))
             .toList();
 
     long deadline = System.nanoTime() + LONGEST_WAIT_FOR_LOCKS.toNanos();

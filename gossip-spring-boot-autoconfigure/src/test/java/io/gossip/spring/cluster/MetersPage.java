@@ -87,14 +87,12 @@ final class MetersPage {
   }
 
   private static String type(Meter meter) {
-    if (meter instanceof Timer || meter instanceof FunctionTimer) {
-      return "timer";
-    } else if (meter instanceof Counter || meter instanceof FunctionCounter) {
-      return "counter";
-    } else if (meter instanceof Gauge) {
-      return "gauge";
-    }
-    throw new AssertionError(meter.getId() + " has an unknown type");
+    return switch (meter) {
+      case Timer _, FunctionTimer _ -> "timer";
+      case Counter _, FunctionCounter _ -> "counter";
+      case Gauge _ -> "gauge";
+      default -> throw new AssertionError(meter.getId() + " has an unknown type");
+    };
   }
 
   private static String unit(Meter meter) {

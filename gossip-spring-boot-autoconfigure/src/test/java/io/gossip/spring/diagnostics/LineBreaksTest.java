@@ -161,7 +161,7 @@ class LineBreaksTest {
 
     @EventListener
     void on(SettingsChangedEvent event) {
-      int unused = Integer.parseInt(environment.getRequiredProperty("shop.limit"));
+      int _ = Integer.parseInt(environment.getRequiredProperty("shop.limit"));
     }
   }
 }

@@ -86,7 +86,7 @@ class GossipServiceInstanceListSupplierTest {
     List<ServiceInstance> list =
         Objects.requireNonNull(stock.list(new EmptySupplier("stock")).get().blockFirst());
     list.add(FOREIGN);
-    list.sort(Comparator.comparing(ServiceInstance::getPort).reversed());
+    list.sort(Comparator.comparingInt(ServiceInstance::getPort).reversed());
     list.removeIf(each -> each.getPort() == 82);
 
     assertThat(list).extracting(ServiceInstance::getInstanceId).containsExactly("foreign", "a");

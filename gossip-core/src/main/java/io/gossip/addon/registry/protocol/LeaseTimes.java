@@ -149,7 +149,7 @@ final class LeaseTimes {
         writer.revise(entry);
       }
     }
-    return doubted;
+    return List.copyOf(doubted);
   }
 
   /** A keeper that starts during a cut has never seen those beyond it. */

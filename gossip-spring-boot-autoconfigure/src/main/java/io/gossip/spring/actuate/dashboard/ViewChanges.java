@@ -183,7 +183,7 @@ public final class ViewChanges implements ApplicationListener<ContextClosedEvent
   /** Ends the streams before the web server begins to wait for open requests. */
   @Override
   public void onApplicationEvent(ContextClosedEvent event) {
-    if (event.getApplicationContext() == context) { // child contexts publish theirs here, too
+    if (context.equals(event.getApplicationContext())) { // child contexts publish theirs here, too
       destroy();
     }
   }

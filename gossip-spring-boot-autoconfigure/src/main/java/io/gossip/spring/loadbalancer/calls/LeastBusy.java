@@ -50,6 +50,7 @@ public final class LeastBusy {
         : second;
   }
 
+  @SuppressWarnings("ReferenceEquality") // a weight repeats the same object
   private static <T> int weight(List<T> instances, T instance) {
     int count = 0;
     for (T each : instances) {
@@ -58,6 +59,7 @@ public final class LeastBusy {
     return count;
   }
 
+  @SuppressWarnings("ReferenceEquality") // a weight repeats the same object
   private static <T> T other(List<T> instances, T except, int index) {
     int passed = 0;
     for (T each : instances) {

@@ -31,7 +31,7 @@ final class EndableStream extends InputStream {
   @Override
   public int read(byte[] buffer, int offset, int length) throws IOException {
     int count;
-    try (Wait unused = beginWait()) {
+    try (Wait _ = beginWait()) {
       count = body.read(buffer, offset, length);
     } catch (IOException | RuntimeException e) {
       throwIfLost();
@@ -57,7 +57,7 @@ final class EndableStream extends InputStream {
 
   /** Runs something else that reads the client's stream. */
   void whileWaiting(Runnable reading) {
-    try (Wait unused = beginWait()) {
+    try (Wait _ = beginWait()) {
       reading.run();
     }
   }

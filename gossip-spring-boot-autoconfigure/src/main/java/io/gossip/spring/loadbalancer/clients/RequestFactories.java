@@ -27,6 +27,7 @@ import org.springframework.web.client.RestTemplate;
  * <p>A builder does not tell its request factory. So it has to be watched before it gets one, which
  * is in Spring Boot's configurer.
  */
+@SuppressWarnings("removal") // Spring deprecates RestTemplate, but applications still use it
 public final class RequestFactories implements BeanPostProcessor, SmartInitializingSingleton {
 
   private static final boolean HAS_CONFIGURER =

@@ -26,7 +26,7 @@ enum KnownClient {
       return List.of("eureka.client.register-with-eureka");
     }
 
-    /** Callers look up the virtual host names, not {@code appname}. */
+    // Callers look up the virtual host names, not {@code appname}.
     @Override
     String serviceName(Binder properties, String application) {
       List<String> names =
@@ -145,7 +145,7 @@ enum KnownClient {
       return null;
     }
 
-    /** The default namespace and group are a part as well. */
+    // The default namespace and group are a part as well.
     @Override
     boolean wantsPart(Binder properties) {
       return true;

@@ -178,7 +178,7 @@ public final class RegistrySettings implements InstanceDefaults, InitializingBea
     if (zone != null) {
       properties.add("gossip.instance.zone=" + zone);
     }
-    return properties;
+    return List.copyOf(properties);
   }
 
   /**

@@ -17,6 +17,7 @@ import org.springframework.util.ReflectionUtils;
  * Finds defaults that all objects of a class share, such as a static {@code ArrayList}. Spring Boot
  * binds into them, so a trial on a copy would change the real bean.
  */
+@SuppressWarnings("ReferenceEquality") // it asks whether two beans hold the same object
 final class SharedDefaults {
 
   private static final int MOST_DEPTH = 4;

@@ -142,7 +142,7 @@ final class MethodCalls {
         callsOf(name).add(new Call(type, SYNCHRONIZED));
       }
       return new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
-        /** The lambdas that are probably arguments of the next call. */
+        // The lambdas that are probably arguments of the next call.
         private final Set<Call> arguments = new HashSet<>();
 
         @Override
@@ -178,12 +178,12 @@ final class MethodCalls {
 
         @Override
         public void visitFieldInsn(int opcode, String owner, String field, String fieldType) {
-          if (opcode == Opcodes.GETFIELD) {
-            callsOf(name).add(new Call(owner.replace('/', '.'), field, true));
-          } else if (opcode == Opcodes.PUTSTATIC) {
-            callsOf(name).add(new Call(type, STATIC_WRITE));
-          } else if (opcode == Opcodes.PUTFIELD) {
-            callsOf(name).add(new Call(type, FIELD_WRITE + field));
+          switch (opcode) {
+            case Opcodes.GETFIELD ->
+                callsOf(name).add(new Call(owner.replace('/', '.'), field, true));
+            case Opcodes.PUTSTATIC -> callsOf(name).add(new Call(type, STATIC_WRITE));
+            case Opcodes.PUTFIELD -> callsOf(name).add(new Call(type, FIELD_WRITE + field));
+            default -> {}
           }
         }
 

@@ -19,6 +19,7 @@ final class BeanCopy {
   final BeanState result;
 
   /** Runs code on a copy that has this state. Throws what the code throws. */
+  @SuppressWarnings("ReferenceEquality") // a copy may be equal to the bean
   BeanCopy(BeanState input, Consumer<Object> code) {
     SpringObjenesis blank = new SpringObjenesis();
     Object root = blank.newInstance(input.bean.getClass());

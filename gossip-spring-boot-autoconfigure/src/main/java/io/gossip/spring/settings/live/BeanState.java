@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /** The values of the fields of a bean and of its {@link Parts}, at one moment. */
+@SuppressWarnings("ReferenceEquality") // a copy may be equal to the bean
 final class BeanState {
 
   /** A field of one object. */

@@ -33,6 +33,7 @@ import org.springframework.core.convert.ConversionService;
  * A singleton with {@code @ConfigurationProperties} and setters. A change calls the setter of that
  * one property with a complete value. Thread-safe.
  */
+@SuppressWarnings("ReferenceEquality") // a copy or a proxy may be equal to the bean
 public final class LiveBean {
   /** The bean itself, as the start of each path. */
   private record Root(ConfigurationPropertyName name, Bindable<?> type, Object get)

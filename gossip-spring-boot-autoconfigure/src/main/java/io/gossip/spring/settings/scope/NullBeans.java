@@ -30,6 +30,7 @@ final class NullBeans {
   }
 
   /** Takes an outdated one out of the scope, so that it is built again. */
+  @SuppressWarnings("ReferenceEquality") // a later marker may be equal
   void dropIf(String name, Predicate<String> isOutdated) {
     Object marker = markers.get(name);
     if (marker != null && isOutdated.test(name)) {

@@ -53,6 +53,7 @@ public record OldInstanceHolders(
   }
 
   /** Looks into collections and into the objects of the singleton's project, the nearest first. */
+  @SuppressWarnings("ReferenceEquality") // the new instance may be equal to the old one
   private static boolean keeps(Object singleton, List<Object> former, Set<Object> seen) {
     String project = singleton.getClass().getName();
     Deque<Object> open = new ArrayDeque<>(List.of(singleton));
@@ -84,7 +85,7 @@ public record OldInstanceHolders(
         ReflectionUtils.doWithFields(
             value.getClass(), field -> held.add(field.get(value)), Field::trySetAccessible);
       }
-      return held;
+      return Collections.unmodifiableList(held);
     } catch (RuntimeException | LinkageError e) {
       return List.of(); // a collection that is changing, or a field of a missing class
     }

@@ -29,6 +29,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.web.client.RestTemplate;
 
 /** Registered instances and statuses in a cluster of applications. */
+@SuppressWarnings("removal") // Spring deprecates RestTemplate, but applications still use it
 class OutsideInstancesTest {
   private static final String EXPOSE =
       "management.endpoints.web.exposure.include=gossip,gossipinstances";

@@ -91,7 +91,7 @@ class RestClientCallsTest {
   void aLostCallEndsAndTheApplicationSeesNoInterrupt(ClientHttpRequestFactory library)
       throws IOException {
     FutureTask<?> call = inThread(() -> post(library, audit));
-    try (Socket unused = accept("")) {
+    try (Socket _ = accept("")) {
       assertEnds(call);
     }
     assertThat(flags).containsExactly(false, false);
@@ -111,7 +111,7 @@ class RestClientCallsTest {
           return response;
         };
     FutureTask<?> call = inThread(() -> post(library, logging));
-    try (Socket unused = accept(START)) {
+    try (Socket _ = accept(START)) {
       await().until(() -> flags.size() == 1);
       assertEnds(call);
     }
@@ -123,7 +123,7 @@ class RestClientCallsTest {
   void closingAnAnswerDoesNotWaitForEverForItsRest(ClientHttpRequestFactory library)
       throws Exception {
     FutureTask<ClientHttpResponse> call = inThread(() -> post(library, audit));
-    try (Socket unused = accept(START)) {
+    try (Socket _ = accept(START)) {
       ClientHttpResponse response = call.get();
       FutureTask<?> closing =
           inThread(() -> {
@@ -139,7 +139,7 @@ class RestClientCallsTest {
   @MethodSource("endable")
   void aSlowReaderGetsWhatHasArrived(ClientHttpRequestFactory library) throws Exception {
     FutureTask<ClientHttpResponse> call = inThread(() -> post(library, audit));
-    try (Socket unused = accept(START + "le");
+    try (Socket _ = accept(START + "le");
         ClientHttpResponse response = call.get()) {
       assertThat(response.getBody().readNBytes(2)).asString(US_ASCII).isEqualTo("ap");
       host.staySilent();
@@ -184,7 +184,7 @@ class RestClientCallsTest {
           return next.execute(request, body);
         };
     FutureTask<?> call = inThread(() -> post(library, twice));
-    try (Socket unused =
+    try (Socket _ =
         accept("HTTP/1.1 500 Error\r\nConnection: close\r\nContent-Length: 0\r\n\r\n")) {
       server.close();
       assertThatExceptionOfType(ExecutionException.class)

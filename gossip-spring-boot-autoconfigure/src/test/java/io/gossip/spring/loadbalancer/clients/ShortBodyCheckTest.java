@@ -133,7 +133,7 @@ record ShortBodyCheckTest(String method, int status, String body, boolean isBrok
 
   private ServerSocket answerOnce() throws IOException {
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    CompletableFuture<?> unused = CompletableFuture.runAsync(() -> answer(server));
+    CompletableFuture<?> _ = CompletableFuture.runAsync(() -> answer(server));
     return server;
   }
 

@@ -48,6 +48,10 @@ class RegistryClientTest {
 
   @Test
   void theFirstRequestMayTakeLongerThanLaterOnes() {
+    assertThatASlowFirstAnswerIsAwaited();
+  }
+
+  private void assertThatASlowFirstAnswerIsAwaited() {
     eureka.addInstances("10.0.0.1:81");
     eureka.gate =
         new CompletableFuture<Boolean>().completeOnTimeout(true, 1500, TimeUnit.MILLISECONDS);
@@ -59,7 +63,7 @@ class RegistryClientTest {
   void theFirstRequestForInstancesMayTakeAsLongAfterTheNamesWereRead() {
     client.services(true);
 
-    theFirstRequestMayTakeLongerThanLaterOnes();
+    assertThatASlowFirstAnswerIsAwaited();
   }
 
   @Test
@@ -69,7 +73,7 @@ class RegistryClientTest {
     client.instances("books", true);
     await().atMost(Cluster.PATIENCE).until(() -> never.getNumberOfDependents() > 0);
 
-    theFirstRequestMayTakeLongerThanLaterOnes();
+    assertThatASlowFirstAnswerIsAwaited();
   }
 
   @Test

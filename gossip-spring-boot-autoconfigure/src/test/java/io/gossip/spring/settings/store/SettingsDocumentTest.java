@@ -10,6 +10,7 @@ import io.gossip.spring.settings.store.SettingsDocument.Edit;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,8 @@ class SettingsDocumentTest {
     for (String mark : List.of("", "\uFEFF")) {
       for (String end : List.of("\n", "\r\n", "\r")) {
         SettingsDocument document =
-            new SettingsDocument((mark + sample().replace("\n", end)).getBytes(charset), "shop");
+            new SettingsDocument(
+                (mark + sample().replace("\n", end)).getBytes(Charset.forName(charset)), "shop");
         assertThat(document.edits()).isEmpty();
         assertThat(document.writes().values())
             .extracting(Setting::key, Setting::value)

@@ -31,38 +31,43 @@ public final class FrameFormat {
 
   /** Returns the bytes of a frame in parts, so that a batch need not be copied. */
   public static List<ByteBuffer> write(Frame frame) {
-    if (frame instanceof Frame.Data data) {
-      Signature signature = data.signature();
-      ByteBuffer head =
-          head(
-              signature == null ? DATA : SIGNED_DATA,
-              data.publisher(),
-              data.last(),
-              data.ageNanos());
-      return signature == null
-          ? List.of(head, data.batch().bytes())
-          : List.of(head, ByteBuffer.wrap(signature.bytes()), data.batch().bytes());
-    } else if (frame instanceof Frame.Confirm confirm) {
-      return List.of(
-          head(CONFIRM, confirm.publisher(), confirm.skipped(), confirm.last(), confirm.frames()));
-    } else if (frame instanceof Frame.Offer offer) {
-      ByteBuffer head =
-          head(
-              OFFER,
-              offer.publisher(),
-              offer.tooEarly(),
-              offer.dropped(),
-              offer.last(),
-              offer.ageNanos());
-      return offer.proof() == null ? List.of(head) : List.of(head, bytesOf(offer.proof()));
-    } else if (frame instanceof Frame.Follow follow) {
-      return List.of(head(FOLLOW, follow.publisher(), follow.after()));
-    } else if (frame instanceof Frame.Unfollow unfollow) {
-      return List.of(head(UNFOLLOW, unfollow.publisher()));
-    } else if (frame instanceof Frame.Hello hello) {
-      return List.of(head(HELLO, hello.sender(), hello.listener()));
-    }
-    return List.of(head(WELCOME, ((Frame.Welcome) frame).listeningNanos()));
+    return switch (frame) {
+      case Frame.Data data -> {
+        Signature signature = data.signature();
+        ByteBuffer head =
+            head(
+                signature == null ? DATA : SIGNED_DATA,
+                data.publisher(),
+                data.last(),
+                data.ageNanos());
+        yield signature == null
+            ? List.of(head, data.batch().bytes())
+            : List.of(head, ByteBuffer.wrap(signature.bytes()), data.batch().bytes());
+      }
+      case Frame.Confirm confirm ->
+          List.of(
+              head(
+                  CONFIRM,
+                  confirm.publisher(),
+                  confirm.skipped(),
+                  confirm.last(),
+                  confirm.frames()));
+      case Frame.Offer offer -> {
+        ByteBuffer head =
+            head(
+                OFFER,
+                offer.publisher(),
+                offer.tooEarly(),
+                offer.dropped(),
+                offer.last(),
+                offer.ageNanos());
+        yield offer.proof() == null ? List.of(head) : List.of(head, bytesOf(offer.proof()));
+      }
+      case Frame.Follow follow -> List.of(head(FOLLOW, follow.publisher(), follow.after()));
+      case Frame.Unfollow unfollow -> List.of(head(UNFOLLOW, unfollow.publisher()));
+      case Frame.Hello hello -> List.of(head(HELLO, hello.sender(), hello.listener()));
+      case Frame.Welcome welcome -> List.of(head(WELCOME, welcome.listeningNanos()));
+    };
   }
 
   /** Reads a frame without changing its buffer. Returns {@code null} if it is not valid. */
