@@ -81,7 +81,10 @@ final class TypeSearch {
     return !packages.isEmpty();
   }
 
-  /** Returns the annotated types in the packages. This reads all their class files. */
+  /**
+   * Returns the annotated types in the packages. This reads all their class files. A type that is
+   * declared inside a method is left out: only that method can use it, so it must not fail a start.
+   */
   Set<Class<?>> scan() {
     var scanner = new ClassPathScanningCandidateComponentProvider(false);
     scanner.setResourceLoader(new DefaultResourceLoader(loader));
@@ -89,8 +92,10 @@ final class TypeSearch {
     Set<Class<?>> found = new LinkedHashSet<>();
     for (String name : packages) {
       for (BeanDefinition each : scanner.findCandidateComponents(name)) {
-        found.add(
-            ClassUtils.resolveClassName(Objects.requireNonNull(each.getBeanClassName()), loader));
+        Class<?> type = ClassUtils.resolveClassName(Objects.requireNonNull(each.getBeanClassName()), loader);
+        if (!type.isLocalClass()) {
+          found.add(type);
+        }
       }
     }
     return found;
