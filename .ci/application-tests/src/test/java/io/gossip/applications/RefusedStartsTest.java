@@ -3,6 +3,9 @@ package io.gossip.applications;
 import static io.gossip.applications.Pom.STARTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,24 +20,31 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class RefusedStartsTest {
 
   private static final Pom ALONE = Pom.of(STARTER);
-  private static final Pom OLD_BOOT = ALONE.withSpring("3.5.16", "2025.0.3");
   private static final String OLD_NETTY = "4.1.128.Final";
 
-  @Test
-  void oldSpringBootIsNamed() {
-    assertThat(refusal(OLD_BOOT)).contains("Spring Boot 4.0 or newer", "3.5.16");
+  @ParameterizedTest
+  @CsvSource({"3.5.16, 2025.0.3", "4.0.0, 2025.1.0", "4.0.6, 2025.1.1"})
+  void oldSpringBootIsNamed(String boot, String cloud) {
+    assertThat(refusal(ALONE.withSpring(boot, cloud))).contains("Spring Boot 4.0.7 or newer", boot);
   }
 
   @Test
   void oldSpringBootIsNamedBeforeANewSpringCloudBreaks() {
     assertThat(refusal(ALONE.withSpring("3.5.16", Build.SPRING_CLOUD)))
-        .contains("Spring Boot 4.0 or newer", "3.5.16");
+        .contains("Spring Boot 4.0.7 or newer", "3.5.16");
   }
 
   @Test
   void springCloudForAnotherSpringBootIsNamed() {
-    assertThat(refusal(ALONE.withSpring("4.2.0", "2025.1.5")))
-        .contains("4.2.0", "Spring Cloud", "gossip starter");
+    assertThat(refusal(ALONE.withSpring(Build.SPRING_BOOT, "2025.1.6")))
+        .contains(Build.SPRING_BOOT, "Spring Cloud", "gossip starter");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"4.0.7", "4.1.0"})
+  void olderSpringBootWithoutItsSpringCloudIsNamed(String boot) {
+    assertThat(refusal(ALONE.with(Pom.boot("webmvc"), Pom.boot("restclient")).withSpringBootAlone(boot)))
+        .contains(boot, "Spring Cloud", "gossip starter");
   }
 
   @Test
@@ -50,11 +60,9 @@ class RefusedStartsTest {
   }
 
   @Test
-  void oldVersionsStopNoApplicationThatSwitchesTheNodeOff() {
-    Application application = Application.compile("empty.Empty", OLD_BOOT);
-    try (ApplicationProcess process = application.start("off", "--gossip.enabled=false")) {
-      assertThat(process.awaitExit()).as(process.output()).isZero();
-    }
+  void oldSpringBootIsNamedAlsoIfTheNodeIsSwitchedOff() {
+    assertThat(refusal(ALONE.withSpring("4.0.0", "2025.1.0"), "--gossip.enabled=false"))
+        .contains("Spring Boot 4.0.7 or newer", "4.0.0");
   }
 
   @Test

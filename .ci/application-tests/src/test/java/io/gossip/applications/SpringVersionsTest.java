@@ -60,13 +60,14 @@ class SpringVersionsTest {
     assertThat(Linker.failures(ours, classPath)).isEmpty();
   }
 
-  @Test
-  void applicationsOnTheOldestSpringBootCallEachOtherWithAndWithoutSpringCloudsBom() {
-    Spring oldest = oldestOfEachRow().get(0);
+  /** The other one has the latest Spring Boot, for which the starter brings its Spring Cloud. */
+  @ParameterizedTest
+  @MethodSource("oldestOfEachRow")
+  void applicationCallsAndIsCalledByOneWithoutSpringCloudsBom(Spring spring) {
     Application withBom =
-        Application.compile("clients.Clients", WEB.withSpring(oldest.boot(), oldest.cloud()));
+        Application.compile("clients.Clients", WEB.withSpring(spring.boot(), spring.cloud()));
     Application withoutBom =
-        Application.compile("clients.Clients", WEB.withSpringBootAlone(oldest.boot()));
+        Application.compile("clients.Clients", WEB.withSpringBootAlone(Build.SPRING_BOOT));
     Ports stockPorts = Ports.free();
     String fixed =
         "--spring.http.serviceclient.fixed.base-url=http://%s:%d"
@@ -88,24 +89,20 @@ class SpringVersionsTest {
     }
   }
 
-  @Test
-  void propertyOnThePageForSecurityGivesTheOldestSpringBootTheNettyThatTheBuildDemands() {
-    Matcher property =
-        Pattern.compile("<netty.version>((.+)\\.Final)</netty.version>")
-            .matcher(ManualPage.read("docs/guide/SECURITY.md").text());
-    assertThat(property.find()).isTrue();
-    assertThat(ManualPage.read("docs/contributing/SECURITY-TESTS.md").text())
-        .contains("Netty must be " + property.group(2) + " or newer");
+  @ParameterizedTest
+  @MethodSource("oldestOfEachRow")
+  void nettyIsNoOlderThanTheBuildDemands(Spring spring) {
+    Matcher demanded =
+        Pattern.compile("Netty must be 4\\.2\\.(\\d+) or newer")
+            .matcher(ManualPage.read("docs/contributing/SECURITY-TESTS.md").text());
+    assertThat(demanded.find()).isTrue();
 
-    Pom pom =
-        WEB.withSpringBootAlone(oldestOfEachRow().get(0).boot())
-            .withProperty("netty.version", property.group(1));
-
-    assertThat(pom.classPath().entries())
+    assertThat(WEB.withSpring(spring.boot(), spring.cloud()).classPath().entries())
         .map(jar -> jar.getFileName().toString())
         .filteredOn(jar -> jar.startsWith("netty-"))
+        .map(jar -> Integer.parseInt(jar.replaceAll(".*-4\\.2\\.(\\d+)\\..*", "$1")))
         .isNotEmpty()
-        .allMatch(jar -> jar.contains(property.group(1)));
+        .allMatch(patch -> patch >= Integer.parseInt(demanded.group(1)));
   }
 
   private static String module(String artifact) {

@@ -2,7 +2,6 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.spring.loadbalancer.clients.BaseUrls;
 import io.gossip.spring.loadbalancer.clients.FeignCalls;
-import io.gossip.spring.loadbalancer.clients.GroupProperties;
 import io.gossip.spring.loadbalancer.clients.RestClientGroups;
 import io.gossip.spring.loadbalancer.clients.WebClientGroups;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -31,7 +30,7 @@ public final class GossipFixedHostsAutoConfiguration {
       name =
           "org.springframework.boot.http.client.autoconfigure.service.HttpServiceClientProperties")
   @ConditionalOnBean(type = "org.springframework.web.service.registry.HttpServiceProxyRegistry")
-  @ImportRuntimeHints({BaseUrls.Hints.class, GroupProperties.Hints.class})
+  @ImportRuntimeHints(BaseUrls.Hints.class)
   static class HttpInterfacesConfiguration {
 
     @Bean

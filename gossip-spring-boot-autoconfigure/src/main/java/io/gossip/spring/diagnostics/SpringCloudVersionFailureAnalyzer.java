@@ -29,7 +29,7 @@ final class SpringCloudVersionFailureAnalyzer implements FailureAnalyzer {
         "The Spring Cloud on the class path, which the gossip starter uses, does not support Spring Boot "
             + boot
             + ".",
-        "Import the BOM org.springframework.cloud:spring-cloud-dependencies in the version for your Spring Boot: 2025.1.0 for 4.0.0 and 4.0.1, the newest 2025.1.x for a later 4.0 and for 4.1, 2026.0.x for 4.2. https://spring.io/projects/spring-cloud lists all versions.",
+        "Import the BOM org.springframework.cloud:spring-cloud-dependencies in the version for your Spring Boot: the newest 2025.1.x for 4.0 and 4.1, 2026.0.x for 4.2. https://spring.io/projects/spring-cloud lists all versions.",
         cause);
   }
 }

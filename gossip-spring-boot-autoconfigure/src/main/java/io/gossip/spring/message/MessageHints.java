@@ -25,7 +25,6 @@ final class MessageHints implements BeanFactoryInitializationAotProcessor {
   }
 
   static void register(ConfigurableListableBeanFactory beans, RuntimeHints hints) {
-    new ListenerMethods.Hints().registerHints(hints, null);
     TypeSearch search = new TypeSearch(beans);
     for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
       Class<?> bean = Objects.requireNonNullElse(beans.getType(name, false), Object.class);

@@ -49,7 +49,7 @@ final class MessageListeners {
     TypeSearch search = new TypeSearch(context.getBeanFactory());
     for (ApplicationListener<?> listener : current()) {
       if (listener instanceof ApplicationListenerMethodAdapter adapter) {
-        search.addListener(ListenerMethods.of(adapter));
+        search.addListener(adapter.getTargetMethod());
       } else {
         search.addListener(ResolvableType.forInstance(listener));
       }

@@ -114,7 +114,7 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
 
   private @Nullable String baseUrlProperty(HttpServiceGroup group) {
     HttpClientProperties properties =
-        GroupProperties.of(beans.getBean(HttpServiceClientProperties.class), group.name());
+        beans.getBean(HttpServiceClientProperties.class).get(group.name());
     return properties == null ? null : properties.getBaseUrl();
   }
 }
