@@ -87,7 +87,7 @@ public final class RestClientCalls extends SpringCloudProxies {
                 () ->
                     Requests.isIdempotent(request.getMethod().name())
                         || isUnsent(attempts, request));
-        return WatchedResponse.of(response, request.getMethod(), attempts.last());
+        return WatchedResponse.of(response, attempts.last());
       }
     };
   }

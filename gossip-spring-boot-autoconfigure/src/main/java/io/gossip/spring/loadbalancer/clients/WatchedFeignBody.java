@@ -11,16 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** The body of an answer to Feign, as a {@link WatchedStream}. */
 final class WatchedFeignBody implements Response.Body {
 
-  private final Response response;
   private final Response.Body body;
   private final Attempt attempt;
 
-  /** It counts the bytes, so it is kept for a decoder that asks for the stream again. */
-  private @Nullable InputStream checked;
-
-  private WatchedFeignBody(Response response, Attempt attempt) {
-    this.response = response;
-    this.body = response.body();
+  private WatchedFeignBody(Response.Body body, Attempt attempt) {
+    this.body = body;
     this.attempt = attempt;
   }
 
@@ -31,7 +26,7 @@ final class WatchedFeignBody implements Response.Body {
             && answer instanceof Response response
             && response.body() != null
             && !response.body().isRepeatable()
-        ? response.toBuilder().body(new WatchedFeignBody(response, attempt)).build()
+        ? response.toBuilder().body(new WatchedFeignBody(response.body(), attempt)).build()
         : answer;
   }
 
@@ -47,13 +42,7 @@ final class WatchedFeignBody implements Response.Body {
 
   @Override
   public InputStream asInputStream() throws IOException {
-    InputStream stream = body.asInputStream();
-    Integer length = length();
-    if (checked == null && length != null && ShortBodyCheck.isNeeded(stream)) {
-      String method = response.request().httpMethod().name();
-      checked = ShortBodyCheck.of(stream, method, response.status(), length, attempt);
-    }
-    return new WatchedStream(checked == null ? stream : checked, attempt);
+    return new WatchedStream(body.asInputStream(), attempt);
   }
 
   @Override

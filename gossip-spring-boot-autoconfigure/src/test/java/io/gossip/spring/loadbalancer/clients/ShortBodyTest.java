@@ -43,7 +43,7 @@ import org.springframework.http.client.SimpleClientHttpRequestFactory;
   "GET, 204, '', false",
   "GET, 304, '', false"
 })
-record ShortBodyCheckTest(String method, int status, String body, boolean isBroken) {
+record ShortBodyTest(String method, int status, String body, boolean isBroken) {
 
   @Test
   void aRestTemplatesBodyIsReadAsBeforeAndReportedIfItIsShort() throws IOException {
@@ -55,13 +55,6 @@ record ShortBodyCheckTest(String method, int status, String body, boolean isBrok
     assertSameOutcomeAndReport(
         new BufferingClientHttpRequestFactory(new SimpleClientHttpRequestFactory()),
         response -> "bytes: " + response.getBody().available());
-  }
-
-  @Test
-  void soIsOneThatIsClosedBeforeItsEnd() throws IOException {
-    assertSameOutcomeAndReport(
-        new SimpleClientHttpRequestFactory(),
-        response -> "can be marked: " + response.getBody().markSupported());
   }
 
   @Test
@@ -87,7 +80,7 @@ record ShortBodyCheckTest(String method, int status, String body, boolean isBrok
         ClientHttpResponse plain = client.createRequest(uri(first), verb).execute();
         ClientHttpResponse watched =
             WatchedResponse.of(
-                client.createRequest(uri(second), verb).execute(), verb, attempt(failures))) {
+                client.createRequest(uri(second), verb).execute(), attempt(failures))) {
       assertThat(reading.outcome(watched)).isEqualTo(reading.outcome(plain));
     }
     assertThat(!failures.isEmpty()).isEqualTo(isBroken);
@@ -102,7 +95,6 @@ record ShortBodyCheckTest(String method, int status, String body, boolean isBrok
 
     String read(T response) throws IOException;
 
-    /** Java 17 returns a short body as it is, and Java 25 throws. */
     default String outcome(T response) {
       try {
         return read(response);
@@ -112,7 +104,7 @@ record ShortBodyCheckTest(String method, int status, String body, boolean isBrok
     }
   }
 
-  @SuppressWarnings("deprecation") // Spring Cloud's default, in its oldest supported version
+  @SuppressWarnings("deprecation") // Spring Cloud's default
   private Response callWithFeign(URI uri) throws IOException {
     Request request =
         Request.create(
