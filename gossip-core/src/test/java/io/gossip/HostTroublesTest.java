@@ -122,9 +122,7 @@ class HostTroublesTest {
           .contains(SERVICE, "jdk.naming.dns", "b listens on");
       assertThat(host.run("start c 0 " + SERVICE))
           .contains("GossipStartException", SERVICE, "jdk.naming.dns");
-      if (Runtime.version().feature() < 22) {
-        assertThat(host.run("make-signing-key")).contains("jdk.crypto.ec");
-      }
+      assertThat(host.run("make-signing-key")).doesNotContain("threw");
 
       await().atMost(PATIENCE).untilAsserted(() -> assertThat(names(seed)).contains("a", "b"));
       assertThat(seed.phase()).isEqualTo(SwimReport.Phase.JOINED);

@@ -36,10 +36,7 @@ abstract class Ed25519 {
 
   /** Returns the exception for a Java runtime without the algorithm. */
   static IllegalStateException missing(GeneralSecurityException cause) {
-    return new IllegalStateException(
-        "this Java runtime has no Ed25519, which signatures need: up to Java 21, add the module"
-            + " jdk.crypto.ec (jlink --add-modules jdk.crypto.ec)",
-        cause);
+    return new IllegalStateException("no security provider has Ed25519, which signatures need: add SunEC to java.security", cause);
   }
 
   private static boolean isOnClassPath(String name) {

@@ -53,9 +53,7 @@ record ClassArchive(Path file, ClassPath jars) {
     List<String> command =
         new ArrayList<>(
             List.of(Application.JAVA, "-Xshare:dump", "-XX:SharedClassListFile=" + list));
-    if (Runtime.version().feature() >= 24) {
-      command.add("-XX:+AOTClassLinking");
-    }
+    command.add("-XX:+AOTClassLinking");
     command.addAll(options(jars));
     try (ApplicationProcess process = ApplicationProcess.start("dump", Ports.free(), command)) {
       assertThat(process.awaitExit()).as(process.output()).isZero();

@@ -315,7 +315,7 @@ class ClassPathsTest {
         MVC,
         "lazy",
         "--spring.main.lazy-initialization=true",
-        "--spring.threads.virtual.enabled=true"); // from Java 21 on
+        "--spring.threads.virtual.enabled=true");
   }
 
   @Test

@@ -14,9 +14,6 @@ final class FleetPrograms {
   /** A folder with the jars of a release, which then take the place of this build's. */
   private static final String RELEASED = System.getProperty("fleets.released", "");
 
-  /** A JDK that has virtual threads, if the one of the tests has none. */
-  private static final String NEWER_JDK = System.getProperty("fleets.newer-jdk", "");
-
   private static final Pom STOCK = Pom.of(Pom.STARTER, Pom.boot("webmvc"));
   private static final List<String> LIBRARIES =
       List.of(
@@ -62,14 +59,9 @@ final class FleetPrograms {
                       "org.apache.httpcomponents.core5:httpcore5-reactive"));
         };
     caller = withLibrariesFor(plan.setup(), 0, caller);
-    boolean isOldJdk = Runtime.version().feature() < 21;
-    boolean isVirtual = plan.hasVirtualThreads() && !(isOldJdk && NEWER_JDK.isEmpty());
-    List<String> command =
-        isVirtual && isOldJdk
-            ? withoutArchive(Path.of(NEWER_JDK, "bin", "java").toString(), caller)
-            : command(caller);
+    List<String> command = command(caller);
     command.addAll(plan.arguments());
-    command.add("--spring.threads.virtual.enabled=" + isVirtual);
+    command.add("--spring.threads.virtual.enabled=" + plan.hasVirtualThreads());
     return command;
   }
 
@@ -77,9 +69,9 @@ final class FleetPrograms {
     Application soaked =
         compile("fleet.soaked.Soaked", STOCK.with(Pom.boot("restclient"), Pom.boot("actuator")));
     // A full collection then leaves nothing but what the application still needs.
-    return withoutArchive(
-        Application.JAVA,
-        soaked.withJvmOptions("-XX:MarkSweepDeadRatio=0", "-XX:SoftRefLRUPolicyMSPerMB=0"));
+    return command(
+        soaked.withJvmOptions("-XX:MarkSweepDeadRatio=0", "-XX:SoftRefLRUPolicyMSPerMB=0"),
+        List.of("-cp", soaked.classes() + File.pathSeparator + soaked.classPath()));
   }
 
   private static Application stockApplication() {
@@ -101,16 +93,11 @@ final class FleetPrograms {
   private static List<String> command(Application application) {
     List<Path> entries = new ArrayList<>(application.classPath().entries());
     entries.add(application.classes());
-    return command(Application.JAVA, application, Archive.OF_STOCK.options(new ClassPath(entries)));
+    return command(application, Archive.OF_STOCK.options(new ClassPath(entries)));
   }
 
-  private static List<String> withoutArchive(String java, Application application) {
-    String classPath = application.classes() + File.pathSeparator + application.classPath();
-    return command(java, application, List.of("-cp", classPath));
-  }
-
-  private static List<String> command(String java, Application application, List<String> options) {
-    List<String> command = new ArrayList<>(List.of(java));
+  private static List<String> command(Application application, List<String> options) {
+    List<String> command = new ArrayList<>(List.of(Application.JAVA));
     command.addAll(application.jvmOptions());
     command.addAll(options);
     command.add(application.mainClass());

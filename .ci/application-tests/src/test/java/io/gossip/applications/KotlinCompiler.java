@@ -20,7 +20,7 @@ final class KotlinCompiler {
     ClassPath classPath = pom.classPath();
     ClassPath compiler = Pom.of("org.jetbrains.kotlin:kotlin-compiler-embeddable").classPath();
     List<String> arguments = new ArrayList<>(List.of("-no-stdlib", "-no-reflect"));
-    arguments.addAll(List.of("-java-parameters", "-jvm-target", "17"));
+    arguments.addAll(List.of("-java-parameters", "-jvm-target", "25"));
     arguments.addAll(List.of("-cp", classPath.toString(), "-d", classes.toString()));
     arguments.add(SOURCES.toString());
     Application kotlinc =

@@ -15,9 +15,8 @@ final class Misses {
   private static final int MOST = 4_096;
 
   record Miss(Object key, long thread) {
-    @SuppressWarnings("deprecation") // its replacement needs Java 19
     static Miss ofThisThread(Object key) {
-      return new Miss(key, Thread.currentThread().getId());
+      return new Miss(key, Thread.currentThread().threadId());
     }
   }
 

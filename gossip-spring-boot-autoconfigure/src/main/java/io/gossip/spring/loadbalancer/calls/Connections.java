@@ -16,7 +16,10 @@ final class Connections {
   /** The largest default of one pool is 500. */
   private static final int MOST = 2048;
 
-  /** The longest time for which a client keeps an idle connection: that of Java 17. */
+  /**
+   * How long old connections are expected. Reactor Netty keeps an idle one without a limit, so this
+   * is far above the 30 s of the JDK's client: a shorter time would blame a healthy instance.
+   */
   private static final long KEPT_NANOS = Duration.ofMinutes(20).toNanos();
 
   private @Nullable Identity process;

@@ -26,17 +26,10 @@ final class Terminal {
     return wanted && able && isTerminal();
   }
 
-  @SuppressWarnings("SystemConsoleNull") // newer JDKs are checked below
+  @SuppressWarnings("SystemConsoleNull") // on Java 25 it is null without a terminal
   private static boolean isTerminal() {
     java.io.Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try { // from JDK 22 on, a console may be something else than a terminal
-      return (boolean) java.io.Console.class.getMethod("isTerminal").invoke(console);
-    } catch (ReflectiveOperationException e) {
-      return true;
-    }
+    return console != null && console.isTerminal();
   }
 
   /** Returns the size of the terminal, which may be up to two seconds old. */

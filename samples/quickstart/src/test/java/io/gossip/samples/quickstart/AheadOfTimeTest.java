@@ -78,16 +78,15 @@ class AheadOfTimeTest {
 
     List<String> ahead = new ArrayList<>(List.of("-Dspring.aot.enabled=true"));
     Path cache = folder.resolve("classes.cache");
-    boolean hasAotCache = Runtime.version().feature() >= 25;
     List<String> training = new ArrayList<>(ahead);
-    training.add((hasAotCache ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + cache);
+    training.add("-XX:AOTCacheOutput=" + cache);
     training.add("-Dspring.context.exit=onRefresh");
     int port = freePort();
     Process trained = start(built, training, ShopApplication.class, port, freePort(), first);
     assertThat(trained.waitFor()).as("%s says why", OUTPUT).isZero();
     assertThat(cache).exists();
 
-    ahead.add((hasAotCache ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + cache);
+    ahead.add("-XX:AOTCache=" + cache);
     start(built, ahead, ShopApplication.class, port, freePort(), first);
     await()
         .atMost(Duration.ofMinutes(2))
