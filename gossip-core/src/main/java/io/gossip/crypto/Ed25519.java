@@ -36,7 +36,9 @@ abstract class Ed25519 {
 
   /** Returns the exception for a Java runtime without the algorithm. */
   static IllegalStateException missing(GeneralSecurityException cause) {
-    return new IllegalStateException("no security provider has Ed25519, which signatures need: add SunEC to java.security", cause);
+    return new IllegalStateException(
+        "no security provider has Ed25519, which signatures need: add SunEC to java.security",
+        cause);
   }
 
   private static boolean isOnClassPath(String name) {

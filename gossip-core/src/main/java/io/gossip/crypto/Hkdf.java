@@ -12,8 +12,8 @@ import javax.crypto.spec.SecretKeySpec;
  * Derives keys from one secret with HKDF (RFC 5869) and HMAC-SHA-256. An instance holds the result
  * of the extract step (§2.2), and can expand it (§2.3) any number of times. Not thread-safe.
  *
- * <p>{@link javax.crypto.KDF} gives the same keys, but creates a {@link Mac} for each. That more than
- * doubles the time of an expansion, which each forged packet with a new session costs a node.
+ * <p>{@link javax.crypto.KDF} gives the same keys, but creates a {@link Mac} for each. That more
+ * than doubles the time of an expansion, which each forged packet with a new session costs a node.
  */
 final class Hkdf {
 

@@ -96,7 +96,7 @@ class ClassPathsTest {
         ALONE.with(
             boot("webflux"),
             boot("webclient"),
-            "io.projectreactor.tools:blockhound:1.0.15.RELEASE");
+            "io.projectreactor.tools:blockhound:1.0.19.RELEASE");
     Application watched =
         Application.compile("watched.Watched", pom)
             .withJvmOptions("-XX:+AllowRedefinitionToAddDeleteMethods");
@@ -150,8 +150,8 @@ class ClassPathsTest {
 
   @Test
   void grpcOnly() {
-    String starter = SpringGrpc.starter("server");
-    String loopback = SpringGrpc.LOOPBACK;
+    String starter = boot("grpc-server");
+    String loopback = "--spring.grpc.server.address=" + Ports.HOST;
     Application echo = Application.compile("grpcserver.Echo", ALONE.with(starter));
     try (ApplicationProcess server = join(echo, "echo", loopback, "--spring.grpc.server.port=0")) {
       server.awaitThat(() -> assertThat(partner.get("/instances/echo")).startsWith(Ports.HOST));

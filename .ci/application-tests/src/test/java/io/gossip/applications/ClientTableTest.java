@@ -57,8 +57,7 @@ class ClientTableTest {
             Relays.CLIENTS.with("org.springframework.retry:spring-retry"),
             FEIGN + "http2client.enabled=true",
             FEIGN + "client.config.default.follow-redirects=false");
-    ApplicationProcess feignOfApache =
-        relay(Relays.CLIENTS.with("io.github.openfeign:feign-hc5:13.6"));
+    ApplicationProcess feignOfApache = relay(Relays.CLIENTS.with("io.github.openfeign:feign-hc5"));
     String blocking = "`RestClient`, `RestTemplate`, blocking HTTP interfaces | ";
     String reactive = "`WebClient`, reactive HTTP interfaces | ";
     add(blocking + "JDK, Reactor Netty, Jetty", relay, blockingClients("jdk", "reactor", "jetty"));

@@ -53,8 +53,8 @@ final class FleetPrograms {
                   blocking.with(
                       Pom.boot("webclient"),
                       Pom.cloud("openfeign"),
-                      "io.github.openfeign:feign-java11:13.6",
-                      "io.github.openfeign:feign-hc5:13.6",
+                      "io.github.openfeign:feign-java11",
+                      "io.github.openfeign:feign-hc5",
                       "org.eclipse.jetty:jetty-reactive-httpclient",
                       "org.apache.httpcomponents.core5:httpcore5-reactive"));
         };

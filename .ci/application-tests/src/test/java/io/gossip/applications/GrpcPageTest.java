@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class GrpcPageTest {
 
+  private static final String LOOPBACK = "--spring.grpc.server.address=" + Ports.HOST;
+
   private final Deque<ApplicationProcess> servers = new ArrayDeque<>();
 
   @AfterEach
@@ -26,7 +28,7 @@ class GrpcPageTest {
     String source =
         Files.readString(Build.MODULE.resolve("src/test/resources/grpc-application.txt"))
             .formatted(ManualPage.read("docs/how-to/GRPC.md").firstExample("java"));
-    Pom pom = Pom.of(Pom.STARTER, SpringGrpc.starter("server"), SpringGrpc.starter("client"));
+    Pom pom = Pom.of(Pom.STARTER, Pom.boot("grpc-server"), Pom.boot("grpc-client"));
     Application server = Application.compile("grpcserver.Echo", pom);
     Application caller = Application.compileText("grpccaller.Shop", source, pom.classPath());
     String seed = start(server, "--gossip.seeds=").asSeed();
@@ -53,14 +55,14 @@ class GrpcPageTest {
     Pom pom =
         Pom.of(
             Pom.STARTER,
-            SpringGrpc.starter("server"),
+            Pom.boot("grpc-server"),
             Pom.boot("webmvc"),
-            "io.grpc:grpc-servlet-jakarta:1.77.1");
+            "io.grpc:grpc-servlet-jakarta");
     try (ApplicationProcess server =
         Application.compile("grpcserver.Echo", pom)
             .start(
                 "inventory",
-                SpringGrpc.LOOPBACK,
+                LOOPBACK,
                 "--server.http2.enabled=true",
                 "--spring.grpc.server.port=" + Ports.next(),
                 "--management.endpoints.web.exposure.include=gossip")) {
@@ -74,11 +76,7 @@ class GrpcPageTest {
     Ports ports = Ports.free();
     servers.add(
         server.start(
-            "inventory",
-            ports,
-            seed,
-            SpringGrpc.LOOPBACK,
-            "--spring.grpc.server.port=" + ports.http()));
+            "inventory", ports, seed, LOOPBACK, "--spring.grpc.server.port=" + ports.http()));
     return servers.getLast();
   }
 }

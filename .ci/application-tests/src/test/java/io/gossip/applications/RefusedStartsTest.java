@@ -3,9 +3,6 @@ package io.gossip.applications;
 import static io.gossip.applications.Pom.STARTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,6 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts that must fail: with a sentence that names the cause, and without a stack trace. */
 @Tag("slow")
@@ -43,7 +43,9 @@ class RefusedStartsTest {
   @ParameterizedTest
   @ValueSource(strings = {"4.0.7", "4.1.0"})
   void olderSpringBootWithoutItsSpringCloudIsNamed(String boot) {
-    assertThat(refusal(ALONE.with(Pom.boot("webmvc"), Pom.boot("restclient")).withSpringBootAlone(boot)))
+    assertThat(
+            refusal(
+                ALONE.with(Pom.boot("webmvc"), Pom.boot("restclient")).withSpringBootAlone(boot)))
         .contains(boot, "Spring Cloud", "gossip starter");
   }
 

@@ -28,7 +28,7 @@ class SettingsPagesTest {
           Pom.boot("webmvc"),
           Pom.boot("actuator"),
           Pom.boot("validation"),
-          "dev.openfeature:sdk:1.22.0");
+          "dev.openfeature:sdk:1.23.0");
 
   private static final String SECURITY_IMPORTS =
       """

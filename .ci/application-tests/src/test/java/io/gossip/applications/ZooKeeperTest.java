@@ -33,8 +33,8 @@ class ZooKeeperTest {
     Pom withLibrariesOfTheServer =
         Pom.of(
             CLIENT,
-            "io.dropwizard.metrics:metrics-core:4.2.30",
-            "org.xerial.snappy:snappy-java:1.1.10.7");
+            "io.dropwizard.metrics:metrics-core:4.2.40",
+            "org.xerial.snappy:snappy-java:1.1.10.13");
     Application server = Application.compile("zookeeperserver.ZooKeeper", withLibrariesOfTheServer);
     ApplicationProcess zooKeeper = movers.add(server.start("zookeeper", SERVER, data.toString()));
     mover = Application.compile("mover.Mover", Movers.pom(CLIENT));

@@ -8,8 +8,8 @@ import org.springframework.core.Ordered;
 
 /**
  * Stops the start on a Spring Boot that is too old, before a missing class or method does. That
- * includes {@code gossip.enabled=false}, with which parts of the starter still run. It uses only what
- * those versions have. Spring Cloud's own check names a Spring Boot that is too new for it.
+ * includes {@code gossip.enabled=false}, with which parts of the starter still run. It uses only
+ * what those versions have. Spring Cloud's own check names a Spring Boot that is too new for it.
  */
 final class SpringBootVersionCheck
     implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {

@@ -92,7 +92,8 @@ final class TypeSearch {
     Set<Class<?>> found = new LinkedHashSet<>();
     for (String name : packages) {
       for (BeanDefinition each : scanner.findCandidateComponents(name)) {
-        Class<?> type = ClassUtils.resolveClassName(Objects.requireNonNull(each.getBeanClassName()), loader);
+        Class<?> type =
+            ClassUtils.resolveClassName(Objects.requireNonNull(each.getBeanClassName()), loader);
         if (!type.isLocalClass()) {
           found.add(type);
         }

@@ -1,12 +1,8 @@
 package io.gossip.spring.loadbalancer.clients;
 
-import java.io.ByteArrayInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpResponse;
 
 /** An answer whose body is a {@link WatchedStream}. */
@@ -23,8 +19,7 @@ final class WatchedResponse extends WrappedResponse {
    * Returns the answer itself unless it is of Spring's hidden classes, to which no application can
    * cast.
    */
-  static ClientHttpResponse of(
-      ClientHttpResponse response, @Nullable Attempt attempt) {
+  static ClientHttpResponse of(ClientHttpResponse response, @Nullable Attempt attempt) {
     return attempt != null
             && attempt.watchesBody()
             && (response instanceof EndableResponse
