@@ -38,7 +38,7 @@
       <dependency>
         <groupId>com.fasterxml.woodstox</groupId>
         <artifactId>woodstox-core</artifactId>
-        <version>7.4.0</version>
+        <version>7.1.1</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
