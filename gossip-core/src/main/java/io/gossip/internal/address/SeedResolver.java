@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the addresses of seeds. An IP address is the answer itself. Each name is looked up on a
  * thread of its own, because a name server may be silent about one and know the next. The threads
- * exist only while there are names to look up.
+ * exist only while there are names to look up. They are not virtual, because the system's resolver
+ * would block a carrier thread of the application.
  */
 public final class SeedResolver {
 

@@ -3,15 +3,14 @@ package io.gossip.spring.discovery;
 import io.gossip.spring.service.EventLoops;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * The threads in which reactive look-ups wait for other registries. Each ends after an idle second.
+ * The virtual threads in which reactive look-ups wait for other registries. Each look-up has its
+ * own, so none waits behind those of a service for which a registry hangs.
  *
  * <p>Reactor's {@code boundedElastic} must not be used for that. Consul's and ZooKeeper's clients
  * need its threads for the answer, and an application's blocking calls may already wait in all of
@@ -19,15 +18,15 @@ import reactor.core.scheduler.Schedulers;
  */
 public final class LookUpThreads {
 
-  private static final int MAX_THREADS = 64;
-  private static final int MAX_WAITING = 100_000;
+  private static final int MAX_AT_ONCE = 100_000;
+  private static final ScopedValue<Boolean> IN_LOOK_UP = ScopedValue.newInstance();
 
   /**
-   * With an {@code ExecutorService}, Reactor may interrupt the thread when a look-up is cancelled.
-   * A load balancer cancels every look-up at its result, and then sends the call in that thread.
+   * It must be no {@code ExecutorService}, with which Reactor may interrupt a look-up that is
+   * cancelled. A load balancer cancels every look-up at its result, and then sends the call in that
+   * thread.
    */
-  @SuppressWarnings("UnnecessaryMethodReference") // it hides the class of the pool
-  private static final Scheduler SCHEDULER = Schedulers.fromExecutor(pool()::execute);
+  private static final Scheduler SCHEDULER = Schedulers.fromExecutor(executor());
 
   private LookUpThreads() {}
 
@@ -40,29 +39,26 @@ public final class LookUpThreads {
   public static <T> Mono<T> run(Callable<T> lookUp, boolean keepsThread) {
     Mono<T> result = Mono.fromCallable(lookUp);
     return Mono.defer(() ->
-        Thread.currentThread() instanceof Worker || (keepsThread && !EventLoops.isCurrentThread())
+        IN_LOOK_UP.isBound() || (keepsThread && !EventLoops.isCurrentThread())
             ? result
             : result.subscribeOn(SCHEDULER));
   }
 
-  private static Executor pool() {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            MAX_THREADS,
-            MAX_THREADS,
-            1,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MAX_WAITING),
-            Worker::new);
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
+  private static Executor executor() {
+    SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor(LookUpThreads::newThread);
+    executor.setConcurrencyLimit(MAX_AT_ONCE);
+    executor.setRejectTasksWhenLimitReached(true);
+    return executor;
   }
 
-  private static final class Worker extends Thread {
-
-    Worker(Runnable work) {
-      super(null, work, "gossip-look-up", 0, /* inheritThreadLocals= */ false);
-      setDaemon(true);
-    }
+  private static Thread newThread(Runnable lookUp) {
+    Thread thread =
+        Thread.ofVirtual()
+            .name("gossip-look-up")
+            .inheritInheritableThreadLocals(false)
+            .unstarted(() -> ScopedValue.where(IN_LOOK_UP, true).run(lookUp));
+    // A thread that inherits no thread locals does not inherit this either.
+    thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+    return thread;
   }
 }
