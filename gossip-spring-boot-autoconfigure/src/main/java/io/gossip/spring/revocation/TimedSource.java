@@ -10,10 +10,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A source with a time-out. An answer that comes later is dropped. */
+/**
+ * A source with a time-out. An answer that comes later is dropped. Each call has a virtual thread,
+ * whose interruption also ends a read from a socket.
+ */
 final class TimedSource implements RevocationSource {
 
-  /** The most calls at a time: a call that reads from a socket ignores its interruption. */
+  /** The most calls at a time: a call may ignore its interruption. */
   static final int MAX_CALLS = 4;
 
   private final RevocationSource source;
@@ -55,18 +58,15 @@ final class TimedSource implements RevocationSource {
 
   private FutureTask<List<Revocation>> begin() {
     FutureTask<List<Revocation>> call = new FutureTask<>(() -> List.copyOf(source.revocations()));
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                call.run();
-              } finally {
-                calls.release();
-              }
-            },
-            "gossip-revocation-call");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofVirtual()
+        .name("gossip-revocation-call")
+        .start(() -> {
+          try {
+            call.run();
+          } finally {
+            calls.release();
+          }
+        });
     return call;
   }
 }

@@ -20,11 +20,13 @@ import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.awaitility.core.ConditionFactory;
@@ -154,6 +156,28 @@ class RevocationSourceTest {
     assertThat(answers.getQueueLength()).isLessThanOrEqualTo(TimedSource.MAX_CALLS);
     answers.release(1_000_000);
     soon().ignoreExceptions().until(() -> source.revocations().isEmpty());
+  }
+
+  @Test
+  void sourceThatWaitsAtASilentSocketIsEndedByItsTimeOut() throws IOException {
+    CompletableFuture<IOException> ended = new CompletableFuture<>();
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket socket = new Socket(silent.getInetAddress(), silent.getLocalPort())) {
+      TimedSource source =
+          new TimedSource(
+              () -> {
+                try {
+                  socket.getInputStream().readAllBytes();
+                } catch (IOException e) {
+                  ended.complete(e);
+                }
+                return List.of();
+              },
+              Duration.ofSeconds(1));
+
+      assertThatThrownBy(source::revocations).hasMessageContaining("source-timeout");
+      soon().until(ended::isDone);
+    }
   }
 
   @Test
