@@ -235,7 +235,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
-            <!-- Netty's epoll loads native code; from JDK 24 on that is announced or warned of. -->
+            <!-- With native access, nodes take epoll. The processes that tests start have none, and take NIO. -->
             <argLine>@{argLine} -Xmx1g --enable-native-access=ALL-UNNAMED ${test-jvm} ${machine-jvm}</argLine>
             <failIfNoTests>false</failIfNoTests>
             <!-- A test that hangs fails and prints all threads, instead of holding up the build. -->

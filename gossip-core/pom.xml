@@ -368,21 +368,21 @@
                 <id>cluster</id>
                 <configuration>
                   <skip>false</skip>
-                  <commandlineArgs>-classpath %classpath io.gossip.bench.ClusterBenchmark ${cluster}</commandlineArgs>
+                  <commandlineArgs>--enable-native-access=ALL-UNNAMED -classpath %classpath io.gossip.bench.ClusterBenchmark ${cluster}</commandlineArgs>
                 </configuration>
               </execution>
               <execution>
                 <id>memberlist</id>
                 <configuration>
                   <skip>false</skip>
-                  <commandlineArgs>-classpath %classpath io.gossip.bench.MemberlistComparison ${memberlist.rounds} ${memberlist.encrypted}</commandlineArgs>
+                  <commandlineArgs>--enable-native-access=ALL-UNNAMED -classpath %classpath io.gossip.bench.MemberlistComparison ${memberlist.rounds} ${memberlist.encrypted}</commandlineArgs>
                 </configuration>
               </execution>
               <execution>
                 <id>attack</id>
                 <configuration>
                   <skip>false</skip>
-                  <commandlineArgs>-classpath %classpath io.gossip.bench.attack.AttackMain ${attack}</commandlineArgs>
+                  <commandlineArgs>--enable-native-access=ALL-UNNAMED -classpath %classpath io.gossip.bench.attack.AttackMain ${attack}</commandlineArgs>
                 </configuration>
               </execution>
               <execution>

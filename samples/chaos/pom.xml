@@ -80,7 +80,7 @@
               <useUniqueVersions>false</useUniqueVersions>
             </manifest>
             <manifestEntries>
-              <!-- Netty's epoll is native code; a newer JVM warns of it otherwise. -->
+              <!-- For Netty's epoll. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

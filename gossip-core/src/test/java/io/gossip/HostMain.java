@@ -58,6 +58,9 @@ final class HostMain {
                   .bindPort(Integer.parseInt(words.get(2)))
                   .portAttempts(50));
       case "make-signing-key" -> SigningKey.generate();
+      case "transport" ->
+          nodes.forEach(
+              node -> System.out.println(node.report().toCompletableFuture().join().transport()));
       case "fill-heap" -> fillHeap();
       case "use-descriptors" -> useDescriptors();
       case "free-descriptors" -> freeDescriptors();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.netty.TransportType;
 import io.gossip.swim.SwimReport;
+import io.netty.channel.epoll.Epoll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -126,6 +127,30 @@ class HostTroublesTest {
 
       await().atMost(PATIENCE).untilAsserted(() -> assertThat(names(seed)).contains("a", "b"));
       assertThat(seed.phase()).isEqualTo(SwimReport.Phase.JOINED);
+    }
+  }
+
+  @Test
+  void nodeCausesNoWarningOfTheJvmWithEpollOnTheClassPath() throws IOException {
+    try (HostApplication host = new HostApplication(folder, TransportType.AUTO, ":")) {
+      host.run("start a 0 " + seedText(address(nodes.start("seed")).getPort()));
+      host.awaitOutput("a hears Joined seed");
+
+      assertThat(host.run("transport")).contains("nio");
+      assertThat(host.output()).doesNotContain("WARNING:");
+    }
+  }
+
+  @Test
+  void nodeTakesEpollIfTheJvmAllowsNativeAccess() throws IOException {
+    assumeTrue(Epoll.isAvailable());
+    try (HostApplication host =
+        new HostApplication(
+            folder, TransportType.AUTO, ":", "--enable-native-access=ALL-UNNAMED")) {
+      host.run("start a 0 " + seedText(freePort()));
+
+      assertThat(host.run("transport")).contains("epoll");
+      assertThat(host.output()).doesNotContain("WARNING:");
     }
   }
 

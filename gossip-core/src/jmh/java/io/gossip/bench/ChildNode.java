@@ -81,6 +81,7 @@ final class ChildNode implements AutoCloseable {
   static List<String> java(Class<?> main, String... options) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(List.of(options));
     command.add("-D" + ENCRYPTED + "=" + Boolean.getBoolean(ENCRYPTED));
     command.add("-D" + SIGNED + "=" + Boolean.getBoolean(SIGNED));

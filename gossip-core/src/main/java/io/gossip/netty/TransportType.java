@@ -2,7 +2,7 @@ package io.gossip.netty;
 
 /** The I/O implementations for sockets. */
 public enum TransportType {
-  /** epoll if it is available, otherwise NIO. */
+  /** epoll if it is available and the JVM has {@code --enable-native-access}, otherwise NIO. */
   AUTO,
   /** Java's own selectors. */
   NIO,

@@ -121,7 +121,8 @@ public record GossipProperties(
   /**
    * Network transport.
    *
-   * @param type Netty transport: nio, epoll, or auto for epoll if it is available.
+   * @param type Netty transport: nio, epoll, or auto for epoll if it is available and the JVM
+   *     allows native access.
    * @param maxPacketSize Largest size of a datagram with encryption, without the headers of UDP and
    *     IP. 1400B unless set.
    */

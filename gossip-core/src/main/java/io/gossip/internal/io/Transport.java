@@ -20,6 +20,7 @@ import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.ReferenceCounted;
 import java.io.File;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +43,8 @@ public record Transport(
 
   public static Transport of(TransportType type) throws ShellStartException {
     if (type == TransportType.NIO
-        || (type == TransportType.AUTO && !(hasLibrary() && Epoll.isAvailable()))) {
+        || (type == TransportType.AUTO
+            && !(mayLoadLibrary() && hasLibrary() && Epoll.isAvailable()))) {
       return new Transport(
           "nio",
           NioIoHandler.newFactory(),
@@ -63,6 +65,12 @@ public record Transport(
         EpollSocketChannel::new,
         EpollDatagramChannel::new,
         SocketErrors.EPOLL);
+  }
+
+  /** Returns whether the JVM lets Netty load native code without a warning. */
+  private static boolean mayLoadLibrary() {
+    return ReferenceCounted.class.getModule().isNativeAccessEnabled()
+        && Epoll.class.getModule().isNativeAccessEnabled();
   }
 
   /**

@@ -28,7 +28,7 @@ final class ChildProcess {
             "-Xmx96m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
-            "--enable-native-access=ALL-UNNAMED", // for Netty's epoll; newer JVMs warn without it
+            "--enable-native-access=ALL-UNNAMED", // for Netty's epoll
             "-D" + Quickstart.LAUNCHER + "=" + ProcessHandle.current().pid(),
             "-cp",
             classPath,
