@@ -2,8 +2,7 @@ package io.gossip.sim;
 
 /**
  * Plays a scenario with many seeds, starting at {@code -Dsim.start=…}. {@code -Dsim.seed=…} plays
- * only that seed, {@code -Dsim.minutes=…} plays until the time is over, and {@code -Dsim.share=…}
- * plays only one of so many seeds.
+ * only that seed, and {@code -Dsim.minutes=…} plays until the time is over.
  *
  * <p>A failure names its seed and the command that replays it.
  */
@@ -33,8 +32,7 @@ public final class Seeds {
       }
       System.out.println("Played seeds " + first + " to " + (seed - 1));
     } else {
-      int seeds = Math.max(1, count / Integer.getInteger("sim.share", 1));
-      for (long seed = first; seed < first + seeds; seed++) {
+      for (long seed = first; seed < first + count; seed++) {
         play(seed, scenario);
       }
     }
@@ -45,7 +43,6 @@ public final class Seeds {
     return System.getProperty("sim.seed") == null
         && System.getProperty("sim.start") == null
         && System.getProperty("sim.minutes") == null
-        && System.getProperty("sim.share") == null
         && System.getProperty("sim.seeds") == null;
   }
 

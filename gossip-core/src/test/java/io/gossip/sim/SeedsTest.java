@@ -16,7 +16,7 @@ class SeedsTest {
   @Test
   void everySeedIsPlayedOnce() {
     List<Long> played = new ArrayList<>();
-    Seeds.each(3 * Integer.getInteger("sim.share", 1), played::add);
+    Seeds.each(3, played::add);
     assertThat(played)
         .isEqualTo(ONLY == null ? List.of(FIRST, FIRST + 1, FIRST + 2) : List.of(FIRST));
   }

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 @Tag("gate")
-@Tag("class-paths")
 @Execution(ExecutionMode.CONCURRENT)
 class ClassPathsTest {
 

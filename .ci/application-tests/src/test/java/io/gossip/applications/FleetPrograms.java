@@ -11,7 +11,7 @@ import java.util.Map;
 /** The commands that start the applications of fleets. Each is compiled once. */
 final class FleetPrograms {
 
-  /** A folder with the jars of a release, which then take the place of this build's. */
+  /** A folder with the jars of the release, which then take the place of this build's. */
   private static final String RELEASED = System.getProperty("fleets.released", "");
 
   private static final Pom STOCK = Pom.of(Pom.STARTER, Pom.boot("webmvc"));
