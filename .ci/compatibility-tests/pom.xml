@@ -12,7 +12,7 @@
 
   <artifactId>gossip-compatibility</artifactId>
   <name>gossip compatibility</name>
-  <description>Tests of this version against the released ones; published nowhere. See CONTRIBUTING.md, "Compatibility".</description>
+  <description>Tests of this version against the released one; published nowhere. See CONTRIBUTING.md, "Compatibility".</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

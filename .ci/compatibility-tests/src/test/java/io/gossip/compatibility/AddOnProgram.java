@@ -23,8 +23,8 @@ import org.springframework.cache.CacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * A program that runs an {@link AddOnApplication}, with the jars of a version that has add-ons. It
- * executes the commands that it reads, until its input ends.
+ * A program that runs an {@link AddOnApplication}, with the jars of either version. It executes the
+ * commands that it reads, until its input ends.
  */
 final class AddOnProgram {
 

@@ -69,15 +69,12 @@ final class ApiBreaks {
 
   private static String remedy(JApiCompatibilityChangeType change) {
     return switch (change) {
-      case CONSTRUCTOR_REMOVED ->
-          "Keep one with these parameters that calls the new one, also if this is a record that has"
-              + " gained a component.";
       case METHOD_ADDED_TO_INTERFACE,
           METHOD_ABSTRACT_ADDED_TO_CLASS,
           METHOD_ABSTRACT_ADDED_IN_SUPERCLASS,
           METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE ->
           "Give it a default body, as programs implement this type.";
-      default -> "Keep what was there, marked @Deprecated, beside what is new.";
+      default -> "Keep it as it was.";
     };
   }
 }

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * A program that runs one node on a given port, with the jars of any version. It prints its log and
- * its members. Once it has joined, it asks its seeds only on the command {@code rejoin}.
+ * A program that runs one node on a given port, with the jars of either version. It prints its log
+ * and its members. Once it has joined, it does not ask its seeds again. Any command closes it.
  */
 final class FixedPortProgram {
 
@@ -36,9 +36,7 @@ final class FixedPortProgram {
 
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    while ("rejoin".equals(in.readLine())) {
-      node.rejoin();
-    }
+    in.readLine();
     node.close();
     System.out.println("closed");
   }

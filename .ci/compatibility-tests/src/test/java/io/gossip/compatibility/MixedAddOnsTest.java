@@ -15,10 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Applications of a release with add-ons and of this version, each in a process of its own, on
- * loopback.
- */
+/** Applications of the release and of this version, each in a process of its own, on loopback. */
 @Tag("slow")
 @Tag("gate")
 class MixedAddOnsTest {
@@ -39,17 +36,16 @@ class MixedAddOnsTest {
     running.forEach(NodeProcess::close);
   }
 
-  @ParameterizedTest
-  @CsvSource({"C31D57B, [a-1]", "BF90D0F8, []"})
-  void eachVersionGetsWhatTheOtherShares(Version release, String tooOld) {
-    NodeProcess released = start("a", release, "");
+  @Test
+  void eachVersionGetsWhatTheOtherShares() {
+    NodeProcess released = start("a", Version.RELEASED, "");
     NodeProcess present = start("b", Version.PRESENT, released.address());
     running.forEach(each -> each.awaitReport("members", "2"));
 
     assertShares(released, present);
     assertShares(present, released);
     present.tell("outcome shop.writer");
-    present.awaitLine("too old " + tooOld);
+    present.awaitLine("too old []");
 
     released.tell("number 3");
     present.tell("number 4");
@@ -57,28 +53,8 @@ class MixedAddOnsTest {
   }
 
   @Test
-  void whatIsTooLargeOrTooMuchForTheReleaseIsReportedAndReachesThisVersionOnce() {
-    NodeProcess released = start("a", Version.C31D57B, "");
-    NodeProcess publisher = start("b", Version.PRESENT, released.address());
-    NodeProcess present = start("c", Version.PRESENT, released.address());
-    running.forEach(each -> each.awaitReport("members", "3"));
-
-    for (String command : List.of("import 1 5000", "import 5000 10")) {
-      released.tell("fill");
-      released.awaitReport("cached", "[apple, pear, plum]");
-      publisher.tell(command);
-      released.awaitReport("cached", "[]");
-    }
-
-    publisher.awaitLine("imported, too old 1");
-    publisher.tell("greet afterwards");
-    released.awaitLine("greeted afterwards");
-    present.awaitReport("rows", "5001 missed false");
-  }
-
-  @Test
   void largeAndManyMessagesPassOverStreamsInBothDirections() {
-    NodeProcess released = start("a", Version.BF90D0F8, "");
+    NodeProcess released = start("a", Version.RELEASED, "");
     NodeProcess present = start("b", Version.PRESENT, released.address());
     running.forEach(each -> each.awaitReport("members", "2"));
 
@@ -93,7 +69,7 @@ class MixedAddOnsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"C31D57B, PRESENT", "PRESENT, C31D57B", "BF90D0F8, PRESENT", "PRESENT, BF90D0F8"})
+  @CsvSource({"RELEASED, PRESENT", "PRESENT, RELEASED"})
   void newMemberGetsTheSettingsAndRevocationsThatTheOtherVersionHolds(
       Version first, Version second) {
     NodeProcess holder = start("a", first, "");

@@ -6,20 +6,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Nodes of a released version and of this one, each in a process of its own, on loopback. */
+/** Nodes of the released version and of this one, each in a process of its own, on loopback. */
 @Tag("slow")
+@Tag("gate")
 class MixedClusterTest {
 
   @TempDir static Path folder;
@@ -38,19 +36,12 @@ class MixedClusterTest {
     running.forEach(NodeProcess::close);
   }
 
-  static Stream<Arguments> releasesWithEachProtection() {
-    return Version.releases().stream()
-        .flatMap(
-            release -> Stream.of(Protection.values()).map(each -> Arguments.of(release, each)));
-  }
-
   @ParameterizedTest
-  @MethodSource("releasesWithEachProtection")
-  @Tag("gate")
-  void nodesOfBothVersionsAreOneCluster(Version release, Protection protection) {
-    NodeProcess a = start("a", release, protection);
+  @EnumSource
+  void nodesOfBothVersionsAreOneCluster(Protection protection) {
+    NodeProcess a = start("a", Version.RELEASED, protection);
     NodeProcess b = start("b", Version.PRESENT, protection);
-    NodeProcess c = start("c", release, protection);
+    NodeProcess c = start("c", Version.RELEASED, protection);
     NodeProcess d = start("d", Version.PRESENT, protection);
     awaitAllSeeAll();
 
@@ -74,17 +65,10 @@ class MixedClusterTest {
   }
 
   @ParameterizedTest
-  @MethodSource(Version.RELEASES)
-  @Tag("gate")
-  void upgradeMemberByMemberWithKeysAndSignaturesLosesNone(Version release) {
-    upgradeMemberByMemberLosesNone(release, Protection.SIGNATURES);
-  }
-
-  @ParameterizedTest
-  @MethodSource("releasesWithEachProtection")
-  void upgradeMemberByMemberLosesNone(Version release, Protection protection) {
+  @EnumSource
+  void upgradeMemberByMemberLosesNone(Protection protection) {
     List<String> names = List.of("a", "b", "c");
-    names.forEach(name -> start(name, release, protection));
+    names.forEach(name -> start(name, Version.RELEASED, protection));
     awaitAllSeeAll();
     for (String name : names) {
       NodeProcess former = running.remove(0);
@@ -100,12 +84,12 @@ class MixedClusterTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"C31D57B", "BF90D0F8", "PRESENT"})
-  @Tag("gate")
-  void membersShareMessagesSettingsAndNumbersBesideOneWithoutAddOns(Version sender) {
-    NodeProcess a = start("a", Version.A0BB93B, Protection.KEYS);
-    NodeProcess b = start("b", sender, Protection.KEYS);
-    NodeProcess c = start("c", Version.PRESENT, Protection.KEYS);
+  @CsvSource({"RELEASED, PRESENT", "PRESENT, RELEASED"})
+  void membersShareMessagesSettingsAndNumbersBesideOneThatUsesNone(
+      Version sender, Version listener) {
+    NodeProcess a = start("a", Version.RELEASED, Protection.SIGNATURES);
+    NodeProcess b = start("b", sender, Protection.SIGNATURES);
+    NodeProcess c = start("c", listener, Protection.SIGNATURES);
     awaitAllSeeAll();
 
     c.tell("listen");
@@ -119,27 +103,6 @@ class MixedClusterTest {
         });
     a.awaitWatching();
     assertThat(a.last("refused ")).isEqualTo("[]");
-  }
-
-  @Test
-  @Tag("gate")
-  void membersOfTheFirstTwoReleasesHearNothingOfLeasesAndAreNotAskedForAStatus() {
-    List<NodeProcess> released =
-        List.of(
-            start("a", Version.A0BB93B, Protection.KEYS),
-            start("b", Version.C31D57B, Protection.KEYS));
-    NodeProcess c = start("c", Version.PRESENT, Protection.KEYS);
-    start("d", Version.PRESENT, Protection.KEYS);
-    awaitAllSeeAll();
-
-    c.tell("register");
-
-    c.awaitLine("lease DONE");
-    for (NodeProcess each : released) {
-      c.awaitLine("status " + each.name() + " TOO_OLD");
-      each.awaitWatching();
-      assertThat(each.last("refused ")).isEqualTo("[]");
-    }
   }
 
   private NodeProcess start(String name, Version version, Protection protection) {

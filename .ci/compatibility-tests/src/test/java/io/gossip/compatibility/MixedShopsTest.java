@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** Two instances of one service, of the third release and of this version, on loopback. */
+/** Two instances of one service, of the release and of this version, on loopback. */
 @Tag("slow")
 @Tag("gate")
 class MixedShopsTest {
@@ -29,7 +29,7 @@ class MixedShopsTest {
   static void start() {
     Version.assumeReleased();
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
-    released = ShopProcess.start("released", Version.BF90D0F8, "--shop.refused-colour=released-1");
+    released = ShopProcess.start("released", Version.RELEASED, "--shop.refused-colour=released-1");
     present =
         ShopProcess.start(
             "present",

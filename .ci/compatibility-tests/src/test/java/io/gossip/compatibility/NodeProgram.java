@@ -4,7 +4,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.gossip.GossipNode;
 import io.gossip.GossipNodeBuilder;
-import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.SwimReport;
@@ -14,16 +13,14 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /**
- * A program that runs one node, with the jars of any version. It prints what the node sees, line by
- * line, and executes the commands that it reads, until its input ends.
+ * A program that runs one node, with the jars of either version. It prints what the node sees, line
+ * by line, and executes the commands that it reads, until its input ends.
  */
 final class NodeProgram {
 
@@ -58,10 +55,9 @@ final class NodeProgram {
           System.out.println("refused " + refused(node));
           print(node.report().toCompletableFuture().get().swim());
         }
-        case "listen" -> PresentFeatures.listen(node);
-        case "share" -> PresentFeatures.share(node);
-        case "shared" -> PresentFeatures.print(node);
-        case "register" -> RegistryFeatures.register(node);
+        case "listen" -> listen(node);
+        case "share" -> share(node);
+        case "shared" -> printShared(node);
         case "close" -> node.close();
         default -> throw new IllegalArgumentException(line);
       }
@@ -111,46 +107,23 @@ final class NodeProgram {
     System.out.println("watches " + report.watched() + " of " + report.toWatch());
   }
 
-  /** What the first two releases do not have. */
-  private static final class RegistryFeatures {
-    static void register(GossipNode node) {
-      node.leases().keep(doubted -> doubted);
-      System.out.println(
-          "lease "
-              + node.leases()
-                  .put("k", Map.of("a", "b"), Duration.ofMinutes(1))
-                  .toCompletableFuture()
-                  .join());
-      for (Member each : node.members().members()) {
-        System.out.println(
-            "status "
-                + each.id()
-                + " "
-                + node.statusRequests().ask(each, "DOWN", "test").toCompletableFuture().join());
-      }
-    }
+  private static void listen(GossipNode node) {
+    node.messages().subscribe(message -> {});
+    System.out.println("listening");
   }
 
-  /** What the first release does not have, so it must never load this class. */
-  private static final class PresentFeatures {
-    static void listen(GossipNode node) {
-      node.messages().subscribe(message -> {});
-      System.out.println("listening");
-    }
+  private static void share(GossipNode node) {
+    node.messages().publish("hello", "");
+    node.settings().set("limit", "5");
+    node.numbers().set("queue", 7);
+  }
 
-    static void share(GossipNode node) {
-      node.messages().publish("hello", "");
-      node.settings().set("limit", "5");
-      node.numbers().set("queue", 7);
-    }
-
-    static void print(GossipNode node) {
-      System.out.println(
-          "shared "
-              + List.of(
-                  node.messages().stats().delivered(),
-                  node.settings().values(),
-                  node.numbers().of("queue").sum()));
-    }
+  private static void printShared(GossipNode node) {
+    System.out.println(
+        "shared "
+            + List.of(
+                node.messages().stats().delivered(),
+                node.settings().values(),
+                node.numbers().of("queue").sum()));
   }
 }

@@ -18,10 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The public API of a released version: the types that applications may use. These are the types of
@@ -32,47 +30,42 @@ import java.util.stream.Stream;
 final class PublicApi {
 
   /**
-   * The types from which programs start, by the first version that has them; {@code *} stands for
-   * any simple name. The test of the page notices if a new one is missing at {@code PRESENT}.
+   * The types from which programs start; {@code *} stands for any simple name. The test of the page
+   * notices if a new one is missing.
    */
-  private static final Map<Version, List<String>> ENTRIES =
-      Map.of(
-          Version.A0BB93B,
-          List.of(
-              "io.gossip.*",
-              "io.gossip.spring.*",
-              "io.gossip.spring.event.*Event",
-              "io.gossip.spring.diagnostics.*Exception",
-              "io.gossip.spring.autoconfigure.*AutoConfiguration", // named to exclude them
-              // Beans, and objects that Spring Cloud returns.
-              "io.gossip.spring.service.GossipServices",
-              "io.gossip.spring.keys.GossipKeys",
-              "io.gossip.spring.discovery.GossipDiscoveryClient",
-              "io.gossip.spring.discovery.GossipReactiveDiscoveryClient",
-              "io.gossip.spring.discovery.GossipServiceInstance",
-              "io.gossip.spring.loadbalancer.GossipServiceInstanceListSupplier",
-              "io.gossip.spring.registry.GossipRegistration",
-              "io.gossip.spring.registry.GossipServiceRegistry"),
-          Version.C31D57B,
-          List.of(
-              "io.gossip.spring.message.ClusterMessage",
-              "io.gossip.spring.message.ClusterMessages",
-              "io.gossip.spring.message.MessagesMissedEvent",
-              "io.gossip.message.MessageRefusedException",
-              "io.gossip.spring.bus.BusEventRefusedException",
-              "io.gossip.spring.settings.ClusterSettings",
-              "io.gossip.spring.settings.*Event",
-              "io.gossip.setting.SettingRefusedException",
-              "io.gossip.spring.flag.GossipFlagProvider",
-              "io.gossip.spring.number.ClusterNumbers",
-              "io.gossip.spring.revocation.ClusterRevocations",
-              "io.gossip.revocation.RevocationSource",
-              "io.gossip.spring.test.*"),
-          Version.BF90D0F8,
-          List.of(
-              "io.gossip.spring.owner.CallKey",
-              "io.gossip.spring.owner.KeyOwners",
-              "io.gossip.spring.owner.OwnershipChangedEvent"));
+  private static final List<String> ENTRIES =
+      List.of(
+          "io.gossip.*",
+          "io.gossip.spring.*",
+          "io.gossip.spring.event.*Event",
+          "io.gossip.spring.diagnostics.*Exception",
+          "io.gossip.spring.autoconfigure.*AutoConfiguration", // named to exclude them
+          // Beans, and objects that Spring Cloud returns.
+          "io.gossip.spring.service.GossipServices",
+          "io.gossip.spring.keys.GossipKeys",
+          "io.gossip.spring.discovery.GossipDiscoveryClient",
+          "io.gossip.spring.discovery.GossipReactiveDiscoveryClient",
+          "io.gossip.spring.discovery.GossipServiceInstance",
+          "io.gossip.spring.loadbalancer.GossipServiceInstanceListSupplier",
+          "io.gossip.spring.registry.GossipRegistration",
+          "io.gossip.spring.registry.GossipServiceRegistry",
+          // The add-ons.
+          "io.gossip.spring.message.ClusterMessage",
+          "io.gossip.spring.message.ClusterMessages",
+          "io.gossip.spring.message.MessagesMissedEvent",
+          "io.gossip.message.MessageRefusedException",
+          "io.gossip.spring.bus.BusEventRefusedException",
+          "io.gossip.spring.settings.ClusterSettings",
+          "io.gossip.spring.settings.*Event",
+          "io.gossip.setting.SettingRefusedException",
+          "io.gossip.spring.flag.GossipFlagProvider",
+          "io.gossip.spring.number.ClusterNumbers",
+          "io.gossip.spring.revocation.ClusterRevocations",
+          "io.gossip.revocation.RevocationSource",
+          "io.gossip.spring.test.*",
+          "io.gossip.spring.owner.CallKey",
+          "io.gossip.spring.owner.KeyOwners",
+          "io.gossip.spring.owner.OwnershipChangedEvent");
 
   /**
    * The types of messages on the network: nodes have to understand them, programs never see one.
@@ -116,7 +109,7 @@ final class PublicApi {
     for (Path jar : jars) {
       all.addAll(classes(jar));
     }
-    for (String entry : entriesOf(version -> true)) {
+    for (String entry : ENTRIES) {
       Pattern names = Pattern.compile(entry.replace(".", "\\.").replace("*", "\\w*"));
       List<String> found = all.stream().filter(names.asMatchPredicate()).toList();
       found.forEach(name -> add(load(released, name)));
@@ -127,14 +120,6 @@ final class PublicApi {
     while (!unread.isEmpty()) {
       read(unread.remove());
     }
-  }
-
-  /** Returns the entries that came with these versions. */
-  static List<String> entriesOf(Predicate<Version> versions) {
-    return Stream.of(Version.values())
-        .filter(versions)
-        .flatMap(version -> ENTRIES.getOrDefault(version, List.of()).stream())
-        .toList();
   }
 
   /** Returns the types of the public API by their binary names. */

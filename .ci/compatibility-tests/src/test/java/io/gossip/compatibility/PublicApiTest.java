@@ -17,25 +17,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that programs written for a released version still compile and run with this one. */
+/** Checks that programs written for the released version still compile and run with this one. */
 @Tag("slow")
 @Tag("gate")
-@ParameterizedClass
-@MethodSource(Version.RELEASES)
 class PublicApiTest {
 
-  private final Version release;
-  @AutoClose private final URLClassLoader loader;
-  private final PublicApi api;
-
-  PublicApiTest(Version release) {
-    this.release = release;
-    loader = release.loader();
-    api = new PublicApi(loader, release.jars());
-  }
+  @AutoClose private final URLClassLoader loader = Version.RELEASED.loader();
+  private final PublicApi api = new PublicApi(loader, Version.RELEASED.jars());
 
   @BeforeAll
   static void assumeReleased() {
@@ -43,9 +32,9 @@ class PublicApiTest {
   }
 
   @Test
-  void eachEntryOfTheListNamesATypeUnlessItCameLater() {
-    assertThat(api.absentEntries())
-        .isEqualTo(PublicApi.entriesOf(version -> !release.isAtLeast(version)));
+  void eachEntryOfTheListNamesAType() {
+    assertThat(new PublicApi(getClass().getClassLoader(), Version.PRESENT.jars()).absentEntries())
+        .isEmpty();
   }
 
   @Test
@@ -90,12 +79,13 @@ class PublicApiTest {
     assertNone(breaks);
   }
 
-  private static void assertNone(List<String> breaks) {
+  private static void assertNone(List<String> found) {
+    List<String> breaks = DeliberateBreak.notAmong(found);
     assertThat(breaks)
         .withFailMessage(() ->
             "Programs written for the released version would no longer compile or run:\n- "
                 + String.join("\n- ", breaks)
-                + "\nWhat is public: see PublicApi.")
+                + "\nWhat is public: see PublicApi. What users gain by goes into DeliberateBreak.")
         .isEmpty();
   }
 
@@ -123,7 +113,7 @@ class PublicApiTest {
 
   private List<JApiClass> compare() {
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
-    release.classPath().forEach(each -> options.getOldClassPath().add(each.toString()));
+    Version.RELEASED.classPath().forEach(each -> options.getOldClassPath().add(each.toString()));
     Version.PRESENT.classPath().forEach(each -> options.getNewClassPath().add(each.toString()));
     options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
     options.getFilters().getIncludes().add((ClassFilter) t -> api.types().containsKey(t.getName()));
@@ -137,7 +127,8 @@ class PublicApiTest {
                         b.getDeclaringClass().getName(),
                         b.getMethodInfo().getName(),
                         b.getSignature()));
-    return new JarArchiveComparator(options).compare(archives(release), archives(Version.PRESENT));
+    return new JarArchiveComparator(options)
+        .compare(archives(Version.RELEASED), archives(Version.PRESENT));
   }
 
   private static List<JApiCmpArchive> archives(Version version) {

@@ -1,6 +1,7 @@
 package io.gossip.compatibility;
 
 import static io.gossip.compatibility.Version.PRESENT;
+import static io.gossip.compatibility.Version.RELEASED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,8 +14,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A process of one version starts at the address of a departed member of another version. */
 @Tag("slow")
@@ -34,41 +33,22 @@ class ReusedAddressesTest {
     started.forEach(NodeProcess::close);
   }
 
-  @ParameterizedTest
-  @MethodSource(Version.RELEASES)
-  void firstNodeWithoutSeedsIsUpgraded(Version release) {
-    NodeProcess first = start("first", release, ANY_PORT);
-    NodeProcess second = start("second", release, ANY_PORT, first);
+  @Test
+  void firstNodeWithoutSeedsIsUpgraded() {
+    NodeProcess first = start("first", RELEASED, ANY_PORT);
+    NodeProcess second = start("second", RELEASED, ANY_PORT, first);
     second.awaitMembers(List.of("first", "second"));
 
     NodeProcess upgraded = start("upgraded", PRESENT, portAfterLeave(first));
 
-    if (release == Version.A0BB93B) { // it finds a new process only as its seed
-      upgraded.address();
-      second.tell("rejoin");
-    }
     upgraded.awaitMembers(List.of("second", "upgraded"));
     second.awaitMembers(List.of("second", "upgraded"));
   }
 
   @Test
-  void nodeWithoutSeedsWarnsWhenAReleasedMemberJoinsAtAReusedAddress() {
-    NodeProcess first = start("first", Version.C31D57B, ANY_PORT);
-    NodeProcess seed = start("seed", Version.C31D57B, ANY_PORT, first);
-    NodeProcess member = start("member", Version.C31D57B, ANY_PORT, seed);
-    member.awaitMembers(List.of("first", "member", "seed"));
-    portAfterLeave(seed); // so the member has no seed left, and only remembers the address
-
-    NodeProcess upgraded = start("upgraded", PRESENT, portAfterLeave(first));
-
-    awaitLog(upgraded, "WARN", "without proof", member.address());
-    upgraded.awaitMembers(List.of("member", "upgraded"));
-  }
-
-  @Test
   void memberWithSeedsIsNotFetchedIntoAReleasedCluster() {
-    NodeProcess production = start("production", Version.C31D57B, ANY_PORT);
-    NodeProcess former = start("former", Version.C31D57B, ANY_PORT, production);
+    NodeProcess production = start("production", RELEASED, ANY_PORT);
+    NodeProcess former = start("former", RELEASED, ANY_PORT, production);
     NodeProcess staging = start("staging", PRESENT, ANY_PORT);
     former.awaitMembers(List.of("former", "production"));
 
@@ -79,16 +59,15 @@ class ReusedAddressesTest {
     production.awaitMembers(List.of("production"));
   }
 
-  @ParameterizedTest
-  @MethodSource(Version.RELEASES)
-  void releasedNodeAtTheAddressOfADepartedMemberStaysAlone(Version release) {
+  @Test
+  void releasedNodeAtTheAddressOfADepartedMemberStaysAlone() {
     NodeProcess seed = start("seed", PRESENT, ANY_PORT);
     NodeProcess member = start("member", PRESENT, ANY_PORT, seed);
     NodeProcess former = start("former", PRESENT, ANY_PORT, seed);
     member.awaitMembers(List.of("former", "member", "seed"));
     portAfterLeave(seed);
 
-    NodeProcess laptop = start("laptop", release, portAfterLeave(former));
+    NodeProcess laptop = start("laptop", RELEASED, portAfterLeave(former));
 
     awaitLog(member, "KEPT_APART", laptop.address());
     member.awaitMembers(List.of("member"));

@@ -38,7 +38,7 @@ class SharedSeedTableTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"BF90D0F8, PRESENT", "PRESENT, BF90D0F8"})
+  @CsvSource({"RELEASED, PRESENT", "PRESENT, RELEASED"})
   void eachVersionFindsTheOtherByItsRow(Version first, Version second)
       throws IOException, SQLException {
     try (Connection database = DriverManager.getConnection("jdbc:h2:mem:" + first, "owner", "");

@@ -22,8 +22,8 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A program that runs a web application until its input ends, with the jars of the third release or
- * a later version. It tells by HTTP what its code sees.
+ * A program that runs a web application until its input ends, with the jars of either version. It
+ * tells by HTTP what its code sees.
  */
 @SpringBootConfiguration
 @EnableAutoConfiguration

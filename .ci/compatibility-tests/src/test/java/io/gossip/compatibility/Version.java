@@ -15,60 +15,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A version of the library: its jars, and the class path of an application that has them. All other
- * jars are the same for all versions.
+ * jars are the same for both versions.
  */
 enum Version {
-  /** The first release: discovery. */
-  A0BB93B,
-  /** The second release: with messages, caches, settings, numbers, revocations and test support. */
-  C31D57B,
-  /**
-   * The third release: with message streams, owners, the seed table, and routes for non-members.
-   */
-  BF90D0F8,
+  /** The commit that {@code .ci/compatibility} names. */
+  RELEASED,
   /** The version that this build has created. */
   PRESENT;
 
-  /** The source of arguments for a test that runs once for each release. */
-  static final String RELEASES = "io.gossip.compatibility.Version#releases";
-
-  /** System property: the folder in which {@code .ci/compatibility} has one for each release. */
+  /** System property: the folder in which {@code .ci/compatibility} has put the released jars. */
   private static final String FOLDER = "compatibility.released";
 
-  /** Returns the released versions, the oldest first. */
-  static List<Version> releases() {
-    return Stream.of(values()).filter(version -> version != PRESENT).toList();
-  }
-
-  /** Skips the calling test where there are no released versions, and says why. */
+  /** Skips the calling test where there are no released jars, and says why. */
   static void assumeReleased() {
     assumeTrue(
         System.getProperty(FOLDER) != null,
-        "no released versions to compare with: run .ci/compatibility, which builds them");
-  }
-
-  /** Returns whether it has messages, caches, settings, numbers, revocations and test support. */
-  boolean hasAddOns() {
-    return isAtLeast(C31D57B);
-  }
-
-  /** Returns whether it is this version or a later one. */
-  boolean isAtLeast(Version other) {
-    return compareTo(other) >= 0;
+        "no released jars to compare with: run .ci/compatibility, which builds them");
   }
 
   /** Returns the jars of the library. */
   List<Path> jars() {
     List<Path> jars = new ArrayList<>(applicationJars());
-    if (hasAddOns()) {
-      jars.add(jar("gossip-spring-boot-starter-test", TestCluster.class));
-    }
+    jars.add(jar("gossip-spring-boot-starter-test", TestCluster.class));
     return jars;
   }
 
@@ -115,9 +88,7 @@ enum Version {
   }
 
   private Path jar(String artifact, Class<?> inside) {
-    return this == PRESENT
-        ? jarOf(inside)
-        : released(name().toLowerCase(Locale.ROOT) + "/" + artifact + ".jar");
+    return this == PRESENT ? jarOf(inside) : released(artifact + ".jar");
   }
 
   private static URL url(Path entry) {

@@ -1,5 +1,5 @@
 /**
- * Compares this version with the released ones, whose jars {@link io.gossip.compatibility.Version}
+ * Compares this version with the released one, whose jars {@link io.gossip.compatibility.Version}
  * finds.
  */
 @NullMarked

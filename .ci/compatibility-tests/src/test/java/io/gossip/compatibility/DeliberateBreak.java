@@ -1,0 +1,42 @@
+package io.gossip.compatibility;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * All ways in which this version breaks programs of the released one on purpose, because users gain
+ * by it. {@link DeliberateBreakTest} demands the upgrade step of each in the changelog.
+ */
+enum DeliberateBreak {
+  JAVA_25("Java 25 is required."),
+  OLD_SPRING_BOOT("Spring Boot 4.0.7 or newer is required."),
+  NEWER_SPRING_CLOUD("The starter brings Spring Cloud 2026.0."),
+  NATIVE_ACCESS("The node takes epoll only if the JVM allows native access.");
+
+  private final String title;
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+  private final List<String> findings;
+
+  /**
+   * Names a break.
+   *
+   * @param title the bold sentence with which its entry in the changelog begins
+   * @param findings how the lines begin that {@link PublicApiTest} and {@link ContractTest} report
+   *     for it
+   */
+  DeliberateBreak(String title, String... findings) {
+    this.title = title;
+    this.findings = List.of(findings);
+  }
+
+  String title() {
+    return title;
+  }
+
+  /** Returns those of a test's findings that belong to no deliberate break. */
+  static List<String> notAmong(List<String> found) {
+    List<String> deliberate = Stream.of(values()).flatMap(each -> each.findings.stream()).toList();
+    return found.stream().filter(line -> deliberate.stream().noneMatch(line::startsWith)).toList();
+  }
+}
