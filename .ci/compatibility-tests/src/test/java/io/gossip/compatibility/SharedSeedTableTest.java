@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Members of the third release and of this version use a table of seeds that the release wrote. */
+/** Members of the release and of this version share a table of seeds that was written before. */
 @Tag("slow")
 @Tag("gate")
 class SharedSeedTableTest {
@@ -38,15 +38,21 @@ class SharedSeedTableTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"RELEASED, PRESENT", "PRESENT, RELEASED"})
-  void eachVersionFindsTheOtherByItsRow(Version first, Version second)
+  @CsvSource({
+    "BY_661AEBA6, RELEASED, PRESENT",
+    "BY_661AEBA6, PRESENT, RELEASED",
+    "BY_BF90D0F8, RELEASED, PRESENT",
+    "BY_BF90D0F8, PRESENT, RELEASED"
+  })
+  void eachVersionFindsTheOtherByItsRow(StoredFiles stored, Version first, Version second)
       throws IOException, SQLException {
-    try (Connection database = DriverManager.getConnection("jdbc:h2:mem:" + first, "owner", "");
+    String name = stored + "_" + first;
+    try (Connection database = DriverManager.getConnection("jdbc:h2:mem:" + name, "owner", "");
         Statement sql = database.createStatement()) {
-      sql.execute(Files.readString(StoredFilesTest.STORED.resolve("seeds.sql")));
+      sql.execute(Files.readString(stored.file("seeds.sql")));
       // Without a row of its own, only the second member can find the other one.
       sql.execute("CREATE USER reader PASSWORD ''; GRANT SELECT ON gossip_seeds TO reader");
-      String url = "jdbc:h2:tcp://127.0.0.1:%d/mem:%s".formatted(server.getPort(), first);
+      String url = "jdbc:h2:tcp://127.0.0.1:%d/mem:%s".formatted(server.getPort(), name);
 
       try (ShopProcess one = start("one", first, url, "owner");
           ShopProcess other = start("other", second, url, "reader")) {

@@ -14,17 +14,21 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
-/** Opens files that applications of the third release have written. They must never be edited. */
+/** Opens the files that the release and earlier commits have written. */
 @Tag("slow")
 @Tag("gate")
+@ParameterizedClass
+@EnumSource
 class StoredFilesTest {
-
-  static final Path STORED = Path.of("src/test/resources/stored-by-bf90d0f8").toAbsolutePath();
 
   private static final String REFUSES_BLACK = "--shop.refused-colour=black";
 
+  @Parameter StoredFiles stored;
   @TempDir Path folder;
 
   @BeforeAll
@@ -35,16 +39,16 @@ class StoredFilesTest {
   @Test
   void settingsFileKeepsItsInitialLastGoodAndDeletedValuesThroughAWrite() throws IOException {
     Path file = copyOf("settings-unsigned.json");
-    List<String> stored = lines(file);
+    List<String> before = lines(file);
     try (ShopProcess shop =
         ShopProcess.start(
             "new", Version.PRESENT, "--gossip.settings.file=" + file, REFUSES_BLACK)) {
-      assertSettings(shop, "2027-01-04T15:15:00.846Z", "1972-06-06T18:34:03.106Z");
+      assertSettings(shop, stored.unsigned);
 
       assertThat(shop.web().post("/actuator/gossipsettings", "{'key':'shop.new','value':'1'}"))
           .contains("\"stored\":true");
 
-      assertThat(lines(file)).containsAll(stored).contains("\"shop.new\": \"1\"");
+      assertThat(lines(file)).containsAll(before).contains("\"shop.new\": \"1\"");
     }
   }
 
@@ -56,16 +60,16 @@ class StoredFilesTest {
             Version.PRESENT,
             REFUSES_BLACK,
             "--spring.ssl.bundle.pem.authority.truststore.certificate="
-                + STORED.resolve("authority.crt").toUri(),
+                + stored.file("authority.crt").toUri(),
             "--gossip.settings.authority=authority",
             "--gossip.settings.file=" + copyOf("settings-signed.json"),
             "--gossip.revocation.authority=authority",
             "--gossip.revocation.file=" + copyOf("revocations"))) {
-      assertSettings(shop, "2027-01-04T15:16:07.247Z", "1972-06-06T18:34:02.840Z");
+      assertSettings(shop, stored.signed);
 
       JsonNode list = shop.web().get("/actuator/gossiprevocations");
       assertThat(fields(list, "revision", "complete", "confirmedAt"))
-          .isEqualTo("6 true 2027-01-04T15:15:21.127Z");
+          .isEqualTo("6 true " + stored.revocationsConfirmed);
       assertThat(list.path("revocations"))
           .map(each -> fields(each, "kind", "subject", "until"))
           .containsExactlyInAnyOrder(
@@ -75,7 +79,7 @@ class StoredFilesTest {
     }
   }
 
-  private static void assertSettings(ShopProcess shop, String written, String initial) {
+  private static void assertSettings(ShopProcess shop, StoredFiles.Times times) {
     assertThat(fields(shop.web().get("/shop"), "colour", "limit")).isEqualTo("red 5");
     shop.awaitAnswer(
         "/actuator/gossipsettings",
@@ -83,13 +87,13 @@ class StoredFilesTest {
             assertThat(answer.path("settings"))
                 .map(each -> fields(each, "key", "value", "writer", "time", "inForce"))
                 .containsExactlyInAnyOrder(
-                    "shop.colour black admin-1 " + written + " false",
-                    "shop.greeting Grüß \"Gott\" shop-1 " + initial + " true",
-                    "shop.limit 5 shop-1 " + initial + " true"));
+                    "shop.colour black admin-1 " + times.written() + " false",
+                    "shop.greeting Grüß \"Gott\" shop-1 " + times.initial() + " true",
+                    "shop.limit 5 shop-1 " + times.initial() + " true"));
   }
 
   private Path copyOf(String name) throws IOException {
-    return Files.copy(STORED.resolve(name), folder.resolve(name));
+    return Files.copy(stored.file(name), folder.resolve(name));
   }
 
   /** Returns the lines without what depends on their place in the file. */
