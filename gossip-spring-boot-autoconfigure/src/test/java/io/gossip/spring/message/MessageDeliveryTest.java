@@ -34,7 +34,6 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 
@@ -256,9 +255,6 @@ class MessageDeliveryTest {
         .matches(
             RuntimeHintsPredicates.reflection().onMethodInvocation(Price.class.getMethod("cents")))
         .matches(RuntimeHintsPredicates.reflection().onType(StockNews.SoldOut.class))
-        .matches(
-            RuntimeHintsPredicates.reflection()
-                .onMethodInvocation(ApplicationListenerMethodAdapter.class, "getTargetMethod"))
         .matches(
             RuntimeHintsPredicates.resource()
                 .forResource("io/gossip/library/StockNews$SoldOut.class"));
