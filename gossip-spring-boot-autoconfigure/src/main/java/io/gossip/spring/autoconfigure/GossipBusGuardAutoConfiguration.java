@@ -11,6 +11,7 @@ import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Keeps {@code busenv} to the allowed properties, also in a child context that uses the bus of its
@@ -25,7 +26,9 @@ public final class GossipBusGuardAutoConfiguration {
 
   @Bean
   static EnvironmentGuard gossipBusEnvironmentGuard(
-      ObjectProvider<ServiceMatcher> matcher, ObjectProvider<BusRules> rules) {
-    return new EnvironmentGuard(matcher::getObject, rules::getObject);
+      ConfigurableEnvironment environment,
+      ObjectProvider<ServiceMatcher> matcher,
+      ObjectProvider<BusRules> rules) {
+    return new EnvironmentGuard(environment, matcher::getObject, rules::getObject);
   }
 }

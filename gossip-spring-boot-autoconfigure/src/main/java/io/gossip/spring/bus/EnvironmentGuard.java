@@ -5,6 +5,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.bus.ServiceMatcher;
 import org.springframework.cloud.bus.event.EnvironmentChangeListener;
 import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEvent;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Lets the bus set properties only if the event is allowed and addressed to this application. Bus
@@ -12,11 +13,16 @@ import org.springframework.cloud.bus.event.EnvironmentChangeRemoteApplicationEve
  */
 public final class EnvironmentGuard implements BeanPostProcessor {
 
+  private final ConfigurableEnvironment environment;
   private final Supplier<ServiceMatcher> matcher;
   private final Supplier<BusRules> rules;
 
   /** Creates a guard that asks for its beans at each event. */
-  public EnvironmentGuard(Supplier<ServiceMatcher> matcher, Supplier<BusRules> rules) {
+  public EnvironmentGuard(
+      ConfigurableEnvironment environment,
+      Supplier<ServiceMatcher> matcher,
+      Supplier<BusRules> rules) {
+    this.environment = environment;
     this.matcher = matcher;
     this.rules = rules;
   }
@@ -32,7 +38,10 @@ public final class EnvironmentGuard implements BeanPostProcessor {
         // A multicaster with an error handler calls this listener even after a refusal.
         if (matcher.get().isForSelf(event) && rules.get().whyRefused(event) == null) {
           rules.get().recordSet(event.getValues().keySet());
-          ((EnvironmentChangeListener) bean).onApplicationEvent(event);
+          BusPermission.grant(
+              environment,
+              event.getValues().keySet(),
+              () -> ((EnvironmentChangeListener) bean).onApplicationEvent(event));
         }
       }
     };

@@ -28,6 +28,7 @@ import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.event.ShutdownRemoteApplicationEvent;
 import org.springframework.cloud.bus.jackson.RemoteApplicationEventScan;
+import org.springframework.cloud.context.environment.EnvironmentManager;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -115,6 +116,16 @@ class BusTest {
     assertThat(all)
         .map(each -> each.getBean(ServerProperties.class).getHttp2().isEnabled())
         .containsExactly(true, true, false);
+  }
+
+  @Test
+  void propertyThatTheBusHasSetStaysClosedToSpringCloudsOwnEndpoint() {
+    assertThat(post("/busenv", Map.of("name", "shop.size", "value", "1"))).isEqualTo(204);
+    drain();
+
+    assertThatThrownBy(() -> sender.getBean(EnvironmentManager.class).setProperty("shop.size", "2"))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThat(sender.getEnvironment().getProperty("shop.size")).isEqualTo("1");
   }
 
   @Test
