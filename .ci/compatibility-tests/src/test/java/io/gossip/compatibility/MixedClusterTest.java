@@ -87,9 +87,9 @@ class MixedClusterTest {
   @CsvSource({"RELEASED, PRESENT", "PRESENT, RELEASED"})
   void membersShareMessagesSettingsAndNumbersBesideOneThatUsesNone(
       Version sender, Version listener) {
-    NodeProcess a = start("a", Version.RELEASED, Protection.SIGNATURES);
-    NodeProcess b = start("b", sender, Protection.SIGNATURES);
-    NodeProcess c = start("c", listener, Protection.SIGNATURES);
+    NodeProcess a = start("a", Version.RELEASED, Protection.KEYS);
+    NodeProcess b = start("b", sender, Protection.KEYS);
+    NodeProcess c = start("c", listener, Protection.KEYS);
     awaitAllSeeAll();
 
     c.tell("listen");
