@@ -53,7 +53,7 @@ final class FleetPrograms {
                   blocking.with(
                       Pom.boot("webclient"),
                       Pom.cloud("openfeign"),
-                      "io.github.openfeign:feign-java11",
+                      Pom.FEIGN_JDK_CLIENT,
                       "io.github.openfeign:feign-hc5",
                       "org.eclipse.jetty:jetty-reactive-httpclient",
                       "org.apache.httpcomponents.core5:httpcore5-reactive"));

@@ -23,6 +23,9 @@ record Pom(
 
   static final String STARTER = "io.gossip:gossip-spring-boot-starter:" + Build.VERSION;
 
+  /** The latest in Maven Central, which lacks the version that Spring Cloud's BOM names. */
+  static final String FEIGN_JDK_CLIENT = "io.github.openfeign:feign-java11:13.13";
+
   /** Returns the coordinates of {@code spring-boot-starter-<name>}. */
   static String boot(String name) {
     return "org.springframework.boot:spring-boot-starter-" + name;

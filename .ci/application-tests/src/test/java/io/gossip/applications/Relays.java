@@ -19,7 +19,7 @@ final class Relays {
           Pom.boot("restclient"),
           Pom.boot("webclient"),
           Pom.cloud("openfeign"),
-          "io.github.openfeign:feign-java11",
+          Pom.FEIGN_JDK_CLIENT,
           "org.eclipse.jetty:jetty-reactive-httpclient",
           "org.apache.httpcomponents.client5:httpclient5",
           "org.apache.httpcomponents.core5:httpcore5-reactive");
