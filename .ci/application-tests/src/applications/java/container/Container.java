@@ -34,7 +34,7 @@ public final class Container {
     WeakReference<ClassLoader> loader = new WeakReference<>(remove(tomcat), collected);
     await("the next deployment");
     tomcat.getHost().addChild(war(args[0]));
-    // Not earlier: a cache of JDK 17 keeps the class of the last record that was compared.
+    // Not earlier: a cache of the JDK may keep the class of the last record that was compared.
     for (int i = 0; i < 30 && !loader.refersTo(null); i++) {
       System.gc();
       collected.remove(1_000); // meanwhile another thread finalizes Netty's allocator

@@ -80,7 +80,7 @@ enum Decoration {
           case WEIGHTED -> builder.with((_, base) -> new WeightedList(base));
           case SAME_INSTANCE_PREFERENCE -> builder.withSameInstancePreference();
           case REQUEST_BASED_STICKY_SESSION ->
-              builder.with((unused, base) ->
+              builder.with((_, base) ->
                   new SessionList(base, context.getBean(LoadBalancerClientFactory.class)));
           case SUBSET -> builder.withSubset();
           case HINT -> builder.withHints();
