@@ -10,7 +10,7 @@ import org.springframework.core.env.PropertySource;
 /**
  * Tells Spring Cloud that the bus may set the keys of one event. From 2026.0.1 on, it sets only
  * keys that match {@value #ALLOWED_KEYS}. That also opens them to {@code POST /actuator/env}, so
- * only the thread of the event sees this value. A value of the application has priority.
+ * only the thread of the event sees this value. For the bus, {@code gossip.settings.keys} alone decides.
  */
 final class BusPermission extends PropertySource<Object> {
 
@@ -25,7 +25,7 @@ final class BusPermission extends PropertySource<Object> {
   static void grant(ConfigurableEnvironment environment, Set<String> keys, Runnable setting) {
     BusPermission source = new BusPermission();
     if (!environment.getPropertySources().contains(source.getName())) {
-      environment.getPropertySources().addLast(source);
+      environment.getPropertySources().addFirst(source);
     }
     String pattern = keys.stream().map(Pattern::quote).collect(Collectors.joining("|"));
     ScopedValue.where(OF_EVENT, pattern).run(setting);

@@ -57,6 +57,7 @@ class BusTest {
             on,
             keys,
             shutdown,
+            "management.endpoint.env.post.valid-keys-regex=own.*", // not for the bus
             "management.endpoints.web.exposure.include=busrefresh,busenv,busshutdown");
     shop = cluster.plain(Heard.class, "shop", on, keys, "gossip.bus.wave-interval=100ms");
     stock = cluster.plain(Heard.class, "stock", on, shutdown);
