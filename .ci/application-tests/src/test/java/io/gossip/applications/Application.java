@@ -32,14 +32,21 @@ record Application(String mainClass, Path classes, ClassPath classPath, List<Str
     return compile(mainClass, SOURCES, pom.classPath());
   }
 
+  /** Compiles such a package for Java 17, as an application that cannot take the starter is. */
+  static Application compileForOlderJava(String mainClass, Pom pom) {
+    return compile(mainClass, SOURCES, pom.classPath(), "--release", "17");
+  }
+
   /** Compiles the package of this class in a folder of sources, and what that uses. */
-  static Application compile(String mainClass, Path sources, ClassPath classPath) {
+  static Application compile(
+      String mainClass, Path sources, ClassPath classPath, String... options) {
     Path mainPackage = sources.resolve(mainClass.replace('.', '/')).getParent();
     try (Stream<Path> files = Files.list(mainPackage)) {
       Path classes = Build.newFolder("classes");
       List<String> arguments = new ArrayList<>(List.of("-parameters", "-proc:none"));
       arguments.addAll(List.of("-encoding", "UTF-8", "-sourcepath", sources.toString()));
       arguments.addAll(List.of("-cp", classPath.toString(), "-d", classes.toString()));
+      arguments.addAll(List.of(options));
       files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
       javac(mainClass, arguments);
       return new Application(mainClass, classes, classPath);

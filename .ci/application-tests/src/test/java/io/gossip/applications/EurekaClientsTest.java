@@ -124,7 +124,7 @@ class EurekaClientsTest {
 
   private static Application outsider(String boot, String cloud) {
     Pom pom = Pom.of(Pom.boot("web"), Pom.cloud("netflix-eureka-client")).withSpring(boot, cloud);
-    return Application.compile("outsider.Outsider", pom);
+    return Application.compileForOlderJava("outsider.Outsider", pom);
   }
 
   @Test

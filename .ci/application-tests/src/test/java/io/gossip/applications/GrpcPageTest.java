@@ -54,10 +54,12 @@ class GrpcPageTest {
   void serverInAServletContainerDoesNotAnnounceThePortThatItIgnores() {
     Pom pom =
         Pom.of(
-            Pom.STARTER,
-            Pom.boot("grpc-server"),
-            Pom.boot("webmvc"),
-            "io.grpc:grpc-servlet-jakarta");
+                Pom.STARTER,
+                Pom.boot("grpc-server"),
+                Pom.boot("webmvc"),
+                "io.grpc:grpc-servlet-jakarta")
+            // This library could not be resolved in the version of Spring Boot's BOM.
+            .withProperty("grpc-java.version", "1.85.1");
     try (ApplicationProcess server =
         Application.compile("grpcserver.Echo", pom)
             .start(

@@ -23,7 +23,7 @@ record Pom(
 
   static final String STARTER = "io.gossip:gossip-spring-boot-starter:" + Build.VERSION;
 
-  /** The latest in Maven Central, which lacks the version that Spring Cloud's BOM names. */
+  /** It could not be resolved in the version of Spring Cloud's BOM. */
   static final String FEIGN_JDK_CLIENT = "io.github.openfeign:feign-java11:13.13";
 
   /** Returns the coordinates of {@code spring-boot-starter-<name>}. */

@@ -36,7 +36,7 @@ class RefusedStartsTest {
 
   @Test
   void springCloudForAnotherSpringBootIsNamed() {
-    assertThat(refusal(ALONE.withSpring(Build.SPRING_BOOT, "2025.1.6")))
+    assertThat(refusal(ALONE.withSpring(Build.SPRING_BOOT, "2025.1.5")))
         .contains(Build.SPRING_BOOT, "Spring Cloud", "gossip starter");
   }
 

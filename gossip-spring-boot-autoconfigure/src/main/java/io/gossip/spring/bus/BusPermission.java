@@ -10,7 +10,8 @@ import org.springframework.core.env.PropertySource;
 /**
  * Tells Spring Cloud that the bus may set the keys of one event. From 2026.0.1 on, it sets only
  * keys that match {@value #ALLOWED_KEYS}. That also opens them to {@code POST /actuator/env}, so
- * only the thread of the event sees this value. For the bus, {@code gossip.settings.keys} alone decides.
+ * only the thread of the event sees this value. For the bus, {@code gossip.settings.keys} alone
+ * decides.
  */
 final class BusPermission extends PropertySource<Object> {
 
