@@ -7,6 +7,7 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Message;
+import io.gossip.wire.Update;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -245,13 +246,23 @@ final class Loop {
     bounds.asked(datagram.from());
     datagram.reach(swim, localNow());
     bounds.answers(
-        () -> InvariantChecker.isMemberAt(datagram.from(), before),
+        () -> InvariantChecker.isMemberAt(datagram.from(), before) || hasProvenItself(datagram),
         checker.mayAnswer(datagram.bytes()));
     Member self = swim.membership().self();
     checker.checkAfterDatagram(before.self(), self, swim.phase());
     if (deathInvariants != null && !checker.isForeignDatagram()) {
       deathInvariants.afterDatagram(checker.messages(), handle(before.self()), handle(self));
     }
+  }
+
+  /**
+   * Returns whether its sender has just become a member by an ack, and not by announcing itself.
+   */
+  private boolean hasProvenItself(Input.Datagram datagram) {
+    List<Message> messages = checker.messages();
+    return messages.stream().anyMatch(Message.Ack.class::isInstance)
+        && messages.stream().noneMatch(Update.Alive.class::isInstance)
+        && InvariantChecker.isMemberAt(datagram.from(), swim.membership());
   }
 
   private long handle(Member self) {

@@ -54,6 +54,11 @@ class SwarmTest {
     assertThat(failure(Schedule.draw(19_768_634_738_765L))).isNull();
   }
 
+  @Test
+  void memberThatReturnsByItsAckMayBeProbedInTheSameTurn() {
+    assertThat(failure(Schedule.draw(1_208_783_329_248L))).isNull();
+  }
+
   private static RareEventCounts play(long seed) {
     Schedule schedule = Schedule.draw(seed);
     try {
