@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
@@ -28,8 +27,12 @@ class StoredFilesTest {
 
   private static final String REFUSES_BLACK = "--shop.refused-colour=black";
 
-  @Parameter StoredFiles stored;
+  private final StoredFiles stored;
   @TempDir Path folder;
+
+  StoredFilesTest(StoredFiles stored) {
+    this.stored = stored;
+  }
 
   @BeforeAll
   static void bePatient() {
