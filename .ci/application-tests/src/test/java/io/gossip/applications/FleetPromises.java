@@ -71,6 +71,7 @@ record FleetPromises(Ledger ledger) {
             .filter(each -> each.endedAt - each.beganAt < longest)
             .filter(each -> !String.valueOf(each.failure).contains("Timeout"))
             .filter(each -> !hasLostRaceInJetty(each))
+            .filter(each -> !wasEndedByKeepalive(each))
             .filter(each -> wasAnswering(each.receivers.get(0), each))
             .filter(each -> faultsMetBy(each).findAny().isPresent())
             .filter(each -> silence(each).compareTo(LONGEST_SILENCE) <= 0));
@@ -230,6 +231,15 @@ record FleetPromises(Ledger ledger) {
   private static boolean hasLostRaceInJetty(Request request) {
     return (request.work == Work.LARGE || request.work == Work.STREAM)
         && String.valueOf(request.failure).contains("ReadPendingException");
+  }
+
+  /**
+   * Apache's client lets the kernel end a connection after three probes, 5 s apart. Which calls
+   * that meets is chance, so a control shows it for another kind of work.
+   */
+  private boolean wasEndedByKeepalive(Request request) {
+    return String.valueOf(request.failure).contains("java.io.IOException: Connection timed out")
+        && silence(request).compareTo(Duration.ofSeconds(15)) >= 0;
   }
 
   /** The caller hears of a new process a moment after it is ready. */
