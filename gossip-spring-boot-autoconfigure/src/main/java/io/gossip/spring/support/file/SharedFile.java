@@ -14,10 +14,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -121,7 +124,8 @@ public final class SharedFile {
 
   /**
    * Replaces the content, and returns when it is on the disk. Call it within {@link #locked}.
-   * Symbolic links and permissions stay.
+   * Symbolic links and permissions stay. Only its owner can read a new file, which may hold
+   * secrets.
    *
    * @param expected what {@link #read} has returned
    * @return {@code false} if nothing was written, because an editor has changed the file since
@@ -136,7 +140,10 @@ public final class SharedFile {
     Files.deleteIfExists(temporary); // left by a crash
     try {
       try (FileChannel out =
-          FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+          FileChannel.open(
+              temporary,
+              Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+              forOwnerAlone(temporary))) {
         copyPermissions(target, temporary);
         while (bytes.hasRemaining()) {
           out.write(bytes);
@@ -195,6 +202,14 @@ public final class SharedFile {
         throw new InterruptedIOException("interrupted while waiting for " + lock);
       }
     }
+  }
+
+  private static FileAttribute<?>[] forOwnerAlone(Path file) {
+    return file.getFileSystem().supportedFileAttributeViews().contains("posix")
+        ? new FileAttribute<?>[] {
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+        }
+        : new FileAttribute<?>[0];
   }
 
   private static void copyPermissions(Path from, Path to) throws IOException {

@@ -35,6 +35,15 @@ class SharedFileTest {
   }
 
   @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void newFileCanBeReadOnlyByItsOwner(@TempDir Path folder) throws IOException {
+    Path path = folder.resolve("file");
+    append(path);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+        .isEqualTo("rw-------");
+  }
+
+  @Test
   void writersTakeTurns(@TempDir Path folder) {
     Path path = folder.resolve("file");
     IntStream.range(0, 20).parallel().forEach(i -> append(path));
