@@ -40,8 +40,8 @@ public final class GossipRevocationsEndpoint {
   }
 
   /**
-   * Revokes a member or a certificate. The status is 202 if the clock of a member is beyond the
-   * end.
+   * Revokes a member or a certificate. The status is 202 if only the memory of this process has the
+   * change, or if the clock of a member is beyond the end.
    *
    * @param until an instant, or a duration from now with a unit
    */
@@ -60,7 +60,7 @@ public final class GossipRevocationsEndpoint {
     return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
   }
 
-  /** Ends a revocation; 404 if the list does not have it. */
+  /** Ends a revocation, and answers like {@link #revoke}; 404 if the list does not have it. */
   @DeleteOperation
   public WebEndpointResponse<?> lift(String kind, String subject) {
     return answer(() -> {
@@ -102,7 +102,9 @@ public final class GossipRevocationsEndpoint {
 
   private static WebEndpointResponse<?> receipt(
       CompletionStage<ClusterRevocations.Receipt> change) {
-    return new WebEndpointResponse<>(change.toCompletableFuture().join());
+    ClusterRevocations.Receipt receipt = change.toCompletableFuture().join();
+    return new WebEndpointResponse<>(
+        receipt, receipt.heldByOthers() || receipt.stored() ? 200 : 202);
   }
 
   private static WebEndpointResponse<?> answer(Supplier<WebEndpointResponse<?>> operation) {

@@ -273,6 +273,25 @@ class RevocationSourceTest {
         });
   }
 
+  @Test
+  void changeThatEndsWithTheProcessGets202() throws Exception {
+    keyHolder()
+        .run(context -> assertThat(statusesOfRevokeAndLift(context)).containsExactly(202, 202));
+  }
+
+  @Test
+  void changeThatIsStoredGets200() throws Exception {
+    keyHolder()
+        .withPropertyValues("gossip.revocation.file=" + folder.resolve("list"))
+        .run(context -> assertThat(statusesOfRevokeAndLift(context)).containsExactly(200, 200));
+  }
+
+  private static List<Integer> statusesOfRevokeAndLift(ApplicationContext context) {
+    var endpoint = new GossipRevocationsEndpoint(context.getBean(RevocationMonitor.class));
+    return List.of(
+        endpoint.revoke("member", "b", "1h").getStatus(), endpoint.lift("member", "b").getStatus());
+  }
+
   /** A node starts with a generation above the one that it shows. */
   private static GossipNode startTwoHoursAhead(int seed) {
     GossipNode node =
