@@ -49,6 +49,11 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
     return Map.of("status", status, "cause", cause, "over", ownStatusWithTime());
   }
 
+  /** Returns the note for an override in a registration, which yields to DOWN and STARTING. */
+  public static Map<String, String> noteOfRegistration(String status, String cause) {
+    return Map.of("status", status, "cause", cause);
+  }
+
   public String key() {
     return key(app(), id());
   }

@@ -61,17 +61,30 @@ public final class StatusChanges {
     OutsideRegistration held =
         new OutsideRegistration(
             node.leases().find(key).map(Lease::fields).orElse(Map.of()), Map.of());
+    return note(
+        key,
+        status,
+        through,
+        cause ->
+            status.equals(LocalService.CANCEL_OVERRIDE) ? Map.of() : held.noteOf(status, cause));
+  }
+
+  /** Sets the override that an outside instance has brought with its registration. */
+  public CompletionStage<Answer> ofRegistration(String key, String status, String through) {
+    return note(
+        key, status, through, cause -> OutsideRegistration.noteOfRegistration(status, cause));
+  }
+
+  private CompletionStage<Answer> note(
+      String key,
+      String status,
+      String through,
+      Function<String, Map<String, String>> noteOfCause) {
     return write(
         key,
         status,
         through,
-        origin ->
-            node.leases()
-                .note(
-                    key,
-                    status.equals(LocalService.CANCEL_OVERRIDE)
-                        ? Map.of()
-                        : held.noteOf(status, StatusCause.byOperator(origin))));
+        origin -> node.leases().note(key, noteOfCause.apply(StatusCause.byOperator(origin))));
   }
 
   private CompletionStage<Answer> write(

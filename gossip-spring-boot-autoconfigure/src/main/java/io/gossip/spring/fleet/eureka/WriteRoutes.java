@@ -100,7 +100,7 @@ final class WriteRoutes {
       String key, String status, EurekaRequest request, Reply reply) {
     boolean isFree = cluster.leases.find(key).filter(held -> held.note().isEmpty()).isPresent();
     return reply.outcome == Outcome.REGISTERED && isFree && !status.equals("UNKNOWN")
-        ? statuses.ofOutside(key, status, through(request)).thenApply(answer -> reply)
+        ? statuses.ofRegistration(key, status, through(request)).thenApply(answer -> reply)
         : reply.now();
   }
 

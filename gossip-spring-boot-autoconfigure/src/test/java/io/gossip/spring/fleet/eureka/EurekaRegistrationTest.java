@@ -78,6 +78,19 @@ class EurekaRegistrationTest {
     assertThat(field("status")).isEqualTo("OUT_OF_SERVICE");
   }
 
+  @ParameterizedTest
+  @CsvSource({"DOWN, UP", "STARTING, UP", "STARTING, OUT_OF_SERVICE"})
+  void overrideInARegistrationWaitsUntilTheInstanceIsSound(String own, String override) {
+    register(
+        "'status':'" + own + "'",
+        "'overriddenStatus':'" + override + "'",
+        "'lastDirtyTimestamp':1");
+    assertThat(field("status")).isEqualTo(own);
+
+    register("'status':'UP'", "'lastDirtyTimestamp':2");
+    assertThat(field("status")).isEqualTo(override);
+  }
+
   @Test
   void cancellationThatGets503IsCarriedOutWhenTheMemberCanWrite() {
     register();
