@@ -77,8 +77,10 @@ public final class ApplicationDatabase implements SeedTable.Access, SmartInitial
   public Connection connect() throws SQLException {
     if (!StringUtils.hasText(properties.url())) {
       DataSource source = Objects.requireNonNullElseGet(found, this::dataSource);
-      Connection own = HAS_HIKARI ? UnpooledConnections.open(source) : null;
-      return own != null ? own : source.getConnection();
+      return LimitedLogin.open(() -> {
+        Connection own = HAS_HIKARI ? UnpooledConnections.open(source) : null;
+        return own != null ? own : source.getConnection();
+      });
     }
     return connectByUrl(properties);
   }
@@ -99,7 +101,7 @@ public final class ApplicationDatabase implements SeedTable.Access, SmartInitial
     if (properties.password() != null) {
       login.put("password", properties.password());
     }
-    return DriverManager.getConnection(url, login);
+    return LimitedLogin.open(() -> DriverManager.getConnection(url, login));
   }
 
   private DataSource dataSource() {

@@ -5,8 +5,8 @@ import java.util.Properties;
 
 /**
  * The properties with which a driver gives up a database that accepts the connection and then stays
- * silent. JDBC has such a time-out only for the whole JVM. The drivers of MariaDB and SQL Server
- * have one by default.
+ * silent. JDBC has such a time-out only for the whole JVM. They act sooner than {@link
+ * LimitedLogin}, and also where a driver logs in on a thread of its own.
  */
 final class LoginTimeouts {
 

@@ -7,13 +7,18 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.util.Map;
 import java.util.Properties;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 class LoginTimeoutsTest {
 
@@ -36,6 +41,27 @@ class LoginTimeoutsTest {
                           : ApplicationDatabase.connectByUrl(properties))
                   .isNull())
           .isInstanceOf(SQLException.class);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void soItDoesWithAnyDriverAndDataSourceAndItsConnectionIsClosed() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      JdbcDataSource source = new JdbcDataSource();
+      source.setURL("jdbc:h2:tcp://127.0.0.1:" + silent.getLocalPort() + "/mem:a");
+      var database =
+          new ApplicationDatabase(
+              new GossipSeedTableProperties(true, "seeds", false, null, null, null),
+              new StaticListableBeanFactory(Map.of("dataSource", source)));
+
+      assertThatThrownBy(database::connect)
+          .isInstanceOf(SQLTimeoutException.class)
+          .hasMessageContaining("30 s");
+      try (Socket login = silent.accept()) {
+        assertThat(login.getInputStream().readAllBytes()).isNotEmpty();
+      }
     }
   }
 
