@@ -6,6 +6,8 @@ import io.gossip.netty.AddressPreference;
 import io.gossip.netty.AddressPreference.Family;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.netty.util.NetUtil;
+import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,14 +21,14 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * The settings of an isolated test: no seeds, a free port on loopback, and a cluster name that no
- * other process has. Each gives way to a setting of the test. That is decided when it is read,
- * because dynamic properties may be added later.
+ * The settings of an isolated test: no seeds, no secrets, a free port on loopback, and a cluster
+ * name that no other process has. Each gives way to a setting of the test. That is decided when it
+ * is read, because dynamic properties may be added later.
  */
-final class Isolation extends EnumerablePropertySource<Isolation.Own> {
+public final class Isolation extends EnumerablePropertySource<Isolation.Own> {
 
   /** What a wrapper of this source, such as one that decrypts values, passes on. */
-  record Own(String cluster) {}
+  record Own(String cluster, String key) {}
 
   static final String NAME = "gossip: isolated test";
   private static final String CLUSTER = "gossip.cluster-name";
@@ -35,6 +37,9 @@ final class Isolation extends EnumerablePropertySource<Isolation.Own> {
   private static final String ADVERTISED_HOST = "gossip.advertise.host";
   private static final String ADVERTISED_PORT = "gossip.advertise.port";
   private static final String INCLUDE_SELF = "gossip.discovery.include-self";
+  private static final String KEYS = "gossip.encryption.keys";
+  private static final String SIGN = "gossip.identity.sign";
+  private static final String SIGNING_BUNDLE = "gossip.identity.bundle";
   private static final String LOOPBACK = "127.0.0.1";
 
   /** These are off also in a test that names its seeds, or has a copy of the application's file. */
@@ -47,9 +52,9 @@ final class Isolation extends EnumerablePropertySource<Isolation.Own> {
   private final String cluster;
   private final Map<String, String> values = new TreeMap<>();
 
-  /** Creates the settings, with the cluster of a parent context if that has one. */
+  /** Creates the settings, with the cluster and the key of a parent context if that has them. */
   Isolation(ConfigurableEnvironment environment) {
-    super(NAME, new Own(clusterOf(environment)));
+    super(NAME, ownOf(environment));
     this.environment = environment;
     this.cluster = getSource().cluster;
     values.put(TestSettings.SEEDS, "");
@@ -61,6 +66,10 @@ final class Isolation extends EnumerablePropertySource<Isolation.Own> {
     values.put(ADVERTISED_PORT, "");
     values.put("gossip.bus.refresh-when-missed", "false"); // Spring pauses the contexts of tests
     values.put(INCLUDE_SELF, "false");
+    values.put(KEYS, getSource().key);
+    values.put(SIGN, "false");
+    values.put(SIGNING_BUNDLE, "");
+    values.put("gossip.ssl.bundle", "");
     values.put("gossip.dns.port", "");
     values.put("gossip.eureka.port", "");
     values.put("gossip.join.fail-fast", "false");
@@ -72,11 +81,26 @@ final class Isolation extends EnumerablePropertySource<Isolation.Own> {
     values.put("gossip.shutdown.drain-delay", "0s");
   }
 
-  private static String clusterOf(ConfigurableEnvironment environment) {
+  /** Returns whether this is the environment of a test whose node joins no cluster. */
+  public static boolean isOn(ConfigurableEnvironment environment) {
+    if (!environment.getPropertySources().contains(NAME)) {
+      return false;
+    }
+    TestSettings test = new TestSettings(environment);
+    return test.isSwitchedOn() && !test.namesSeeds();
+  }
+
+  private static Own ownOf(ConfigurableEnvironment environment) {
     PropertySource<?> parent = environment.getPropertySources().get(NAME);
     return parent != null && parent.getSource() instanceof Own own
-        ? own.cluster
-        : "test-" + UUID.randomUUID();
+        ? own
+        : new Own("test-" + UUID.randomUUID(), randomKey());
+  }
+
+  private static String randomKey() {
+    byte[] secret = new byte[32];
+    new SecureRandom().nextBytes(secret);
+    return Base64.getEncoder().encodeToString(secret);
   }
 
   @Override
@@ -91,14 +115,27 @@ final class Isolation extends EnumerablePropertySource<Isolation.Own> {
 
   @Override
   public @Nullable String getProperty(String name) {
-    if (!values.containsKey(name) || (name.equals(INCLUDE_SELF) && !stubsOwnService())) {
+    if (!values.containsKey(name)) {
       return null;
     }
     TestSettings test = new TestSettings(environment);
     return test.isSwitchedOn()
+            && isNeeded(name, test)
             && (SOURCES.contains(name) || (!test.namesSeeds() && !test.isSetByTest(name)))
         ? values.get(name)
         : null;
+  }
+
+  private boolean isNeeded(String name, TestSettings test) {
+    return switch (name) {
+      case INCLUDE_SELF -> stubsOwnService();
+      case KEYS -> test.origin(KEYS) != null || test.origin("gossip.security.require") != null;
+      case SIGN, SIGNING_BUNDLE ->
+          test.origin(SIGNING_BUNDLE) != null
+              && !test.isSetByTest(SIGNING_BUNDLE)
+              && !test.isSetByTest(SIGN);
+      default -> true;
+    };
   }
 
   /** Without the starter, a static list gets all calls for the application's own name. */

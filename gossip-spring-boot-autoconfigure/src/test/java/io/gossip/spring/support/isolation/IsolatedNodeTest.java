@@ -1,11 +1,13 @@
 package io.gossip.spring.support.isolation;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 import io.gossip.GossipNode;
 import io.gossip.NodeReport;
+import io.gossip.crypto.Key;
 import io.gossip.seed.SeedSource;
 import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.GossipNodeCustomizer;
@@ -33,6 +35,7 @@ import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
@@ -80,6 +83,47 @@ class IsolatedNodeTest {
     NodeReport other = report(isolated(settings));
     assertThat(one.bound().getPort()).isNotEqualTo(port);
     assertThat(List.of(one.cluster(), other.cluster(), "shop")).doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "gossip.encryption.keys=${NO_SUCH_KEY}",
+        "gossip.encryption.keys=${NO_SUCH_KEY:}",
+        "gossip.encryption.keys[0]=${NO_SUCH_KEY}",
+        "gossip.instance.zone=${NO_SUCH_ZONE}",
+        "gossip.ssl.bundle=of-production",
+        "gossip.identity.bundle=of-production"
+      })
+  void settingsOfProductionNeedNoSecret(String setting) {
+    String[] property = setting.split("=", 2);
+    Map<String, Object> production =
+        Map.of(
+            property[0],
+            property[1],
+            "gossip.security.require",
+            true,
+            "gossip.identity.sign",
+            true);
+
+    isolated(new MapPropertySource("application", production))
+        .run(context ->
+            assertThat(context.getBean(GossipNode.class).protection().refusesPlain()).isTrue());
+  }
+
+  @Test
+  void nodeHasTheKeyOfTheTestButNeverThatOfTheApplication() {
+    String text = "bG9uZyBlbm91Z2ggdG8gYmUgYSBrZXkgaW4gYSB0ZXM=";
+    Key key = Key.ofBase64(text);
+    Map<String, Object> settings = Map.of("gossip.encryption.keys", text);
+
+    isolated(new MapPropertySource("application", settings))
+        .run(context -> assertThat(keys(context)).hasSize(1).doesNotContain(key));
+    isolated(inlined(settings)).run(context -> assertThat(keys(context)).containsExactly(key));
+  }
+
+  private static List<Key> keys(ApplicationContext context) {
+    return requireNonNull(context.getBean(GossipNode.class).protection().keyring()).keys();
   }
 
   @Test
