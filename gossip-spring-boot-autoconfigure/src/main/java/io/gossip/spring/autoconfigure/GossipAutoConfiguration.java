@@ -157,7 +157,7 @@ public final class GossipAutoConfiguration {
       GossipProperties properties,
       GossipInstanceProperties instance,
       ObjectProvider<InstanceDefaults> defaults,
-      ApplicationContext context,
+      ConfigurableApplicationContext context,
       SwimConfig swim,
       GossipConnectionDetails connection,
       ObjectProvider<SslBundles> bundles,
@@ -168,6 +168,7 @@ public final class GossipAutoConfiguration {
     Environment environment = context.getEnvironment();
     AheadOfTime.warnIfSwitchedOffTooLate(environment);
     PlainImports.warn(context);
+    MissingPlaceholders.refuse(context);
     SslBundles available = bundles.getIfAvailable();
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
