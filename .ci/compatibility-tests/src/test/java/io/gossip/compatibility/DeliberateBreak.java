@@ -11,7 +11,11 @@ enum DeliberateBreak {
   JAVA_25("Java 25 is required."),
   OLD_SPRING_BOOT("Spring Boot 4.0.7 or newer is required."),
   NEWER_SPRING_CLOUD("The starter brings Spring Cloud 2026.0."),
-  NATIVE_ACCESS("The node takes epoll only if the JVM allows native access.");
+  NATIVE_ACCESS("The node takes epoll only if the JVM allows native access."),
+  MISSING_PLACEHOLDER("A placeholder without a value fails the start."),
+  SECRETS_OF_TESTS("An isolated test uses no secret of the application."),
+  FILE_MODE("Only their owner can read new files of settings and revocations."),
+  UNSAFE_REVOCATION("A revocation that is neither stored nor held by others gets the status 202.");
 
   private final String title;
 
