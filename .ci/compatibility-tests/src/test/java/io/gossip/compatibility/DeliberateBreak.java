@@ -13,7 +13,7 @@ enum DeliberateBreak {
   NEWER_SPRING_CLOUD("The starter brings Spring Cloud 2026.0."),
   NATIVE_ACCESS("The node takes epoll only if the JVM allows native access."),
   MISSING_PLACEHOLDER("A placeholder without a value fails the start."),
-  SECRETS_OF_TESTS("An isolated test uses no secret of the application."),
+  SECRETS_OF_TESTS("An isolated test has a key of its own, and neither TLS nor signatures."),
   FILE_MODE("Only their owner can read new files of settings and revocations."),
   UNSAFE_REVOCATION("A revocation that is neither stored nor held by others gets the status 202.");
 

@@ -21,9 +21,9 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * The settings of an isolated test: no seeds, no secrets, a free port on loopback, and a cluster
- * name that no other process has. Each gives way to a setting of the test. That is decided when it
- * is read, because dynamic properties may be added later.
+ * The settings of an isolated test: no seeds, a key of its own, a free port on loopback, and a
+ * cluster name that no other process has. Each gives way to a setting of the test. That is decided
+ * when it is read, because dynamic properties may be added later.
  */
 public final class Isolation extends EnumerablePropertySource<Isolation.Own> {
 
@@ -130,10 +130,7 @@ public final class Isolation extends EnumerablePropertySource<Isolation.Own> {
     return switch (name) {
       case INCLUDE_SELF -> stubsOwnService();
       case KEYS -> test.origin(KEYS) != null || test.origin("gossip.security.require") != null;
-      case SIGN, SIGNING_BUNDLE ->
-          test.origin(SIGNING_BUNDLE) != null
-              && !test.isSetByTest(SIGNING_BUNDLE)
-              && !test.isSetByTest(SIGN);
+      case SIGN, SIGNING_BUNDLE -> !test.isSetByTest(SIGNING_BUNDLE) && !test.isSetByTest(SIGN);
       default -> true;
     };
   }

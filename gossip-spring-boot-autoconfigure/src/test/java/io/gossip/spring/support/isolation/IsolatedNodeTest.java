@@ -122,6 +122,19 @@ class IsolatedNodeTest {
     isolated(inlined(settings)).run(context -> assertThat(keys(context)).containsExactly(key));
   }
 
+  /** The instances of a {@code TestCluster} cannot sign. */
+  @Test
+  void nodeSignsOnlyIfTheTestSaysSo() {
+    Map<String, Object> settings = Map.of("gossip.identity.sign", true);
+
+    isolated(new MapPropertySource("application", settings))
+        .run(context ->
+            assertThat(context.getBean(GossipNode.class).protection().signing()).isNull());
+    isolated(inlined(settings))
+        .run(context ->
+            assertThat(context.getBean(GossipNode.class).protection().signing()).isNotNull());
+  }
+
   private static List<Key> keys(ApplicationContext context) {
     return requireNonNull(context.getBean(GossipNode.class).protection().keyring()).keys();
   }
