@@ -59,6 +59,11 @@ class SwarmTest {
     assertThat(failure(Schedule.draw(1_208_783_329_248L))).isNull();
   }
 
+  @Test
+  void nodeThatHasLeftSurvivesAMemberThatReturnsAndGoesInOneTurn() {
+    assertThat(failure(Schedule.draw(19_286_497_577_017L))).isNull();
+  }
+
   private static RareEventCounts play(long seed) {
     Schedule schedule = Schedule.draw(seed);
     try {

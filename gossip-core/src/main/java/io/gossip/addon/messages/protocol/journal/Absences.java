@@ -106,9 +106,13 @@ final class Absences {
     }
   }
 
+  /**
+   * The member may have gone again in the same turn. If this node has left, none is active then.
+   */
   private boolean isGreeterOf(Peer member) {
-    return Long.remainderUnsigned(list.self().handle ^ member.handle, list.activeCount())
-        < GREETERS;
+    return member.isActive()
+        && Long.remainderUnsigned(list.self().handle ^ member.handle, list.activeCount())
+            < GREETERS;
   }
 
   private void greetAny(long now, int count) {
