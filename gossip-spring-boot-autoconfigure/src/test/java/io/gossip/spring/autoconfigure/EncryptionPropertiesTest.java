@@ -74,7 +74,7 @@ class EncryptionPropertiesTest {
         "keys=AAECAwQF|keys[0]|is invalid: a key must be Base64 of 16, 24 or 32 bytes",
         "keys=" + KEY + ",not/a key!|keys[1]|is invalid: a key must be Base64",
         "keys=" + KEY + "," + KEY + "|keys|is invalid: the ids of a ring's keys must differ",
-        "keys=${NO_SUCH_KEY}|keys[0]|must be a key",
+        "keys=${NO_SUCH_KEY}|keys|must not have a placeholder without a value",
         "verify-outgoing=false|verify-outgoing|must be true with verify-incoming",
         "retire-after=-1s|retire-after|must not be negative"
       })
