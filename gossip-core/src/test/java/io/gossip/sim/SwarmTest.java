@@ -64,6 +64,11 @@ class SwarmTest {
     assertThat(failure(Schedule.draw(19_286_497_577_017L))).isNull();
   }
 
+  @Test
+  void olderProcessesGiveWayAlsoIfTheyKnowOnlyEachOther() {
+    assertThat(failure(Schedule.draw(2_638_309_041_383L))).isNull();
+  }
+
   private static RareEventCounts play(long seed) {
     Schedule schedule = Schedule.draw(seed);
     try {

@@ -115,6 +115,9 @@ public final class Joining implements Streams.Owner {
   private final Map<InetSocketAddress, Lead> waiting = new LinkedHashMap<>();
   private @Nullable Conflict conflict;
 
+  /** The first refusal for the other process that seeds have named last, until a join succeeds. */
+  private @Nullable Conflict firstConflict;
+
   public Joining(
       EngineContext context,
       Storm storm,
@@ -316,6 +319,7 @@ public final class Joining implements Streams.Owner {
       contact.answeredBy(by);
     }
     conflict = null;
+    firstConflict = null;
     stats.add(Counter.JOINS_ACCEPTED);
     if (attempt.lead.proof != Proof.NONE) {
       boolean bySeed = attempt.lead.proof == Proof.SEED;
@@ -389,8 +393,10 @@ public final class Joining implements Streams.Owner {
         self.renewWithoutConflict(now, refusal.generation());
       }
     } else if (refusal.reason() == RefusalReason.CONFLICT) {
-      // If there are other members, they see from the two records which process is newer.
       conflict = new Conflict(attempt, by, refusal, now);
+      if (firstConflict == null || firstConflict.refusal.generation() != refusal.generation()) {
+        firstConflict = conflict;
+      }
       giveWayIfNoAnswerIsAwaited(now);
     } else if (refusal.reason() == RefusalReason.STALE_GENERATION
         && !self.isFuture(now, refusal.generation())) {
@@ -406,10 +412,22 @@ public final class Joining implements Streams.Owner {
     Conflict last = conflict;
     if (last != null && !awaitsOtherAnswer()) {
       conflict = null;
-      if (list.activeCount() == 1 && now - last.since <= config.joinTimeout().toNanos()) {
+      boolean isFresh = now - last.since <= config.joinTimeout().toNanos();
+      if (isFresh && (list.activeCount() == 1 || isLeftUndecided(last))) {
         giveWay(last.attempt, last.seed, last.refusal);
       }
     }
+  }
+
+  /**
+   * Returns whether a seed has named the same newer process for a long time. Other members of this
+   * node's view would join that seed and compare the two records, unless they are refused as well.
+   */
+  private boolean isLeftUndecided(Conflict last) {
+    return firstConflict != null
+        && last.attempt.lead.contact != null
+        && last.refusal.generation() > list.self().member.generation()
+        && last.since - firstConflict.since > config.joinTimeout().toNanos();
   }
 
   /** The search always has an attempt under way at a seed whose host is silent. */
