@@ -211,10 +211,20 @@ final class Liveness {
       String found = (sent() - sent) + " datagrams at rest, more than " + (long) idle;
       throw new Violation(sim.describe("L5: " + found));
     }
+    // A node asks one random member in each round whether its dead have left. So it may learn of a
+    // leave at any time, and needs a moment to pass that on.
+    sim.runUntil("B4: news of leaves end", () -> !hasJustLearnedOfALeave(), REST);
     sim.running().forEach(this::checkNothingLeft);
     sim.running().forEach(this::checkForgotten);
     sim.run(KEEPALIVE.plus(SOON)); // only now may a kernel notice that a firewall forgot a link
     sim.running().forEach(this::checkWatches);
+  }
+
+  private boolean hasJustLearnedOfALeave() {
+    return sim.running().stream()
+        .flatMap(node -> node.report().members().stream())
+        .anyMatch(each ->
+            each.member().status() == MemberStatus.LEFT && each.since().compareTo(SOON) < 0);
   }
 
   private void checkWatches(SimNode node) {

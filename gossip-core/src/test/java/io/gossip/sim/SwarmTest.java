@@ -69,6 +69,11 @@ class SwarmTest {
     assertThat(failure(Schedule.draw(2_638_309_041_383L))).isNull();
   }
 
+  @Test
+  void leaveThatOnlyOneMemberKnowsMayBeLearnedAtRest() {
+    assertThat(failure(Schedule.draw(8_058_545_840_358L))).isNull();
+  }
+
   private static RareEventCounts play(long seed) {
     Schedule schedule = Schedule.draw(seed);
     try {
