@@ -23,7 +23,7 @@ hook_off() { rm "$LIVE/$1/$2"; }
 install_instance() { # HOST
   mkdir -p "$LIVE/$1"
   configure "$1" "spring.application.name=${1%-*}" "gossip.node-id=$1" "gossip.bind.host=${ADDRESS[$1]}" \
-    "gossip.seeds=${ADDRESS[shop-1]},${ADDRESS[books-1]}" drill.hooks=. \
+    "gossip.seeds=${ADDRESS[shop-1]},${ADDRESS[books-1]}" gossip.security.insecure=true drill.hooks=. \
     "gossip.instance.metadata.host=$1" "gossip.instance.metadata.management.address=${ADMIN_ADDRESS[$1]}"
 }
 

@@ -62,7 +62,7 @@ final class BuilderValues {
         state,
         swim,
         builder.seeds,
-        builder.bindHost,
+        LoopbackRule.bindHost(builder),
         builder.bindPort,
         builder.portAttempts,
         builder.address,

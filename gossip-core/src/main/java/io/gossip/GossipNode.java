@@ -1,5 +1,7 @@
 package io.gossip;
 
+import io.gossip.crypto.Key;
+import java.net.InetAddress;
 import io.gossip.crypto.Keyring;
 import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.internal.delivery.Mailbox;
@@ -38,7 +40,9 @@ import org.jspecify.annotations.Nullable;
  * its own state with them. Thread-safe.
  *
  * <pre>{@code
- * GossipNode node = GossipNode.builder().cluster("shop").seeds("10.0.0.1", "10.0.0.2").build();
+ * GossipNode node = GossipNode.builder().cluster("shop").seeds("10.0.0.1", "10.0.0.2")
+ *     .encryption(Encryption.with(Keyring.of(Key.ofBase64(key))))
+ *     .build();
  * node.subscribe((event, view) -> log.info("{}", event));
  * node.start();
  * node.put("role", "stock");
@@ -395,13 +399,38 @@ public final class GossipNode implements AutoCloseable {
     return protection;
   }
 
+  /** Returns the address on which this node listens; {@code null} for all of its machine. */
+  public @Nullable InetAddress bindHost() {
+    return settings.bindHost();
+  }
+
+  /** Returns whether only processes of this machine can reach the node. */
+  public boolean isOnLoopback() {
+    InetAddress host = bindHost();
+    return host != null && host.isLoopbackAddress();
+  }
+
+  /**
+   * Checks keys that this node is to get.
+   *
+   * @throws KeyRequiredException if one can be guessed, and the node is not on loopback
+   */
+  public void checkKeys(Keyring keys) {
+    Key weak = keys.weakKey();
+    if (weak != null && !isOnLoopback()) {
+      throw LoopbackRule.weakKey(weak);
+    }
+  }
+
   /**
    * Replaces the encryption keys. Traffic under a key that stays is not lost; traffic under a
    * removed key is refused. See {@link Keyring} for the order of a key change.
    *
    * @throws IllegalStateException if the node was built without encryption
+   * @throws KeyRequiredException as {@link #checkKeys} does
    */
   public void keyring(Keyring keys) {
+    checkKeys(keys);
     lifecycle.lock();
     try {
       protection.keyring(keys);

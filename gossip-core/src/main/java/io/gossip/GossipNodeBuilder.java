@@ -49,6 +49,7 @@ public final class GossipNodeBuilder {
   long messageBufferBytes = 32 << 20;
   List<String> allowedNetworks = List.of();
   @Nullable Encryption encryption;
+  boolean isInsecure;
   @Nullable Tls tls;
   @Nullable Signing signing;
   @Nullable MemberFilter filter;
@@ -77,7 +78,7 @@ public final class GossipNodeBuilder {
     return this;
   }
 
-  /** Sets the address to listen on; {@code null}, the default, for all addresses of the machine. */
+  /** Sets the address to listen on. Default: all addresses of the machine, or loopback if the node has no key. */
   public GossipNodeBuilder bindHost(@Nullable InetAddress host) {
     this.bindHost = host;
     return this;
@@ -218,10 +219,19 @@ public final class GossipNodeBuilder {
 
   /**
    * Encrypts packets and streams with keys that all members share; {@code null}, the default, for
-   * no encryption.
+   * no encryption. Without a key, the node stays on its machine, unless it is {@link #insecure}.
    */
   public GossipNodeBuilder encryption(@Nullable Encryption protection) {
     this.encryption = protection;
+    return this;
+  }
+
+  /**
+   * Lets a node without a key form a cluster with other machines. Each process that reaches its
+   * port can then join, and speak in the name of any member. Beside a key it has no effect.
+   */
+  public GossipNodeBuilder insecure() {
+    this.isInsecure = true;
     return this;
   }
 
@@ -289,6 +299,8 @@ public final class GossipNodeBuilder {
    * @throws IllegalArgumentException if the initial state or the name of the cluster exceeds a
    *     limit, if an allowed network is not valid, or if the largest packet size leaves too little
    *     room beside encryption and signatures
+   * @throws KeyRequiredException if the node would reach beyond its machine without a key, or with
+   *     one that can be guessed
    * @throws UnsupportedVersionException if Netty is older than 4.2
    */
   public GossipNode build() {

@@ -51,6 +51,7 @@ final class LoopbackNodes implements AutoCloseable {
                     .id(name)
                     .cluster("loopback-test")
                     .swim(QUICK.toBuilder().cluster("loopback-test").build())
+                    .insecure() // some have sources of seeds
                     .bindHost(host)
                     .bindPort(0))
             .build();

@@ -1,5 +1,6 @@
 package io.gossip.bench;
 
+import java.util.SplittableRandom;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.gossip.GossipNode;
@@ -92,7 +93,7 @@ final class ChildNode implements AutoCloseable {
 
   /** Returns the keys, the same in all processes; {@code null} if packets are not encrypted. */
   static @Nullable Encryption encryption() {
-    return Boolean.getBoolean(ENCRYPTED) ? Encryption.with(Keyring.of(Key.of(new byte[32]))) : null;
+    return Boolean.getBoolean(ENCRYPTED) ? Encryption.with(Keyring.of(Key.random(new SplittableRandom(1)))) : null;
   }
 
   /**
@@ -184,6 +185,7 @@ final class ChildNode implements AutoCloseable {
             .cluster(CLUSTER)
             .bindHost(InetAddress.getByName(args[1]))
             .bindPort(0)
+            .insecure()
             .encryption(encryption())
             .signing(signing())
             .tls(BenchmarkTls.tls())

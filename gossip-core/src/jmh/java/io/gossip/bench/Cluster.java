@@ -56,6 +56,7 @@ final class Cluster implements AutoCloseable {
             .cluster(ChildNode.CLUSTER)
             .bindHost(host)
             .bindPort(0)
+            .insecure()
             .encryption(ChildNode.encryption())
             .signing(ChildNode.signing())
             .tls(tls)

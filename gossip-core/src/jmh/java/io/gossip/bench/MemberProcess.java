@@ -54,6 +54,7 @@ final class MemberProcess {
             .cluster(ChildNode.CLUSTER)
             .bindHost(InetAddress.getByName(args[1]))
             .bindPort(0)
+            .insecure()
             .encryption(ChildNode.encryption())
             .seeds(seeds.stream().map(seed -> Seed.parse(seed, GossipNode.DEFAULT_PORT)).toList())
             .build();

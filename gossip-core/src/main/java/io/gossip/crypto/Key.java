@@ -1,5 +1,6 @@
 package io.gossip.crypto;
 
+import java.util.BitSet;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.nio.ByteBuffer;
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  * and exception messages show only its {@linkplain #id() id}, never the secret.
  */
 public final class Key {
+
+  /**
+   * A key with at most this number of different bytes was typed, and not drawn. One of 16 random
+   * bytes has so few with a chance of one in ten billion.
+   */
+  public static final int WEAK_VARIETY = 8;
 
   private static final byte[] ID_LABEL = "gossip-key-id".getBytes(US_ASCII);
 
@@ -91,6 +98,14 @@ public final class Key {
   /** Returns an id in the form of {@link #idText()}. */
   public static String idText(int id) {
     return HexFormat.of().toHexDigits(id);
+  }
+
+  boolean isWeak() {
+    BitSet values = new BitSet();
+    for (byte each : secret) {
+      values.set(Byte.toUnsignedInt(each));
+    }
+    return values.cardinality() <= WEAK_VARIETY;
   }
 
   /** Returns the secret itself, not a copy. */

@@ -65,6 +65,11 @@ public final class Keyring {
     return new Keyring(keys);
   }
 
+  /** Returns a key of this ring that can be guessed; {@code null} if there is none. */
+  public @Nullable Key weakKey() {
+    return keys.stream().filter(Key::isWeak).findFirst().orElse(null);
+  }
+
   /**
    * Returns a ring with this key added at the end, or this ring if it already has the key.
    *

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * <pre>{@code
  * SeedSource file = () -> Files.readAllLines(path).stream().map(SeedEntry::parse).toList();
- * GossipNode node = GossipNode.builder().seedSources(List.of(file)).build();
+ * GossipNode node = GossipNode.builder().seedSources(List.of(file)).encryption(keys).build();
  * }</pre>
  *
  * <p>The node asks at its start, every few seconds while it is alone, and now and then afterwards.

@@ -87,7 +87,7 @@ final class NodeMain {
 
   private GossipNode start() {
     GossipNodeBuilder builder =
-        GossipNode.builder().id(setting("id", "")).cluster(setting("cluster", "shop"));
+        GossipNode.builder().id(setting("id", "")).cluster(setting("cluster", "shop")).insecure();
     builder.zone(setting("zone", ""));
     if (settings.containsKey("seeds")) {
       builder.seeds(setting("seeds", "").split(","));

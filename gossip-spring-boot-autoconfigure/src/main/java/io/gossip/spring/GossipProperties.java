@@ -77,7 +77,7 @@ public record GossipProperties(
   /**
    * Address and port on which the node listens.
    *
-   * @param host Address to listen on. All addresses unless set.
+   * @param host Address to listen on. All addresses unless set, or loopback without a key.
    * @param port UDP and TCP port to listen on. 0 for any free port.
    * @param portAttempts Number of consecutive ports to try if the first one is in use. 20 if no
    *     port is set, and localhost is the only seed or all seeds come from sources, so that
@@ -133,8 +133,8 @@ public record GossipProperties(
    * Encryption of packets and TCP connections.
    *
    * @param keys Comma-separated list of at most four keys in Base64, of 16, 24 or 32 bytes each.
-   *     The node encrypts packets and TCP connections with the first key and accepts all. No
-   *     encryption unless set.
+   *     The node encrypts packets and TCP connections with the first key and accepts all. Without
+   *     a key, the node stays on its machine.
    * @param verifyIncoming Whether to refuse packets and connections without encryption. False only
    *     while a running cluster changes to encryption.
    * @param verifyOutgoing Whether to encrypt own packets and connections. False only while a
@@ -206,13 +206,15 @@ public record GossipProperties(
   /**
    * Rules for all packets and connections.
    *
-   * @param require Whether the start fails unless all packets are encrypted. Recommended in
-   *     production.
+   * @param require Whether the start fails unless all packets are encrypted, also on loopback and
+   *     with insecure.
+   * @param insecure Whether a node without a key may form a cluster with other machines. Each
+   *     process that reaches its port can then join and get calls.
    * @param allowedNetworks Comma-separated list of networks (CIDR) from which the node accepts
    *     packets and connections. All unless set.
    */
   public record Security(
-      @DefaultValue("false") boolean require, @DefaultValue List<String> allowedNetworks) {}
+      @DefaultValue("false") boolean require, @DefaultValue("false") boolean insecure, @DefaultValue List<String> allowedNetworks) {}
 
   /**
    * How the node joins the cluster.

@@ -22,7 +22,7 @@ record FleetOutsider(Host host) {
       List.of(
           "--gossip.eureka.port=8761",
           "--gossip.eureka.username=fleet",
-          "--gossip.eureka.password=secret",
+          "--gossip.eureka.password=for-this-test",
           "--gossip.dns.port=8600",
           "--gossip.dns.host=0.0.0.0",
           "--management.server.port=8081", // the load may take all threads of a gateway
@@ -61,7 +61,7 @@ record FleetOutsider(Host host) {
             life -> life.address);
     List<String> wrong = new ArrayList<>();
 
-    String apps = curl("http://fleet:secret@" + member.address() + ":8761/eureka/apps");
+    String apps = curl("http://fleet:for-this-test@" + member.address() + ":8761/eureka/apps");
     if (!set(find(EUREKA_INSTANCE, apps), id -> id).equals(all)) {
       wrong.add(member + " gives Eureka's clients " + apps);
     }

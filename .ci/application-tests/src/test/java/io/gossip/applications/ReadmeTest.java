@@ -1,5 +1,6 @@
 package io.gossip.applications;
 
+import io.gossip.lab.Lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -38,6 +39,7 @@ class ReadmeTest {
         ApplicationProcess shop = application.start("shop", stock.asSeed())) {
       shop.awaitThat(() -> assertThat(shop.get("/order")).isEqualTo("42 in stock"));
 
+      assertThat(stock.output()).contains("stays on this machine, because it has no key");
       assertThat(stock.warnings()).isEmpty();
       assertThat(shop.warnings()).isEmpty();
     }
@@ -49,11 +51,11 @@ class ReadmeTest {
     Application readme = readme();
     try (ApplicationProcess stock =
             gettingStarted()
-                .start("stock", "--gossip.cluster-name=production", "--gossip.node-id=stock-0")
+                .start("stock", "--gossip.cluster-name=production", "--gossip.node-id=stock-0", "--gossip.encryption.keys=" + Lab.KEY)
                 .awaitStarted();
         ApplicationProcess shop =
             readme.start(
-                "shop", stock.asSeed(), "--management.endpoint.health.show-details=always")) {
+                "shop", stock.asSeed(), "--GOSSIP_KEY=" + Lab.KEY, "--management.endpoint.health.show-details=always")) {
       shop.awaitThat(() -> assertThat(shop.get("/apples")).isEqualTo("[\"42\",\"42\",\"42\"]"));
       assertThat(shop.get("/stocks")).isEqualTo("[\"" + stock.url("") + "\"]");
       shop.awaitThat(() -> assertThat(shop.output().lines()).contains("stock-0 joined"));

@@ -68,6 +68,26 @@ class RefusedStartsTest {
   }
 
   @Test
+  void seedOnAnotherMachineWithoutAKeyIsNamed() {
+    assertThat(refusal(ALONE, "--gossip.seeds=shop-0.internal"))
+        .contains("has no key", "shop-0.internal");
+  }
+
+  @Test
+  void trainingRunNeedsNoKey() {
+    try (ApplicationProcess process =
+        Application.compile("empty.Empty", ALONE)
+            .withJvmOptions("-Dspring.context.exit=onRefresh")
+            .start(
+                "trained",
+                "--gossip.seeds=shop-0.internal",
+                "--gossip.encryption.keys=${GOSSIP_KEY}",
+                "--gossip.security.require=true")) {
+      assertThat(process.awaitExit()).as(process.output()).isZero();
+    }
+  }
+
+  @Test
   void invalidValueIsNamed() {
     assertThat(refusal(ALONE, "--gossip.instance.service-id=price_list"))
         .contains("\"price_list\" from \"gossip.instance.service-id\" is not a valid service id");

@@ -1,5 +1,6 @@
 package io.gossip.applications;
 
+import io.gossip.lab.Lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,6 +27,7 @@ class SeedsPageTest {
             .withJvmOptions("-Dh2.bindAddress=" + Ports.HOST);
     String[] settings = {
       "--spring.config.import=" + example.toUri(),
+      "--GOSSIP_KEY=" + Lab.KEY,
       "--spring.main.keep-alive=true",
       "--spring.flyway.locations=filesystem:" + folder,
       "--spring.datasource.url=jdbc:h2:" + folder.resolve("shop") + ";AUTO_SERVER=TRUE"
@@ -43,6 +45,7 @@ class SeedsPageTest {
     String[] table = {
       "-Dh2.bindAddress=" + Ports.HOST,
       "-Dgossip.seed-table.enabled=true",
+      "-Dgossip.encryption.keys=" + Lab.KEY,
       "-Dspring.datasource.url=jdbc:h2:" + folder.resolve("shop") + ";AUTO_SERVER=TRUE"
     };
     Application server =

@@ -15,7 +15,9 @@ enum DeliberateBreak {
   MISSING_PLACEHOLDER("A placeholder without a value fails the start."),
   SECRETS_OF_TESTS("An isolated test has a key of its own, and neither TLS nor signatures."),
   FILE_MODE("Only their owner can read new files of settings and revocations."),
-  UNSAFE_REVOCATION("A revocation that is neither stored nor held by others gets the status 202.");
+  UNSAFE_REVOCATION("A revocation that is neither stored nor held by others gets the status 202."),
+  NO_KEY("Without a key, a node stays on its machine."),
+  WEAK_SECRETS("Secrets that can be guessed fail the start outside loopback.");
 
   private final String title;
 

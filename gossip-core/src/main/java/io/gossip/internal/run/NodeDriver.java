@@ -156,7 +156,7 @@ public final class NodeDriver implements NetworkInput {
             Sharing.NONE,
             signing == null ? null : new NodeSigner(signing));
     parts.addOns().forEach(addOn -> addOn.extend(swim));
-    this.problems = new ProblemMonitor(swim, parts, cluster, shortage, failure);
+    this.problems = new ProblemMonitor(swim, parts, shortage, failure);
     this.former = failure == null ? null : new FormerView(dispatcher.view());
     this.lastView = swim.membership();
     this.firstVersion = dispatcher.view().version() + 1;

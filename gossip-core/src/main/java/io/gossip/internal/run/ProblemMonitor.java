@@ -22,21 +22,18 @@ final class ProblemMonitor {
   private final NodeParts parts;
   private final SocketShortage shortage;
   private final @Nullable Failure failure;
-  private final DefaultNameWarning nameWarning;
   private final ProblemLog log = new ProblemLog();
   private volatile List<Problem> current = List.of();
 
   ProblemMonitor(
       Swim swim,
       NodeParts parts,
-      String cluster,
       SocketShortage shortage,
       @Nullable Failure failure) {
     this.swim = swim;
     this.parts = parts;
     this.shortage = shortage;
     this.failure = failure;
-    this.nameWarning = new DefaultNameWarning(cluster);
   }
 
   void check(long now) {
@@ -56,7 +53,6 @@ final class ProblemMonitor {
     found.sort(Comparator.comparing(Problem::kind));
     current = List.copyOf(found);
     log.update(now, id, current);
-    nameWarning.checkClusterName(swim.membership());
   }
 
   List<Problem> current() {

@@ -191,21 +191,24 @@ public final class Shell {
         AddressText.of(address.address()),
         address.source(),
         settings.seeds());
+    Keyring keys = protection.keyring();
+    if (bound().getAddress().isLoopbackAddress() && (keys == null || keys.weakKey() != null)) {
+      log.info(
+          "The gossip node stays on this machine, because it has {}. For a cluster on several"
+              + " machines, set gossip.encryption.keys",
+          keys == null ? "no key" : "a key that can be guessed");
+    }
     if (protection.seals()) {
       log.info(
           "Gossip packets are encrypted: {}{}",
-          protection.keyring(),
+          keys,
           protection.refusesPlain() ? "" : "; packets without encryption are accepted as well");
-      return;
-    }
-    String warning =
-        protection.keyring() == null
-            ? "Gossip packets are neither encrypted nor authenticated"
-            : "Gossip packets are sent without encryption";
-    if (bound().getAddress().isLoopbackAddress()) {
-      log.info(warning);
-    } else {
-      log.warn("{}: keep port {} inside a trusted network", warning, bound().getPort());
+    } else if (!bound().getAddress().isLoopbackAddress()) {
+      log.info(
+          "Gossip packets are sent without encryption ({}), and each process that reaches port {}"
+              + " can join",
+          keys == null ? "gossip.security.insecure" : "gossip.encryption.verify-outgoing",
+          bound().getPort());
     }
   }
 

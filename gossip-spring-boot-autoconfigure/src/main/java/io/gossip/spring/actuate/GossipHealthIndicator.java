@@ -66,7 +66,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
         builder,
         report,
         view,
-        node.protection(),
+        node,
         certificate == null ? null : certificate.notAfter());
     addOns.forEach(each -> builder.withDetails(each.healthDetails()));
     boolean isIsolated = isIsolated(swim, view);

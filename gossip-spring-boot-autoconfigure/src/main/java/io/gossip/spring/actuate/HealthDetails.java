@@ -1,5 +1,7 @@
 package io.gossip.spring.actuate;
 
+import io.gossip.crypto.Keyring;
+import io.gossip.GossipNode;
 import io.gossip.NodeReport;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
@@ -29,12 +31,12 @@ final class HealthDetails {
       Health.Builder builder,
       NodeReport report,
       Membership view,
-      Protection protection,
+      GossipNode node,
       @Nullable Instant certificateNotAfter) {
     SwimReport swim = report.swim();
     addMembers(builder, report, view);
     addConvergence(builder, swim.convergence(), swim.lastMinute());
-    addSecurity(builder, protection, certificateNotAfter);
+    addSecurity(builder, node, certificateNotAfter);
     addProblems(builder, swim);
     addSeeds(builder, swim.seeds());
   }
@@ -80,8 +82,14 @@ final class HealthDetails {
   }
 
   private static void addSecurity(
-      Health.Builder builder, Protection protection, @Nullable Instant certificateNotAfter) {
+      Health.Builder builder, GossipNode node, @Nullable Instant certificateNotAfter) {
+    Protection protection = node.protection();
     builder.withDetail("encrypted", protection.seals());
+    Keyring keys = protection.keyring();
+    if (node.isOnLoopback() && (keys == null || keys.weakKey() != null)) {
+      builder.withDetail(
+          "loopbackOnly", "to reach other machines, set a random key in gossip.encryption.keys");
+    }
     if (certificateNotAfter != null) {
       builder.withDetail("certificateNotAfter", certificateNotAfter);
     }

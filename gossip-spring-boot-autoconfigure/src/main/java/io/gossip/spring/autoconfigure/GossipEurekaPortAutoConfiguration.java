@@ -58,7 +58,6 @@ public final class GossipEurekaPortAutoConfiguration {
   @Bean
   @Nullable EurekaPort gossipEurekaPort(
       GossipEurekaProperties properties,
-      GossipProperties common,
       GossipNode node,
       ObjectProvider<SslBundles> bundles,
       ClusterInstances instances) {
@@ -75,7 +74,6 @@ public final class GossipEurekaPortAutoConfiguration {
     }
     return new EurekaPort(
         properties,
-        common.bind().host(),
         bundles.getIfAvailable(DefaultSslBundleRegistry::new),
         instances,
         node);

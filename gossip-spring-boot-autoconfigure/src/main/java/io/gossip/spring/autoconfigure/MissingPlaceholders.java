@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.support.isolation.TrainingRun;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.support.isolation.Isolation;
 import java.util.List;
@@ -34,9 +35,7 @@ final class MissingPlaceholders {
 
   /** Lets an isolated test and a training run pass, because their nodes meet no other. */
   static void refuse(ConfigurableApplicationContext context) {
-    String exit = SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME);
-    if (!DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(exit)
-        && !Isolation.isOn(context.getEnvironment())) {
+    if (!TrainingRun.isOn() && !Isolation.isOn(context.getEnvironment())) {
       new MissingPlaceholders(context).checkAll();
     }
   }

@@ -1,5 +1,7 @@
 package io.gossip.spring.node;
 
+import io.gossip.spring.support.isolation.TrainingRun;
+import java.security.SecureRandom;
 import io.gossip.crypto.Key;
 import io.gossip.crypto.Keyring;
 import io.gossip.netty.Encryption;
@@ -23,12 +25,16 @@ public final class EncryptionFactory {
   private EncryptionFactory() {}
 
   /**
-   * Returns the encryption of the node's packets; {@code null} if there is none.
+   * Returns the encryption of the node's packets; {@code null} if there is none. A training run
+   * gets a throw-away key if it lacks one, so that no image is built with the key of production.
    *
    * @throws InvalidGossipPropertyException if a property has an invalid value
    */
   static @Nullable Encryption of(GossipProperties properties) {
     GossipProperties.Encryption encryption = properties.encryption();
+    if (TrainingRun.isOn() && !properties.security().insecure() && lacksKey(encryption.keys())) {
+      return Encryption.with(Keyring.of(Key.random(new SecureRandom())));
+    }
     List<Key> keys = keys(encryption.keys());
     if (keys.isEmpty()) {
       if (properties.security().require()) {
@@ -51,14 +57,8 @@ public final class EncryptionFactory {
     return new Encryption(ring(keys), encryption.verifyIncoming(), encryption.verifyOutgoing());
   }
 
-  /** Tells a variable that was left empty by a slip from a laptop without keys. */
-  static void warnIfKeyIsEmpty(GossipProperties properties, Environment environment) {
-    if (!properties.encryption().keys().isEmpty()
-        || environment.containsProperty(PREFIX + "keys")) {
-      LoggerFactory.getLogger(EncryptionFactory.class)
-          .warn(
-              "gossip.encryption.keys is set, but empty, so any process can join this node. Set gossip.security.require=true where that must fail the start");
-    }
+  private static boolean lacksKey(List<String> texts) {
+    return texts.stream().allMatch(text -> text.isBlank() || text.contains("${"));
   }
 
   private static Keyring ring(List<Key> keys) {

@@ -109,6 +109,9 @@ public final class NodeFactory {
             .memberFilter(filter)
             .allowedNetworks(allowedNetworks())
             .eventQueueCapacity(properties.events().queueCapacity());
+    if (properties.security().insecure()) {
+      builder.insecure();
+    }
     if (laterSeeds != null) {
       builder.changingSeeds(parsed, laterSeeds);
     }
@@ -135,9 +138,6 @@ public final class NodeFactory {
 
   private @Nullable Encryption encryption(SwimConfig swim, boolean signs) {
     Encryption encryption = EncryptionFactory.of(properties);
-    if (encryption == null) {
-      EncryptionFactory.warnIfKeyIsEmpty(properties, environment);
-    }
     int least =
         Limits.MIN_DATAGRAM_BYTES
             + (encryption == null ? 0 : PacketCipher.OVERHEAD)

@@ -1,5 +1,6 @@
 package io.gossip.spring.actuate;
 
+import io.gossip.GossipNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.NodeReport;
@@ -62,6 +63,13 @@ class HealthDetailsTest {
     assertThat(details(NOTHING, NO_TIME, 3)).containsEntry("largeDatagramsLost", 3);
   }
 
+  @Test
+  void nodeWithoutAKeySaysThatItStaysOnItsMachine() {
+    assertThat(details(NOTHING, NO_TIME, 0).get("loopbackOnly"))
+        .asString()
+        .contains("gossip.encryption.keys");
+  }
+
   private static LastMinute lastMinute(Duration span, long falseSuspicions, long falseDeaths) {
     return new LastMinute(span, 0, 0, 0, 0, 9, falseSuspicions, 9, falseDeaths, 9);
   }
@@ -86,8 +94,9 @@ class HealthDetailsTest {
     InetSocketAddress address = view.self().address();
     NodeReport report = new NodeReport("shop", view, swim, address, address, "chosen", "nio", 1);
     Health.Builder builder = new Health.Builder().up();
-    HealthDetails.add(
-        builder, report, view, new Protection(List.of(), null, null, null, null), null);
+    try (GossipNode node = GossipNode.builder().build()) {
+      HealthDetails.add(builder, report, view, node, null);
+    }
     return builder.build().getDetails();
   }
 }

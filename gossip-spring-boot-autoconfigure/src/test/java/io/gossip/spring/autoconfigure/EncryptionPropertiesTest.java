@@ -42,11 +42,46 @@ class EncryptionPropertiesTest {
   }
 
   @Test
-  @ExtendWith(OutputCaptureExtension.class)
-  void aKeyThatIsEmptyIsNamedInTheLog(CapturedOutput log) {
+  void withoutAKeyTheNodeListensOnLoopback() {
     runner
-        .withPropertyValues("gossip.encryption.keys=")
-        .run(context -> assertThat(log).contains("gossip.encryption.keys is set, but empty"));
+        .withPropertyValues("gossip.encryption.keys=", "gossip.bind.host=")
+        .run(context -> assertThat(context.getBean(GossipNode.class).isOnLoopback()).isTrue());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gossip.encryption.keys=, gossip.seeds=shop-0.internal",
+    "gossip.encryption.key=" + KEY + ", gossip.seeds=10.0.0.1",
+    "gossip.security.insecure=false, gossip.bind.host=0.0.0.0",
+    "gossip.security.allowed-networks=10.0.0.0/8, gossip.advertise.host=10.0.0.1"
+  })
+  void withoutAKeyAnotherMachineFailsTheStart(String noKey, String beyond) {
+    runner
+        .withPropertyValues(noKey, beyond)
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll(
+                    beyond.substring(beyond.indexOf('=') + 1),
+                    "gossip.encryption.keys",
+                    "head -c 32 /dev/urandom | base64",
+                    "gossip.security.insecure=true"));
+  }
+
+  @Test
+  void insecureNodeMayAnnounceAnotherAddress() {
+    runner
+        .withPropertyValues("gossip.security.insecure=true", "gossip.advertise.host=10.0.0.1")
+        .run(context -> assertThat(context).hasNotFailed());
+  }
+
+  @Test
+  void requiredEncryptionWinsOverInsecure() {
+    runner
+        .withPropertyValues("gossip.security.insecure=true", "gossip.security.require=true")
+        .run(context ->
+            assertThat(context).getFailure().hasStackTraceContaining("gossip.security.require"));
   }
 
   @Test

@@ -41,18 +41,17 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
    * Opens no socket yet.
    *
    * @param properties with a port
-   * @param nodeHost where the node listens; {@code null} for all addresses
    * @throws InvalidGossipPropertyException if a property is not valid, or the port would be
    *     unprotected
    */
   public EurekaPort(
       GossipEurekaProperties properties,
-      @Nullable InetAddress nodeHost,
       SslBundles bundles,
       ClusterInstances cluster,
       GossipNode node) {
-    Password password = Password.of(properties);
-    this.address = address(properties, nodeHost);
+    this.address = address(properties, node.bindHost());
+    boolean isOnLoopback = address.getAddress().isLoopbackAddress();
+    Password password = Password.of(properties, isOnLoopback);
     this.tls = ServerTls.of(properties.ssl(), bundles);
     this.guard = new RequestGuard(password, properties.openReading(), System::nanoTime);
     this.cluster = cluster;
@@ -61,7 +60,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
     this.routes =
         new Routes(new ReadRoutes(cluster, pauses), new WriteRoutes(cluster, keeper, node));
     boolean isProtected = password != null || (tls != null && tls.checksClients());
-    if (!isProtected && !address.getAddress().isLoopbackAddress()) {
+    if (!isProtected && !isOnLoopback) {
       throw new InvalidGossipPropertyException(
           "gossip.eureka.port",
           address.getPort(),

@@ -10,10 +10,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param port Port at which this member answers Eureka's clients. Without it, there is no such
  *     server.
- * @param host Address at which the server listens. By default, that of gossip.bind.host.
+ * @param host Address at which the server listens. By default, that of the node.
  * @param username Name that clients must send with the password.
  * @param password Password that clients must send. Outside loopback, it or a client certificate is
- *     required.
+ *     required, and it must have at least 8 characters.
  * @param openReading Whether clients can read without the password. Secrets in metadata are then
  *     hidden from all clients.
  * @param ssl TLS of the server.

@@ -16,6 +16,7 @@ import org.springframework.util.StringUtils;
 final class Password {
 
   private static final String SCHEME = "Basic ";
+  private static final int MIN_LENGTH = 8;
   private static final Logger log = LoggerFactory.getLogger(Password.class);
 
   private final List<byte[]> accepted = new ArrayList<>();
@@ -30,15 +31,22 @@ final class Password {
   }
 
   /** Returns {@code null} if neither a name nor a password is set. */
-  static @Nullable Password of(GossipEurekaProperties properties) {
+  static @Nullable Password of(GossipEurekaProperties properties, boolean isOnLoopback) {
     if (!StringUtils.hasText(properties.username())
         && !StringUtils.hasText(properties.password())) {
       return null;
     }
-    return new Password(
-        required("username", properties.username())
-            + ":"
-            + required("password", properties.password()));
+    String name = required("username", properties.username());
+    String password = required("password", properties.password());
+    if (!isOnLoopback && password.length() < MIN_LENGTH) {
+      throw new InvalidGossipPropertyException(
+          "gossip.eureka.password",
+          "******",
+          "must have at least "
+              + MIN_LENGTH
+              + " characters outside loopback ('openssl rand -hex 16' makes one)");
+    }
+    return new Password(name + ":" + password);
   }
 
   private static String required(String name, @Nullable String value) {

@@ -16,23 +16,31 @@ final class RequestGuard {
 
   private static final int MAX_ADDRESSES = 1024;
 
+  private record Limits(TokenBucket requests, PasswordGuesses guesses) {
+    Limits(long now) {
+      this(TokenBucket.perSecond(PER_SECOND, now), new PasswordGuesses(now));
+    }
+  }
+
   private final @Nullable Password password;
   private final boolean isReadingOpen;
   private final LongSupplier nanoTime;
-  private final ConcurrentLruCache<InetAddress, TokenBucket> rates;
+  private final ConcurrentLruCache<InetAddress, Limits> limits;
 
   RequestGuard(@Nullable Password password, boolean isReadingOpen, LongSupplier nanoTime) {
     this.password = password;
     this.isReadingOpen = isReadingOpen;
     this.nanoTime = nanoTime;
-    this.rates =
+    this.limits =
         new ConcurrentLruCache<>(
-            MAX_ADDRESSES, client -> TokenBucket.perSecond(PER_SECOND, nanoTime.getAsLong()));
+            MAX_ADDRESSES, client -> new Limits(nanoTime.getAsLong()));
   }
 
   /** Returns {@code null} if the request may be answered. */
   @Nullable Reply refusal(HttpRequest request, InetAddress client) {
-    if (!rates.get(client).take(nanoTime.getAsLong(), 1)) {
+    Limits ofClient = limits.get(client);
+    long now = nanoTime.getAsLong();
+    if (!ofClient.requests.take(now, 1)) {
       return Reply.refusal(
           Outcome.LIMITED, "One address may send " + PER_SECOND + " requests a second");
     }
@@ -40,11 +48,23 @@ final class RequestGuard {
       // Any page in a developer's browser could otherwise register at a port on loopback.
       return Reply.refusal(Outcome.FORBIDDEN, "A web page may not write. Send no header Origin");
     }
-    boolean isAllowed =
-        password == null
-            || (isReadingOpen && EurekaRequest.onlyReads(request))
-            || hasPassword(request);
-    return isAllowed ? null : Reply.UNAUTHORIZED;
+    if (password == null || (isReadingOpen && EurekaRequest.onlyReads(request))) {
+      return null;
+    }
+    String credential = request.headers().get(HttpHeaderNames.AUTHORIZATION);
+    if (credential == null) {
+      return Reply.UNAUTHORIZED;
+    }
+    if (ofClient.guesses.areUsedUp(now)) {
+      return Reply.refusal(
+          Outcome.LIMITED,
+          "One address may send " + PasswordGuesses.PER_SECOND + " wrong passwords a second");
+    }
+    if (password.isIn(credential)) {
+      return null;
+    }
+    ofClient.guesses.noteWrong(credential, now);
+    return Reply.UNAUTHORIZED;
   }
 
   boolean hasPassword(HttpRequest request) {

@@ -75,7 +75,7 @@ final class AnsweringMember implements AutoCloseable {
             node.leases(),
             properties.openReading(),
             FirstWait.usual(() -> now));
-    port = new EurekaPort(properties, NetUtil.LOCALHOST4, bundles, members, node);
+    port = new EurekaPort(properties, bundles, members, node);
     port.start();
   }
 

@@ -79,6 +79,15 @@ class EurekaAccessTest {
   }
 
   @Test
+  void shortPasswordOutsideLoopbackFailsTheStart() {
+    Map<String, String> settings = Map.of("host", "0.0.0.0", "username", "a", "password", "1234567");
+
+    assertThatThrownBy(() -> new AnsweringMember(settings).close())
+        .hasMessageContainingAll("gossip.eureka.password", "at least 8 characters")
+        .hasMessageNotContaining("1234567");
+  }
+
+  @Test
   void clientNeedsACertificateThatTheCurrentBundleTrusts() throws Exception {
     KeyStore old = newKeys();
     KeyStore next = newKeys();

@@ -56,6 +56,7 @@ final class CachingGroup implements AutoCloseable {
             "--gossip.cache.names=prices",
             "--gossip.cluster-name=chaos",
             "--gossip.node-id=" + name,
+            "--gossip.security.insecure=true",
             "--gossip.bind.host="
                 + (index == FAR ? NamespacePair.FAR_HOST : NamespacePair.NEAR_HOST),
             "--gossip.bind.port=" + (FIRST_PORT + index),

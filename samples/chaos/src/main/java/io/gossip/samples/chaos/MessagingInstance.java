@@ -47,6 +47,7 @@ public final class MessagingInstance implements MessageListener {
             .bindHost(InetAddress.getAllByName(args[1])[0])
             .bindPort(Integer.parseInt(args[2]))
             .seeds(args[3])
+            .insecure() // in network namespaces of its own
             .build();
     MessagingInstance listener = new MessagingInstance();
     node.messages().subscribe(listener);

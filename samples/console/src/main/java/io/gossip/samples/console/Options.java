@@ -1,5 +1,8 @@
 package io.gossip.samples.console;
 
+import io.gossip.crypto.Keyring;
+import io.gossip.crypto.Key;
+import io.gossip.netty.Encryption;
 import io.gossip.GossipNode;
 import io.gossip.GossipNodeBuilder;
 import io.gossip.swim.Seed;
@@ -30,6 +33,10 @@ record Options(GossipNode node, boolean plain) {
    */
   static Options parse(String... args) throws UnknownHostException {
     GossipNodeBuilder builder = GossipNode.builder().cluster("console").portAttempts(10);
+    String key = System.getenv("GOSSIP_KEY");
+    if (key != null) {
+      builder.encryption(Encryption.with(Keyring.of(Key.ofBase64(key))));
+    }
     List<String> seeds = new ArrayList<>();
     boolean plain = false;
     for (int i = 0; i < args.length; i++) {
