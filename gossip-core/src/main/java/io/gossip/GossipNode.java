@@ -208,6 +208,11 @@ public final class GossipNode implements AutoCloseable {
     return settings.id();
   }
 
+  /** Returns the name of this node's cluster. */
+  public String cluster() {
+    return settings.swim().cluster();
+  }
+
   /**
    * Gives the node another id and another signing key from its next start on. For processes that
    * are copies of one process, such as those restored from a checkpoint.
@@ -233,6 +238,17 @@ public final class GossipNode implements AutoCloseable {
    */
   public Membership members() {
     return dispatcher.view();
+  }
+
+  /**
+   * Returns {@code null} unless the view may be old, because this process has just been paused for
+   * over five seconds. The result then completes when another member has shown the same view, or
+   * after three seconds.
+   */
+  public @Nullable CompletionStage<Void> catchingUp() {
+    Shell running = running();
+    CompletableFuture<Void> end = running == null ? null : running.whenCaughtUp();
+    return end == null || end.isDone() ? null : end.minimalCompletionStage();
   }
 
   /** Completes with the view once another member has been heard; never, if there is none. */

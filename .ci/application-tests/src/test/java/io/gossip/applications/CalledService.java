@@ -56,7 +56,7 @@ final class CalledService {
     server.mode = mode;
     servers.add(server);
     if (source == Source.MEMBERS) {
-      nodes.add(member(server, zone));
+      nodes.add(member(server.id, server.port, zone));
     } else {
       entries.add(server.id + " " + server.port + " " + zone);
     }
@@ -66,6 +66,27 @@ final class CalledService {
       throw new UncheckedIOException(e);
     }
     return server;
+  }
+
+  /** Adds a member that understands addressees, and announces the port of another application. */
+  void addAtAddressOf(ApplicationProcess other, String zone) {
+    GossipNode node = member(name + "-gone", other.ports().http(), zone);
+    node.put("gossip.addressee", "web");
+    nodes.add(node);
+    awaitState(node);
+  }
+
+  /** Lets each member announce that it understands addressees. */
+  void announceAddressees() {
+    for (GossipNode node : nodes) {
+      node.put("gossip.addressee", "web");
+      awaitState(node);
+    }
+  }
+
+  private void awaitState(GossipNode node) {
+    awaitMembers(nodes.size());
+    node.spread().toCompletableFuture().join();
   }
 
   ApplicationProcess caller() {
@@ -129,10 +150,10 @@ final class CalledService {
     nodes.forEach(GossipNode::close);
   }
 
-  private GossipNode member(StockServer server, String zone) {
+  private GossipNode member(String id, int port, String zone) {
     GossipNode node =
         GossipNode.builder()
-            .id(server.id)
+            .id(id)
             .bindHost(InetAddress.getLoopbackAddress())
             .bindPort(Ports.next())
             .seeds(Ports.HOST + ":" + caller().ports().gossip())
@@ -143,7 +164,7 @@ final class CalledService {
                     "service.status",
                     "UP",
                     "service.port",
-                    Integer.toString(server.port),
+                    Integer.toString(port),
                     "meta.zone",
                     zone))
             .build();

@@ -73,6 +73,7 @@ class EurekaTest {
             trusting,
             "desk",
             movers.seed,
+            "--GOSSIP_KEY=", // as the other members, which all stay on loopback
             "--spring.config.additional-location=" + example.toUri());
     movers.startConfigServer(configServer, "config-in-eureka", "--gossip.enabled=false");
     movers.startConfigServer(configServer, "config-in-cluster", WITHOUT_EUREKA);

@@ -1,5 +1,6 @@
 package io.gossip.applications;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -117,8 +118,43 @@ class EveryClientTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"POST, apple", "GET, ''"})
+  void aCallThatReachesAnotherServiceGoesToAnotherInstance(String method, String body) {
+    for (CalledService service : services(Client.WITHOUT_RETRY, Source.MEMBERS, "far")) {
+      service.addAtAddressOf(retrying, "near"); // which is in no cluster with the callers
+      String served = "200 " + service.first().id + ":" + body;
+      boolean losesBody = service.caller() != relay && !body.isEmpty(); // gateways keep none
+
+      assertThat(service.call(method, body).join())
+          .as(service.name)
+          .startsWith(losesBody ? "421 " : served);
+      assertThat(service.call(method, body).join()).as(service.name).isEqualTo(served);
+      assertThat(service.first().received).hasSize(losesBody ? 1 : 2);
+      assertThat(service.first().headers).doesNotContain("gossip-addressee");
+    }
+  }
+
   @Test
-  void soDoesAWebSocketThroughTheReactiveGateway() {
+  void aRefusalThatAnInstanceRelaysRepeatsNoPost() {
+    HttpRequest.Builder misdirected =
+        HttpRequest.newBuilder(URI.create(retrying.url("/order")))
+            .header("Gossip-Addressee", "default/mail@" + Ports.HOST + ":" + retrying.ports().http())
+            .POST(HttpRequest.BodyPublishers.ofString("apple"));
+    String mark = retrying.send(misdirected).headers().firstValue("Gossip-Refused").orElseThrow();
+    for (CalledService service : services(Client.WITHOUT_RETRY, Source.MEMBERS, "near", "far")) {
+      service.announceAddressees();
+      service.first().mode = Mode.RELAY_REFUSAL;
+      service.first().relayedMark = mark;
+
+      assertThat(service.call().join()).as(service.name).contains("421");
+      assertThat(service.first().headers).as(service.name).contains("gossip-addressee");
+      assertThat(service.servers.get(1).received).as(service.name).isEmpty();
+    }
+  }
+
+  @Test
+  void aWebSocketThatIsRefusedGoesToAnotherInstanceThroughTheReactiveGateway() {
     CalledService service =
         services(Set.of(Client.GATEWAY), Source.OTHER_REGISTRY, "near", "far").get(0);
     service.first().closePort();

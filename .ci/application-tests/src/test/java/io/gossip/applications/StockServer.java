@@ -1,5 +1,7 @@
 package io.gossip.applications;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.BufferedReader;
@@ -40,6 +42,8 @@ final class StockServer implements AutoCloseable {
     BREAK_BODY,
     /** Sends the client to a port that refuses connections. */
     REDIRECT,
+    /** Passes on the refusal that it has got for a call of its own, as a gateway does. */
+    RELAY_REFUSAL,
     /** Answers when it is {@linkplain #release released}. */
     HOLD,
     /** Sends the headers and the first byte at once, and the rest when it is released. */
@@ -55,10 +59,14 @@ final class StockServer implements AutoCloseable {
   /** The bodies of the requests that it has read. */
   final List<String> received = new CopyOnWriteArrayList<>();
 
+  /** The names of all headers that it has read, in lower case. */
+  final Set<String> headers = ConcurrentHashMap.newKeySet();
+
   /** The connections on which a request has begun. */
   final AtomicInteger connections = new AtomicInteger();
 
   volatile Mode mode = Mode.WELL;
+  volatile String relayedMark = "";
 
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private volatile ServerSocket listener;
@@ -173,10 +181,11 @@ final class StockServer implements AutoCloseable {
     }
   }
 
-  private static String status(Mode mode) {
+  private String status(Mode mode) {
     return switch (mode) {
       case STOP -> "503 Unavailable";
       case STOP_AND_REDIRECT -> "303 See Other\r\nLocation: /receipt";
+      case RELAY_REFUSAL -> "421 Misdirected\r\nGossip-Refused: " + relayedMark;
       case ERROR -> "500 Error";
       case NOT_FOUND -> "404 Not Found";
       case REDIRECT -> "303 See Other\r\nLocation: http://" + Ports.HOST + ":" + Ports.next() + "/";
@@ -184,11 +193,12 @@ final class StockServer implements AutoCloseable {
     };
   }
 
-  private static String readBody(BufferedReader in) throws IOException {
+  private String readBody(BufferedReader in) throws IOException {
     int length = 0;
     boolean isChunked = false;
     for (String line = in.readLine(); line != null && !line.isEmpty(); line = in.readLine()) {
       String header = line.toLowerCase(Locale.ROOT);
+      headers.add(header.replaceFirst(":.*", ""));
       isChunked |= header.startsWith("transfer-encoding:");
       length =
           header.startsWith("content-length:")

@@ -17,7 +17,8 @@ enum DeliberateBreak {
   FILE_MODE("Only their owner can read new files of settings and revocations."),
   UNSAFE_REVOCATION("A revocation that is neither stored nor held by others gets the status 202."),
   NO_KEY("Without a key, a node stays on its machine."),
-  WEAK_SECRETS("Secrets that can be guessed fail the start outside loopback.");
+  WEAK_SECRETS("Secrets that can be guessed fail the start outside loopback."),
+  ADDRESSEE("An application refuses a load-balanced call that is meant for another.");
 
   private final String title;
 

@@ -88,6 +88,7 @@ public final class NodeDriver implements NetworkInput {
   private final EngineFaults faults;
   final NettyOutput output;
   final ProblemMonitor problems;
+  final AfterPause afterPause = new AfterPause(System::currentTimeMillis);
 
   private volatile boolean isSeedAlone;
   private volatile SwimReport.Phase phase = SwimReport.Phase.ALONE;
@@ -216,6 +217,7 @@ public final class NodeDriver implements NetworkInput {
   /** Checks the sockets, the address and the clock of the machine, and logs lasting problems. */
   private void look() {
     lookedAt = now();
+    afterPause.awake();
     if (!sockets.streams().isOpen() || !sockets.datagrams().isOpen()) {
       String kind = sockets.streams().isOpen() ? "UDP" : "TCP";
       faults.breakdown.begin(new SocketException("its " + kind + " socket has closed"));
@@ -265,6 +267,7 @@ public final class NodeDriver implements NetworkInput {
     }
     stopped = true;
     parts.end();
+    afterPause.end();
     departure.end(now(), swim.leaveConfirmed());
     spreading.end(now(), swim.spreadConfirmed());
     if (timer != null) {
@@ -285,6 +288,7 @@ public final class NodeDriver implements NetworkInput {
    */
   void abandon() {
     parts.end();
+    afterPause.end();
     departure.end(now(), 0);
     spreading.end(now(), 0);
     Stream.of(sockets.streams(), sockets.datagrams(), source.channel())
@@ -536,6 +540,7 @@ public final class NodeDriver implements NetworkInput {
     if (reached == SwimReport.Phase.LEFT) {
       departure.end(now, swim.leaveConfirmed());
     }
+    afterPause.check(now, swim::isViewConfirmedSince);
     if (!swim.isSpreading()) {
       spreading.end(now, swim.spreadConfirmed());
     }

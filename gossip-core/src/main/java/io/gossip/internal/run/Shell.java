@@ -283,6 +283,11 @@ public final class Shell {
     return driver.joined();
   }
 
+  /** Completes when the view has caught up with the last pause of this process. */
+  public CompletableFuture<Void> whenCaughtUp() {
+    return driver.afterPause.whenCurrent();
+  }
+
   /** Changes this node's state. */
   public void update(Map<String, @Nullable String> changes) {
     driver.post((swim, now) -> swim.update(now, changes));

@@ -138,6 +138,15 @@ final class Reporter {
     return false;
   }
 
+  boolean isViewConfirmedSince(long time) {
+    for (Peer peer : list.all()) {
+      if (peer != list.self() && peer.lastHeard() >= time && peer.viewHash() == list.viewHash()) {
+        return true;
+      }
+    }
+    return list.activeCount() == 1;
+  }
+
   SwimReport report(long now) {
     List<MemberReport> members = new ArrayList<>(list.size());
     int heard = 0;

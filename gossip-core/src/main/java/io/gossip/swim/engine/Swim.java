@@ -396,6 +396,11 @@ public final class Swim {
     return components.seeds.isSeed();
   }
 
+  /** Returns whether a member has shown the same view since this time, or there is no other. */
+  public boolean isViewConfirmedSince(long time) {
+    return components.reporter.isViewConfirmedSince(time);
+  }
+
   /** Returns a full report on this node, as of {@code now}. */
   public SwimReport report(long now) {
     return components.reporter.report(now);

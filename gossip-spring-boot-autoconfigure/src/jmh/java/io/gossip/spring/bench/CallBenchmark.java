@@ -1,5 +1,8 @@
 package io.gossip.spring.bench;
 
+import io.gossip.spring.addressee.Addressee;
+import io.gossip.membership.Member;
+import java.util.Arrays;
 import io.gossip.membership.Membership;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipDiscoveryClientAutoConfiguration;
@@ -91,8 +94,9 @@ public class CallBenchmark {
               + "].uri=http://10.0.0.1:"
               + (81 + i));
     }
-    Membership view =
-        Members.view(Members.member("self", Map.of()), Members.fleet("stock", instances));
+    Member[] fleet = Members.fleet("stock", instances);
+    Arrays.setAll(fleet, i -> Members.with(fleet[i], Addressee.STATE_KEY, "web"));
+    Membership view = Members.view(Members.member("self", Map.of()), fleet);
     context =
         new SpringApplicationBuilder(Caller.class)
             .web(WebApplicationType.NONE)

@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.loadbalancer.clients.GatewayAddressees;
 import io.gossip.spring.loadbalancer.clients.FeignCalls;
 import io.gossip.spring.loadbalancer.clients.GatewayAnswers;
 import io.gossip.spring.loadbalancer.clients.GatewayCalls;
@@ -26,7 +27,7 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.function.ServerRequest;
 
-/** Lets each client of Spring Cloud that the application has repeat and end its calls. */
+/** Lets each client of Spring Cloud that the application has address, repeat and end its calls. */
 @Configuration(proxyBeanMethods = false)
 class ClientsConfiguration {
 
@@ -48,9 +49,8 @@ class ClientsConfiguration {
     }
 
     @Bean
-    static RestClientCalls gossipRestClientCalls(
-        ConfigurableListableBeanFactory beans, Environment environment) {
-      return new RestClientCalls(new Declarations(beans), repeatsOrEnds(environment));
+    static RestClientCalls gossipRestClientCalls(ConfigurableListableBeanFactory beans) {
+      return new RestClientCalls(new Declarations(beans));
     }
   }
 
@@ -77,8 +77,8 @@ class ClientsConfiguration {
 
     @Bean
     static FeignCalls gossipFeignCalls(
-        ConfigurableListableBeanFactory beans, Environment environment) {
-      return new FeignCalls(beans, repeatsOrEnds(environment));
+        ConfigurableListableBeanFactory beans) {
+      return new FeignCalls(beans, /* watchesCalls= */ true);
     }
   }
 
@@ -117,6 +117,11 @@ class ClientsConfiguration {
     static class NettyConfiguration {
 
       @Bean
+      GatewayAddressees gossipGatewayAddressees() {
+        return new GatewayAddressees();
+      }
+
+      @Bean
       HttpClientCustomizer gossipGatewayConnections() {
         return GatewayConnection::reporting;
       }
@@ -131,8 +136,8 @@ class ClientsConfiguration {
 
     @Bean
     static MvcGatewayCalls gossipMvcGatewayCalls(
-        ConfigurableListableBeanFactory beans, Environment environment) {
-      return new MvcGatewayCalls(new Declarations(beans), repeatsOrEnds(environment));
+        ConfigurableListableBeanFactory beans) {
+      return new MvcGatewayCalls(new Declarations(beans));
     }
   }
 

@@ -46,13 +46,13 @@ public final class GossipDnsAutoConfiguration {
 
   /** Null if an application that was built ahead of time has no port when it runs. */
   @Bean
-  @Nullable DnsServer gossipDnsServer(GossipDnsProperties properties, ListedServices services) {
+  @Nullable DnsServer gossipDnsServer(GossipDnsProperties properties, ListedServices services, GossipNode node) {
     Integer port = properties.port();
     if (port == null) {
       return null;
     }
     PropertyRules.between(PORT, port, 0, 65_535);
-    return new DnsServer(properties, services);
+    return new DnsServer(properties, services, () -> node.catchingUp() != null);
   }
 
   /** For applications with meters. */

@@ -58,7 +58,7 @@ public final class GossipFixedHostsAutoConfiguration {
 
     @Bean
     static FeignCalls gossipFeignHosts(ConfigurableListableBeanFactory beans) {
-      return new FeignCalls(beans, /* repeatsOrEnds= */ false);
+      return new FeignCalls(beans, /* watchesCalls= */ false);
     }
   }
 }

@@ -1,5 +1,10 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.loadbalancer.grpc.GrpcReceiver;
+import io.gossip.spring.addressee.AddresseeCheck;
+import org.springframework.core.annotation.Order;
+import org.springframework.grpc.server.ServerBuilderCustomizer;
+import io.grpc.ServerBuilder;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.lifecycle.AfterLastBean;
@@ -18,7 +23,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
 
-/** Lets the channels of Spring gRPC call {@code discovery:///name}. */
+/** Lets the channels of Spring gRPC call {@code discovery:///name}, and its servers check addressees. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass({NameResolver.Args.Key.class, GrpcChannelBuilderCustomizer.class})
 @ConditionalOnBean(GossipNode.class)
@@ -40,6 +45,7 @@ public final class GossipGrpcAutoConfiguration {
           new DiscoveryScheme(
               new GrpcServers(
                   services::getObject,
+() -> node.getObject().cluster(),
                   avoidsSuspects,
                   InstantSource.system(),
                   task -> new ViewWatch(node.getObject(), task)));
@@ -51,6 +57,14 @@ public final class GossipGrpcAutoConfiguration {
     <T extends ManagedChannelBuilder<T>> GrpcChannelBuilderCustomizer<T> gossipGrpcChannels(
         DiscoveryScheme scheme) {
       return (target, builder) -> scheme.assign(builder);
+    }
+
+    /** Comes last, because the interceptor that a server gets last runs first. */
+    @Bean
+    @Order
+    <T extends ServerBuilder<T>> ServerBuilderCustomizer<T> gossipGrpcReceiver(
+        ObjectProvider<AddresseeCheck> check) {
+      return server -> check.ifAvailable(found -> GrpcReceiver.addTo(server, found));
     }
   }
 }

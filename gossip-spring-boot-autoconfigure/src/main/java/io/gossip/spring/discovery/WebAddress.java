@@ -1,5 +1,7 @@
 package io.gossip.spring.discovery;
 
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
@@ -42,6 +44,13 @@ public record WebAddress(String host, int port) {
   /** Returns the address of a service. */
   public static WebAddress of(ServiceRecord service) {
     return new WebAddress(service.host(), service.port());
+  }
+
+  /** Returns the address of a socket; {@code null} if it has no IP address. */
+  public static @Nullable WebAddress ofSocket(@Nullable SocketAddress socket) {
+    return socket instanceof InetSocketAddress ip && !ip.isUnresolved()
+        ? new WebAddress(NetUtil.toAddressString(ip.getAddress()), ip.getPort())
+        : null;
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.gossip.spring.lifecycle;
 
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import io.gossip.GossipNode;
 import io.gossip.Subscription;
 import io.gossip.membership.Membership;
@@ -15,7 +17,7 @@ import org.springframework.beans.factory.DisposableBean;
 
 /**
  * Starts the node: when {@link GossipLifecycle} says so, or earlier if a bean looks a service up
- * while it is created. Look-ups wait briefly until the node knows the cluster. Thread-safe.
+ * while it is created. Look-ups wait briefly until the node knows the cluster, also after a long pause of the process. Thread-safe.
  */
 public final class NodeStart implements DisposableBean {
 
@@ -77,7 +79,13 @@ public final class NodeStart implements DisposableBean {
    */
   public CompletableFuture<Void> lookUp() {
     CompletableFuture<Void> current = known;
-    return current != null ? current : firstLookUp();
+    if (current == null) {
+      return firstLookUp();
+    }
+    CompletionStage<Void> afterPause = node.catchingUp();
+    return afterPause != null && current.state() == Future.State.SUCCESS
+        ? afterPause.toCompletableFuture()
+        : current;
   }
 
   private synchronized CompletableFuture<Void> firstLookUp() {

@@ -1,5 +1,7 @@
 package io.gossip.spring.loadbalancer;
 
+import io.gossip.spring.service.GossipInstance;
+import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.calls.Callee;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
@@ -28,6 +30,7 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
       "org.springframework.cloud.gateway.support.ServerWebExchangeUtils.gatewayClientResponse";
 
   private final String service;
+  private final Addressee.Cluster cluster;
   private final ServiceCalls calls;
   private final InstanceChoice instances;
   private final AttemptRules rules;
@@ -39,8 +42,9 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
    * @param isClosed tries whether an instance accepts no connection
    */
   CallTracker(
-      String service, InstanceChoice choice, AttemptRules rules, Predicate<Callee> isClosed) {
+      String service, Addressee.Cluster cluster, InstanceChoice choice, AttemptRules rules, Predicate<Callee> isClosed) {
     this.service = service;
+    this.cluster = cluster;
     this.calls = choice.calls();
     this.instances = choice;
     this.rules = rules;
@@ -64,7 +68,7 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     }
     Callee callee = instances.identities().callee(instance);
     Call call = calls.begin(callee, request, isOfSession(request, instance));
-    Attempt attempt = new Attempt(calls, call, rules, thrown -> bodyFailed(call, thrown));
+    Attempt attempt = new Attempt(calls, call, addresseeOf(instance, callee), rules, thrown -> bodyFailed(call, thrown));
     Map<String, Object> attributes = Requests.attributes(request);
     Attempts attempts = Attempts.of(attributes);
     if (attempts != null) {
@@ -104,6 +108,14 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
           mayHaveArrived ? Call.End.BROKEN : end(thrown, call.callee()),
           CallFailure.describe(thrown));
     }
+  }
+
+  /** The name is the one that the member announces, whichever alias the caller has used. */
+  private @Nullable Addressee addresseeOf(ServiceInstance instance, Callee callee) {
+    GossipInstance offered = instances.identities().memberOf(instance);
+    return offered != null && Addressee.Server.WEB.isAt(offered.member())
+        ? cluster.of(offered.service().serviceId(), callee.host(), callee.port())
+        : null;
   }
 
   private void bodyFailed(Call call, Throwable thrown) {

@@ -1,5 +1,7 @@
 package io.gossip.spring.loadbalancer;
 
+import io.gossip.GossipNode;
+import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.loadbalancer.clients.AttemptRules;
 import io.gossip.spring.loadbalancer.portcheck.PortProbe;
@@ -134,9 +136,9 @@ public final class GossipLoadBalancerClientConfiguration {
 
   @Bean
   CallTracker gossipCallTracker(
-      Environment environment, InstanceChoices choices, AttemptRules rules) {
+      Environment environment, GossipNode node, InstanceChoices choices, AttemptRules rules) {
     String service = environment.getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME);
-    return new CallTracker(service, choices.of(service), rules, PortProbe::isClosed);
+    return new CallTracker(service, new Addressee.Cluster(node.cluster()), choices.of(service), rules, PortProbe::isClosed);
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
+import org.jspecify.annotations.Nullable;
 import io.gossip.membership.Identity;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.discovery.WebAddress;
@@ -21,7 +22,7 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class InstanceIdentities {
 
-  private record Addresses(List<GossipInstance> from, Map<WebAddress, Identity> members) {}
+  private record Addresses(List<GossipInstance> from, Map<WebAddress, GossipInstance> members) {}
 
   private final String service;
   private final GossipServices services;
@@ -33,13 +34,14 @@ final class InstanceIdentities {
   }
 
   Identity of(ServiceInstance instance) {
+    GossipInstance member = memberOf(instance);
+    return member != null ? member.member().identity() : WebAddress.of(instance).identity();
+  }
+
+  /** Returns {@code null} if no member offers the instance. */
+  @Nullable GossipInstance memberOf(ServiceInstance instance) {
     GossipServiceInstance ours = GossipServiceInstance.of(instance);
-    if (ours != null) {
-      return ours.instance().member().identity();
-    }
-    WebAddress address = WebAddress.of(instance);
-    Identity member = members().get(address);
-    return member != null ? member : address.identity();
+    return ours != null ? ours.instance() : members().get(WebAddress.of(instance));
   }
 
   Callee callee(ServiceInstance instance) {
@@ -52,17 +54,17 @@ final class InstanceIdentities {
   }
 
   @SuppressWarnings("ReferenceEquality") // each change creates a new list
-  private Map<WebAddress, Identity> members() {
+  private Map<WebAddress, GossipInstance> members() {
     List<GossipInstance> now = services.peek().instances(service);
     Addresses known = addresses;
     if (known.from != now) {
-      Map<WebAddress, Identity> members = new HashMap<>();
+      Map<WebAddress, GossipInstance> members = new HashMap<>();
       for (GossipInstance each : now) {
         ServiceRecord offer = each.service();
-        members.put(new WebAddress(offer.uriHost(), offer.port()), each.member().identity());
+        members.put(new WebAddress(offer.uriHost(), offer.port()), each);
         if (offer.registeredHost() != null) {
           members.put(
-              new WebAddress(offer.registeredHost(), offer.port()), each.member().identity());
+              new WebAddress(offer.registeredHost(), offer.port()), each);
         }
       }
       known = new Addresses(now, members);

@@ -1,5 +1,7 @@
 package io.gossip.spring.service;
 
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
 import io.gossip.membership.Membership;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
@@ -98,9 +100,13 @@ public final class GossipServices {
   public boolean awaitCluster() {
     CompletableFuture<Void> known = start.get();
     try {
-      if (known.isDone() || !EventLoops.isCurrentThread()) {
-        known.get();
-        return true;
+      while (known.isDone() || !EventLoops.isCurrentThread()) {
+        try {
+          known.get(1, TimeUnit.SECONDS);
+          return true;
+        } catch (TimeoutException e) {
+          known = start.get(); // this ends a wait even if no other thread runs, as in a debugger
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

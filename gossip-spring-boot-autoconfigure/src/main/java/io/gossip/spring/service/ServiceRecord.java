@@ -135,6 +135,11 @@ public record ServiceRecord(
     return ServiceStatus.UP.name().equals(member.state().get(STATUS));
   }
 
+  /** Returns only whether a member's service is called at the host of the member itself. */
+  static boolean isAtOwnHost(Member member) {
+    return !member.state().containsKey(HOST);
+  }
+
   /** Returns only the id of the instance that a member offers. */
   public static String instanceId(Member member) {
     return member.state().getOrDefault(INSTANCE, member.id().value());

@@ -1,5 +1,7 @@
 package io.gossip.spring.service;
 
+import java.util.function.BinaryOperator;
+import java.util.Comparator;
 import io.gossip.registry.Lease;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,6 +61,9 @@ public final class SharedAddresses {
   /** When each application has last appeared at an address. */
   private final Map<String, Map<String, Long>> arrivals = new HashMap<>();
 
+  /** The newest member that itself listens at each address, and not through a proxy. */
+  private final Map<String, GossipInstance> listeners = new HashMap<>();
+
   SharedAddresses(List<Occupant> outside, ServiceDirectory members) {
     outside.forEach(each -> addArrival(each.addresses, each.app, each.since));
     for (GossipInstance each : members.all()) {
@@ -66,6 +71,12 @@ public final class SharedAddresses {
           ServiceRecord.addresses(each.member()),
           each.service().serviceId().toUpperCase(Locale.ROOT),
           each.member().generation());
+      if (ServiceRecord.isAtOwnHost(each.member())) {
+        listeners.merge(
+            each.service().host() + ":" + each.service().port(),
+            each,
+            BinaryOperator.maxBy(Comparator.comparingLong(one -> one.member().generation())));
+      }
     }
     outside.stream()
         .filter(each -> !each.addresses.isEmpty())
@@ -84,12 +95,25 @@ public final class SharedAddresses {
     }
   }
 
+  /** That is no guess: the member could not have opened a port that the instance still has. */
+  private boolean isTakenByMember(Occupant instance) {
+    return instance.addresses.stream()
+        .map(listeners::get)
+        .anyMatch(member ->
+            member != null
+                && member.member().generation() > instance.since
+                && !member.service().serviceId().equalsIgnoreCase(instance.app));
+  }
+
   /** A wrong guess must not take most of the instances of an application. */
   private void judge(List<Occupant> instances, int members) {
     List<String> doubted = new ArrayList<>();
     for (Occupant each : instances) {
       Map<String, Long> there = arrivals.getOrDefault(each.addresses.get(0), Map.of());
-      if (!each.isMarked && there.size() > 1) {
+      if (!each.isMarked && isTakenByMember(each)) {
+        unmarked.add(each.key);
+        replaced.add(each.key);
+      } else if (!each.isMarked && there.size() > 1) {
         unmarked.add(each.key);
         if (each.isUp
             && there.entrySet().stream()

@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
+import io.gossip.spring.addressee.Addressee;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Member;
@@ -41,7 +42,7 @@ class CallTrackerTest {
   private boolean isPortClosed;
   private final CallTracker tracker =
       new CallTracker(
-          "stock", stock.choices.of("stock"), new AttemptRules(true, null), callee -> isPortClosed);
+          "stock", new Addressee.Cluster("production"), stock.choices.of("stock"), new AttemptRules(true, null), callee -> isPortClosed);
 
   @Test
   void aWaitingCallIsShownUntilABlockingClientIsInterrupted() {

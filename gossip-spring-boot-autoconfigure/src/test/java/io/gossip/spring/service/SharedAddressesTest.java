@@ -1,5 +1,10 @@
 package io.gossip.spring.service;
 
+import java.net.InetSocketAddress;
+import java.net.InetAddress;
+import java.util.TreeMap;
+import io.gossip.membership.Membership;
+import io.gossip.membership.Member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.registry.Lease;
@@ -35,6 +40,44 @@ class SharedAddressesTest {
     assertThat(ports(FIRST, fixed, mail(82, 600))).containsExactly(81, 82);
   }
 
+  @Test
+  void onlyInstanceIsHiddenAtOnceIfANewerMemberListensAtItsAddress() {
+    Member mail = Members.serving("mail-1", "mail", 81);
+
+    assertThat(portsBeside(withoutHost(mail), mail.generation() - 1)).isEmpty();
+    assertThat(portsBeside(withoutHost(mail), mail.generation() + 1)).containsExactly(81);
+  }
+
+  @Test
+  void memberThatNamesTheSameProxyHidesNoOnlyInstance() {
+    Member mail = Members.serving("mail-1", "mail", 81);
+
+    assertThat(portsBeside(mail, mail.generation() - 1)).containsExactly(81);
+  }
+
+  /** Returns a member whose service is called at the member's own address. */
+  private static Member withoutHost(Member member) {
+    Map<String, String> state = new TreeMap<>(member.state());
+    state.remove("service.host");
+    return new Member(
+        member.id(),
+        member.generation(),
+        0,
+        member.status(),
+        new InetSocketAddress(InetAddress.ofLiteral("10.0.0.1"), 7946),
+        "",
+        member.protocol(),
+        1,
+        state);
+  }
+
+  private static List<Integer> portsBeside(Member member, long registeredAt) {
+    Lease lease =
+        new FixedLease(FIRST.key(), FIRST.fields(), Map.of(), FIRST.duration(), registeredAt);
+    Membership view = Members.view(Members.member("self", Map.of()), member);
+    return ports(new GossipServices(() -> view, true).peek(), lease);
+  }
+
   private static Lease mail(int port, long secondsLater) {
     Lease lease = FixedLease.of("mail", port, "UP");
     return new FixedLease(
@@ -42,8 +85,12 @@ class SharedAddressesTest {
   }
 
   private static List<Integer> ports(Lease... leases) {
+    return ports(ServiceDirectory.EMPTY, leases);
+  }
+
+  private static List<Integer> ports(ServiceDirectory members, Lease... leases) {
     return new OutsideReader(
-            () -> List.of(leases), () -> ServiceDirectory.EMPTY, () -> RevocationList.UNKNOWN)
+            () -> List.of(leases), () -> members, () -> RevocationList.UNKNOWN)
         .current().instances("old").stream().map(each -> each.service().port()).toList();
   }
 }

@@ -1,9 +1,9 @@
 package io.gossip.spring.fleet.dns;
 
+import java.util.function.BooleanSupplier;
 import io.gossip.membership.AddressText;
 import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
-import io.gossip.spring.fleet.server.PauseWatch;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
@@ -37,6 +37,7 @@ public final class DnsServer implements SmartLifecycle, AddOnHealth {
   private final int port;
   private final String domain;
   private final ListedServices services;
+  private final BooleanSupplier isCatchingUp;
   private final QueryCounts counts = new QueryCounts();
   private volatile @Nullable Run run;
 
@@ -44,9 +45,11 @@ public final class DnsServer implements SmartLifecycle, AddOnHealth {
    * Opens no socket yet.
    *
    * @param properties with a port
+   * @param isCatchingUp returns whether the view may be old, after a pause of this process
    * @throws InvalidGossipPropertyException if the domain is not valid
    */
-  public DnsServer(GossipDnsProperties properties, ListedServices services) {
+  public DnsServer(GossipDnsProperties properties, ListedServices services, BooleanSupplier isCatchingUp) {
+ this.isCatchingUp = isCatchingUp;
     this.host = properties.host().strip();
     this.port = Objects.requireNonNull(properties.port());
     this.domain =
@@ -79,14 +82,13 @@ public final class DnsServer implements SmartLifecycle, AddOnHealth {
             new LinkedBlockingQueue<>(), // each name waits there once at most
             new DefaultThreadFactory("gossip-dns-hosts", /* daemon= */ true));
     lookUps.allowCoreThreadTimeOut(true);
-    PauseWatch pauses = new PauseWatch(System::currentTimeMillis);
     ServiceDomain names =
         new ServiceDomain(
-            domain, services, new HostAddresses(InetAddress::getByName, lookUps), pauses);
+            domain, services, new HostAddresses(InetAddress::getByName, lookUps), isCatchingUp);
     QueryHandler handler = new QueryHandler(names, counts, System::nanoTime);
     try {
       run =
-          new Run(new DnsSockets(address, handler, pauses, services::followRegistrations), lookUps);
+          new Run(new DnsSockets(address, handler, services::followRegistrations), lookUps);
     } catch (IOException e) {
       throw new InvalidGossipPropertyException(
           "gossip.dns.port",

@@ -2,7 +2,6 @@ package io.gossip.spring.fleet.dns;
 
 import io.gossip.internal.io.LastingLoop;
 import io.gossip.spring.fleet.server.OpenConnections;
-import io.gossip.spring.fleet.server.PauseWatch;
 import io.gossip.spring.fleet.server.ServerThread;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -46,7 +45,7 @@ final class DnsSockets implements AutoCloseable {
    *
    * @param task runs once a second on the thread of the server
    */
-  DnsSockets(InetSocketAddress address, QueryHandler handler, PauseWatch pauses, Runnable task)
+  DnsSockets(InetSocketAddress address, QueryHandler handler, Runnable task)
       throws IOException {
     this.handler = handler;
     port = address.getPort();
@@ -54,7 +53,6 @@ final class DnsSockets implements AutoCloseable {
         ServerThread.start(
             "gossip-dns",
             "DNS server",
-            pauses,
             thread -> {
               bind(thread, new InetSocketAddress(address.getAddress(), port));
               thread.eachSecond(task);

@@ -1,6 +1,6 @@
 package io.gossip.spring.fleet.dns;
 
-import io.gossip.spring.fleet.server.PauseWatch;
+import java.util.function.BooleanSupplier;
 import io.gossip.spring.service.ServiceRecord;
 import io.netty.handler.codec.dns.DnsQuestion;
 import io.netty.handler.codec.dns.DnsRecord;
@@ -37,7 +37,7 @@ final class ServiceDomain {
   private final String domain;
   private final ListedServices services;
   private final HostAddresses hosts;
-  private final PauseWatch pauses;
+  private final BooleanSupplier isCatchingUp;
   private final DnsRecord startOfAuthority;
 
   /**
@@ -45,11 +45,11 @@ final class ServiceDomain {
    *
    * @param domain in lower case, with a dot at the end
    */
-  ServiceDomain(String domain, ListedServices services, HostAddresses hosts, PauseWatch pauses) {
+  ServiceDomain(String domain, ListedServices services, HostAddresses hosts, BooleanSupplier isCatchingUp) {
     this.domain = domain;
     this.services = services;
     this.hosts = hosts;
-    this.pauses = pauses;
+    this.isCatchingUp = isCatchingUp;
     this.startOfAuthority = Records.startOfAuthority(domain);
   }
 
@@ -69,7 +69,7 @@ final class ServiceDomain {
     if (target != null) {
       return existing(question, List.of(Records.target(question.name(), target)));
     }
-    return services.knowsCluster() && !pauses.isCatchingUp()
+    return services.knowsCluster() && !isCatchingUp.getAsBoolean()
         ? ofService(question, inner, now)
         : Answer.error(DnsResponseCode.SERVFAIL);
   }

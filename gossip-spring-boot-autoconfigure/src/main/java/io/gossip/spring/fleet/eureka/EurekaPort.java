@@ -5,7 +5,6 @@ import io.gossip.membership.AddressText;
 import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.fleet.server.OpenConnections;
-import io.gossip.spring.fleet.server.PauseWatch;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
@@ -29,7 +28,6 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
   private final @Nullable ServerTls tls;
   private final RequestGuard guard;
   final Routes routes;
-  private final PauseWatch pauses = new PauseWatch(System::currentTimeMillis);
   private final RequestLog requests = new RequestLog();
   private final UnsentBodies unsent = new UnsentBodies();
   private final ClusterInstances cluster;
@@ -58,7 +56,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
     this.keeper = new LeaseKeeper(node);
     this.problems = new RegistryProblems(node, keeper);
     this.routes =
-        new Routes(new ReadRoutes(cluster, pauses), new WriteRoutes(cluster, keeper, node));
+        new Routes(new ReadRoutes(cluster, () -> node.catchingUp() != null), new WriteRoutes(cluster, keeper, node));
     boolean isProtected = password != null || (tls != null && tls.checksClients());
     if (!isProtected && !isOnLoopback) {
       throw new InvalidGossipPropertyException(
@@ -93,7 +91,6 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
           new HttpSockets(
               address,
               this::addHandlers,
-              pauses,
               List.of(
                   keeper::check,
                   problems::logNew,

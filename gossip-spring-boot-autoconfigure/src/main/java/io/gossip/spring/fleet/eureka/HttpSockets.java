@@ -2,7 +2,6 @@ package io.gossip.spring.fleet.eureka;
 
 import io.gossip.internal.io.LastingLoop;
 import io.gossip.spring.fleet.server.OpenConnections;
-import io.gossip.spring.fleet.server.PauseWatch;
 import io.gossip.spring.fleet.server.ServerThread;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
@@ -34,7 +33,6 @@ final class HttpSockets implements AutoCloseable {
   HttpSockets(
       InetSocketAddress address,
       BiConsumer<ChannelPipeline, OpenConnections> handlers,
-      PauseWatch pauses,
       List<Runnable> tasks)
       throws IOException {
     port = address.getPort();
@@ -42,7 +40,6 @@ final class HttpSockets implements AutoCloseable {
         ServerThread.start(
             "gossip-eureka",
             "port for Eureka's clients",
-            pauses,
             thread -> {
               Channel socket =
                   thread.listen(

@@ -1,22 +1,22 @@
 package io.gossip.spring.fleet.eureka;
 
-import io.gossip.spring.fleet.server.PauseWatch;
+import java.util.function.BooleanSupplier;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Answers the requests that read. Not thread-safe. */
 final class ReadRoutes {
   private final ClusterInstances cluster;
-  private final PauseWatch pauses;
+  private final BooleanSupplier isCatchingUp;
 
-  ReadRoutes(ClusterInstances cluster, PauseWatch pauses) {
+  ReadRoutes(ClusterInstances cluster, BooleanSupplier isCatchingUp) {
     this.cluster = cluster;
-    this.pauses = pauses;
+    this.isCatchingUp = isCatchingUp;
   }
 
   Reply answer(EurekaRequest request) {
     String why =
-        pauses.isCatchingUp()
+        isCatchingUp.getAsBoolean()
             ? "This process was paused. Ask again in a few seconds"
             : cluster.whyIncomplete();
     if (why != null) {

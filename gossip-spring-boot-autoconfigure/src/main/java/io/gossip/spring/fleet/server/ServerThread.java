@@ -32,21 +32,18 @@ public final class ServerThread {
   }
 
   /**
-   * Starts a server, and lets its thread watch for pauses.
+   * Starts a server.
    *
    * @param part what the log calls the server
    */
-  public static LastingLoop start(String name, String part, PauseWatch pauses, Opening opening)
+  public static LastingLoop start(String name, String part, Opening opening)
       throws IOException {
     LastingLoop server =
         new LastingLoop(
             name,
             part,
             Background::countFailure,
-            run -> {
-              pauses.runOn(run.loop());
-              opening.open(new ServerThread(run));
-            });
+            run -> opening.open(new ServerThread(run)));
     server.open();
     return server;
   }

@@ -16,7 +16,7 @@ public final class Call {
     FAILED,
     /** It ended with an exception, and the instance may have received it. */
     BROKEN,
-    /** It got no connection to the instance. */
+    /** It got no connection to the instance, or another application has refused it. */
     REFUSED,
     /** The caller stopped waiting. */
     CANCELLED;
@@ -64,6 +64,9 @@ public final class Call {
   /** Whether it is in the sample of a {@link ZoneComparison}. Guarded by that lock. */
   boolean samplesOtherZones;
 
+  /** Written under the lock of the service. */
+  volatile boolean wasMisdirected;
+
   private volatile boolean hasBodyEnded;
   private volatile boolean waitsForCaller;
 
@@ -92,6 +95,11 @@ public final class Call {
   /** Returns how the call ended; {@code null} while it is under way. */
   public @Nullable End end() {
     return end;
+  }
+
+  /** Returns whether another application at the address of the instance has refused it. */
+  public boolean wasMisdirected() {
+    return wasMisdirected;
   }
 
   /** Notes whether the call waits for the body of its own request, and not for the instance. */

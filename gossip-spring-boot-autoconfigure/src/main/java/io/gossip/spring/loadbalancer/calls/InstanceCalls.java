@@ -61,6 +61,10 @@ final class InstanceCalls {
 
   boolean isListed;
   boolean hasLeftList;
+
+  /** Whether it is closed although its port is open, so that only a trial call can reopen it. */
+  boolean hasLostAddress;
+
   long usedAt;
   long answers;
   String error = "";
@@ -356,6 +360,7 @@ final class InstanceCalls {
   /** Ends the quarantine. The failures so far must not make errors look usual to the peers. */
   private void release(long now) {
     quarantine.end(now);
+    hasLostAddress = false;
     rareFailures.released();
     failures = new Failures();
     rejections = new Failures();

@@ -220,6 +220,13 @@ public final class ServiceCalls {
     }
   }
 
+  /** Records that another application has the address of the instance, and has refused a call. */
+  public synchronized void endMisdirected(Call call) {
+    call.wasMisdirected = true;
+    end(call, End.REFUSED, "another application has its address");
+    call.instance.hasLostAddress = call.instance.isClosed();
+  }
+
   /** Returns whether the instance has answered a call that began clearly after this one. */
   public synchronized boolean wasOvertaken(Call call) {
     return call.instance.hasAnsweredLaterCall(call);
@@ -266,7 +273,8 @@ public final class ServiceCalls {
   public synchronized List<Callee> closed() {
     long now = now();
     return instances.all().stream()
-        .filter(each -> each.isClosed() && each.isPeer(now) && now - calledAt < IN_USE_NANOS)
+        .filter(each -> each.isClosed() && !each.hasLostAddress)
+        .filter(each -> each.isPeer(now) && now - calledAt < IN_USE_NANOS)
         .map(each -> each.callee)
         .filter(Objects::nonNull)
         .toList();

@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.calls.ServiceCalls;
 import io.gossip.spring.loadbalancer.portcheck.LostCalls;
@@ -11,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A call for which the load balancer has chosen an instance.
  *
+ * @param addressee {@code null} if the instance does not understand that header
  * @param bodyFailures gets what reading the answer's body throws, which the load balancer misses
  */
 public record Attempt(
-    ServiceCalls service, Call call, AttemptRules rules, Consumer<Throwable> bodyFailures) {
+    ServiceCalls service, Call call, @Nullable Addressee addressee, AttemptRules rules, Consumer<Throwable> bodyFailures) {
 
   /** Returns whether there is a reason to watch the body of the answer. */
   boolean watchesBody() {
@@ -32,6 +34,23 @@ public record Attempt(
     return url != null
         && url.getPort() == call.callee().port()
         && call.callee().host().equals(url.getHost());
+  }
+
+  /** Returns the header {@link Addressee#HEADER} for a request; {@code null} if it gets none. */
+  @Nullable String headerFor(@Nullable URI url) {
+    return addressee != null && goesTo(url) ? addressee.text() : null;
+  }
+
+  /**
+   * Ends the call if its answer shows that the instance's address belongs to another application.
+   * That proves that the request was not carried out.
+   *
+   * @param mark the header {@link Addressee#REFUSED} of an answer with the status 421
+   */
+  void checkRefusal(@Nullable String mark, String method, URI url) {
+    if (addressee != null && addressee.mark(method, url.getRawPath()).equals(mark)) {
+      service.endMisdirected(call);
+    }
   }
 
   /** Ends the call because the source of its body has failed, which is not the instance's fault. */

@@ -69,6 +69,11 @@ public abstract class Attempts {
     return last;
   }
 
+  /** Returns whether another application has refused the last attempt, so that it was not run. */
+  final synchronized boolean wasMisdirected() {
+    return last != null && last.call().wasMisdirected();
+  }
+
   /**
    * Returns whether the call is repeated after a failure. It is not if the application's own
    * retries have made further attempts, because one of these may have been received.

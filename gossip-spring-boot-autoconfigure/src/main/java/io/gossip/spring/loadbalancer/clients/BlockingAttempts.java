@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import java.io.Closeable;
 import io.gossip.spring.loadbalancer.portcheck.Wait;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
@@ -41,20 +42,27 @@ final class BlockingAttempts extends Attempts implements AutoCloseable {
   }
 
   /**
-   * Sends a call until it gets a connection, or no repeat is allowed.
+   * Sends a call until it reaches its instance, or no repeat is allowed.
    *
    * @param sender goes through the load balancer
    * @param canBeSentAgain returns whether the request is idempotent, or proved to be unsent
    */
-  <T, E extends Throwable> T send(Sender<T, E> sender, BooleanSupplier canBeSentAgain) throws E {
+  <T extends Closeable> T send(Sender<T, IOException> sender, BooleanSupplier canBeSentAgain)
+      throws IOException {
     while (true) {
+      T answer;
       try {
-        return sender.send();
-      } catch (Exception e) {
-        if (!canBeSentAgain.getAsBoolean() || !repeats()) {
-          throw e;
+        answer = sender.send();
+      } catch (IOException | RuntimeException e) {
+        if (canBeSentAgain.getAsBoolean() && repeats()) {
+          continue;
         }
+        throw e;
       }
+      if (!wasMisdirected() || !repeats()) {
+        return answer;
+      }
+      answer.close();
     }
   }
 

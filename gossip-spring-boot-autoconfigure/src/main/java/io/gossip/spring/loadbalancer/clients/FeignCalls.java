@@ -19,14 +19,14 @@ public final class FeignCalls extends SpringCloudProxies implements PriorityOrde
 
   private final ConfigurableListableBeanFactory beans;
   private final FeignHosts hosts;
-  private final boolean repeatsOrEnds;
+  private final boolean watchesCalls;
 
   /** Creates the post-processor. */
-  public FeignCalls(ConfigurableListableBeanFactory beans, boolean repeatsOrEnds) {
-    super(new Declarations(beans), true);
+  public FeignCalls(ConfigurableListableBeanFactory beans, boolean watchesCalls) {
+    super(new Declarations(beans));
     this.beans = beans;
     hosts = new FeignHosts(beans);
-    this.repeatsOrEnds = repeatsOrEnds;
+    this.watchesCalls = watchesCalls;
   }
 
   /** Comes before the application's wrappers and aspects, behind which the client is not found. */
@@ -44,7 +44,7 @@ public final class FeignCalls extends SpringCloudProxies implements PriorityOrde
   @Override
   MethodInterceptor around(Object bean) {
     return hosts.around(
-        bean, repeatsOrEnds ? new FeignSender((Client) bean, beans) : MethodInvocation::proceed);
+        bean, watchesCalls ? new FeignSender((Client) bean, beans) : MethodInvocation::proceed);
   }
 
   /** Keeps the getter for the client behind the load balancer in a native image. */

@@ -1,5 +1,11 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Collection;
+import java.util.TreeMap;
+import java.util.Map;
+import java.net.URI;
+import io.gossip.spring.addressee.Addressee;
 import feign.Client;
 import feign.Request;
 import feign.Response;
@@ -50,7 +56,7 @@ final class FeignSender implements MethodInterceptor {
         isOfTheJdk()
             && beans.getBeanProvider(HttpClient.class).stream()
                 .anyMatch(client -> client.followRedirects() == HttpClient.Redirect.NORMAL);
-    balancing = isOfTheJdk() ? withEndableLibrary(springClouds, beans) : springClouds;
+    balancing = withWatchedLibrary(springClouds, beans);
   }
 
   @Override
@@ -84,10 +90,11 @@ final class FeignSender implements MethodInterceptor {
   }
 
   /**
-   * Returns a copy of Spring Cloud's client. Around the library it runs code of the application and
-   * the pauses of retries, which must get no interrupt.
+   * Returns a copy of Spring Cloud's client. Only there is the chosen instance known before the
+   * library runs. Around the library it runs code of the application and the pauses of retries,
+   * which must get no interrupt.
    */
-  private Client withEndableLibrary(Client springClouds, BeanFactory beans) {
+  private Client withWatchedLibrary(Client springClouds, BeanFactory beans) {
     LoadBalancerClient balancer = beans.getBeanProvider(LoadBalancerClient.class).getIfUnique();
     LoadBalancerClientFactory contexts =
         beans.getBeanProvider(LoadBalancerClientFactory.class).getIfUnique();
@@ -98,18 +105,53 @@ final class FeignSender implements MethodInterceptor {
         beans.getBeanProvider(LoadBalancerFeignRequestTransformer.class).orderedStream().toList();
     if (springClouds instanceof FeignBlockingLoadBalancerClient) {
       return new FeignBlockingLoadBalancerClient(
-          this::sendEndably, balancer, contexts, transformers);
+          this::sendAddressed, balancer, contexts, transformers);
     }
     LoadBalancedRetryFactory retries =
         beans.getBeanProvider(LoadBalancedRetryFactory.class).getIfUnique();
     return retries == null
         ? springClouds
         : new RetryableFeignBlockingLoadBalancerClient(
-            this::sendEndably, balancer, retries, contexts, transformers);
+            this::sendAddressed, balancer, retries, contexts, transformers);
   }
 
-  private Response sendEndably(Request request, Request.Options options) throws IOException {
+  private Response sendAddressed(Request request, Request.Options options) throws IOException {
     BlockingAttempts attempts = Objects.requireNonNull(BlockingAttempts.current());
+    Attempt attempt = attempts.last();
+    if (attempt == null || attempt.addressee() == null) {
+      return send(request, options, attempts);
+    }
+    URI url = URI.create(request.url());
+    Response response = send(withHeader(request, attempt.headerFor(url)), options, attempts);
+    if (response.status() == Addressee.STATUS) {
+      for (String mark : response.headers().getOrDefault(Addressee.REFUSED, List.of())) {
+        attempt.checkRefusal(mark, request.httpMethod().name(), url);
+      }
+    }
+    return response;
+  }
+
+  private static Request withHeader(Request request, @Nullable String addressee) {
+    if (addressee == null) {
+      return request;
+    }
+    Map<String, Collection<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    headers.putAll(request.headers());
+    headers.put(Addressee.HEADER, List.of(addressee));
+    return Request.create(
+        request.httpMethod(),
+        request.url(),
+        headers,
+        request.body(),
+        request.charset(),
+        request.requestTemplate());
+  }
+
+  private Response send(Request request, Request.Options options, BlockingAttempts attempts)
+      throws IOException {
+    if (!isOfTheJdk()) {
+      return library.execute(request, options);
+    }
     Response response = attempts.interruptibly(() -> library.execute(request, options));
     Attempt attempt = attempts.last();
     Response.Body body = response.body();

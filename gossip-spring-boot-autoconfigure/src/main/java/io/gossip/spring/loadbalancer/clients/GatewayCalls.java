@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_LOADBALANCER_RESPONSE_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR;
@@ -43,8 +44,8 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
     if (exchange.getAttributes().put(Attempts.ATTRIBUTE, attempts) instanceof Attempts former) {
       Retries.note(exchange.getAttributes(), former.last());
     }
-    AtomicBoolean wasRead = new AtomicBoolean();
-    ServerWebExchange watched = notingRead(exchange, attempts, wasRead);
+    BrowserRequest request = new BrowserRequest(exchange.getRequest(), attempts);
+    ServerWebExchange watched = exchange.mutate().request(request).build();
     Mono<Void> call =
         Mono.defer(() -> {
           if (attempts.last() != null) {
@@ -52,26 +53,44 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
             exchange.getAttributes().remove(GATEWAY_LOADBALANCER_RESPONSE_ATTR);
             exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);
           }
-          return chain.filter(watched);
+          return chain.filter(watched).then(Mono.defer(() -> repeatIfRefused(exchange, request, attempts)));
         });
     return attempts
-        .send(call, failure -> !wasRead.get() && !exchange.getResponse().isCommitted())
+        .send(call, failure -> !request.wasRead && !exchange.getResponse().isCommitted())
         .doOnSuccess(nothing -> GatewayAnswers.watch(exchange, attempts.last()));
   }
 
-  private static ServerWebExchange notingRead(
-      ServerWebExchange exchange, Attempts attempts, AtomicBoolean wasRead) {
-    return exchange
-        .mutate()
-        .request(
-            new ServerHttpRequestDecorator(exchange.getRequest()) {
-              @Override
-              public Flux<DataBuffer> getBody() {
-                Flux<DataBuffer> body =
-                    super.getBody().doOnSubscribe(subscription -> wasRead.set(true));
-                return Flux.defer(() -> Uploads.watched(body, attempts.last()));
-              }
-            })
-        .build();
+  private static Mono<Void> repeatIfRefused(
+      ServerWebExchange exchange, BrowserRequest request, Attempts attempts) {
+    if (attempts.wasMisdirected()
+        && request.wasEmpty
+        && !exchange.getResponse().isCommitted()
+        && attempts.repeats()) {
+      ServerWebExchangeUtils.reset(exchange);
+      exchange.getResponse().setStatusCode(null);
+      return Mono.error(ReactiveAttempts.grantedAfterRefusal());
+    }
+    return Mono.empty();
+  }
+
+  /** The request of the browser, which shows what has become of its body. */
+  private static final class BrowserRequest extends ServerHttpRequestDecorator {
+    private final Attempts attempts;
+    volatile boolean wasRead;
+    volatile boolean wasEmpty;
+
+    BrowserRequest(ServerHttpRequest request, Attempts attempts) {
+      super(request);
+      this.attempts = attempts;
+    }
+
+    @Override
+    public Flux<DataBuffer> getBody() {
+      Flux<DataBuffer> body =
+          super.getBody()
+              .doOnSubscribe(subscription -> wasRead = true)
+              .switchIfEmpty(Mono.fromRunnable(() -> wasEmpty = true));
+      return Flux.defer(() -> wasEmpty ? Flux.empty() : Uploads.watched(body, attempts.last()));
+    }
   }
 }

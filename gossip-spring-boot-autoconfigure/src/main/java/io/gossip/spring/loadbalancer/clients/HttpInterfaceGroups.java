@@ -40,7 +40,7 @@ abstract class HttpInterfaceGroups<B> extends SpringCloudProxies
   private final Set<String> calledByName = ConcurrentHashMap.newKeySet();
 
   HttpInterfaceGroups(ConfigurableListableBeanFactory beans, Class<?> configurers) {
-    super(new Declarations(beans), true);
+    super(new Declarations(beans));
     this.beans = beans;
     this.configurers = configurers;
     hosts = new ServiceHosts(beans);

@@ -1,5 +1,8 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import org.springframework.http.client.ClientHttpResponse;
+import java.util.Objects;
+import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.diagnostics.InstanceLostException;
 import io.gossip.spring.support.beans.Declarations;
 import java.io.InputStream;
@@ -21,9 +24,9 @@ import org.springframework.web.servlet.function.ServerResponse;
 /** Repeats and ends the calls of Spring Cloud Gateway for Web MVC, where it sends them. */
 public final class MvcGatewayCalls extends SpringCloudProxies {
 
-  /** Creates the post-processor, which does nothing unless it is needed. */
-  public MvcGatewayCalls(Declarations declarations, boolean isNeeded) {
-    super(declarations, isNeeded);
+  /** Creates the post-processor. */
+  public MvcGatewayCalls(Declarations declarations) {
+    super(declarations);
   }
 
   @Override
@@ -51,6 +54,13 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
       while (true) {
         try {
           ServerResponse response = exchange.exchange(request);
+          if (isRefusal(response, request, attempts)
+              && !request.wasRead()
+              && attempts.repeats()
+              && chooseAgain(request, routed)) {
+            discardAnswer(request.getServerRequest());
+            continue;
+          }
           watchBody(request.getServerRequest(), attempts.last());
           return response;
         } catch (RuntimeException e) {
@@ -67,6 +77,23 @@ public final class MvcGatewayCalls extends SpringCloudProxies {
           }
         }
       }
+    }
+  }
+
+  private static boolean isRefusal(
+      ServerResponse response, RepeatableRequest request, Attempts attempts) {
+    if (response.statusCode().value() == Addressee.STATUS) {
+      String mark = response.headers().getFirst(Addressee.REFUSED);
+      Objects.requireNonNull(attempts.last())
+          .checkRefusal(mark, request.getMethod().name(), request.getUri());
+    }
+    return attempts.wasMisdirected();
+  }
+
+  private static void discardAnswer(ServerRequest request) {
+    if (MvcUtils.getGatewayAttributes(request).remove(MvcUtils.CLIENT_RESPONSE_ATTR)
+        instanceof ClientHttpResponse answer) {
+      answer.close();
     }
   }
 

@@ -20,6 +20,10 @@ final class ReactiveAttempts extends Attempts {
 
   private boolean isOver;
 
+  static GrantedRepeat grantedAfterRefusal() {
+    return new GrantedRepeat("another application has the address of the instance");
+  }
+
   /**
    * Sends a call until it gets a connection, or no repeat is allowed.
    *

@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import io.gossip.spring.addressee.Addressee;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
@@ -61,6 +62,11 @@ final class RepeatableRequest implements ProxyExchange.Request {
     }
   }
 
+  /** Returns whether a client has begun to read the body, which cannot be read again. */
+  boolean wasRead() {
+    return wasRead;
+  }
+
   void sendTo(URI other) {
     uri = other;
   }
@@ -82,7 +88,13 @@ final class RepeatableRequest implements ProxyExchange.Request {
 
   @Override
   public HttpHeaders getHeaders() {
-    return request.getHeaders();
+    String header = Objects.requireNonNull(attempts.last()).headerFor(uri);
+    if (header == null) {
+      return request.getHeaders();
+    }
+    HttpHeaders headers = HttpHeaders.copyOf(request.getHeaders());
+    headers.set(Addressee.HEADER, header);
+    return headers;
   }
 
   @Override

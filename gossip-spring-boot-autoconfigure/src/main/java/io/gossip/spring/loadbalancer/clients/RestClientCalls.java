@@ -1,5 +1,7 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import io.gossip.spring.addressee.Addressee;
+import java.net.URI;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.clients.BlockingAttempts.Delivery;
 import io.gossip.spring.support.beans.Declarations;
@@ -25,9 +27,9 @@ public final class RestClientCalls extends SpringCloudProxies {
   /** Spring Cloud's usual interceptor, before an aspect or a test's spy can take its place. */
   private volatile @Nullable Object original;
 
-  /** Creates the post-processor, which does nothing unless it is needed. */
-  public RestClientCalls(Declarations declarations, boolean isNeeded) {
-    super(declarations, isNeeded);
+  /** Creates the post-processor. */
+  public RestClientCalls(Declarations declarations) {
+    super(declarations);
   }
 
   @Override
@@ -82,7 +84,7 @@ public final class RestClientCalls extends SpringCloudProxies {
                     request.getHeaders().clear(); // later interceptors add theirs again
                     request.getHeaders().addAll(headers);
                   }
-                  return balancing.intercept(request, body, execution);
+                  return balancing.intercept(request, body, new AddressedExecution(execution, attempts));
                 },
                 () ->
                     Requests.isIdempotent(request.getMethod().name())

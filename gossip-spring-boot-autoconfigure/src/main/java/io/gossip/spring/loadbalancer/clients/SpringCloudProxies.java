@@ -10,11 +10,9 @@ import org.jspecify.annotations.Nullable;
 abstract class SpringCloudProxies extends ProxyingPostProcessor {
 
   private final Declarations declarations;
-  private final boolean isNeeded;
 
-  SpringCloudProxies(Declarations declarations, boolean isNeeded) {
+  SpringCloudProxies(Declarations declarations) {
     this.declarations = declarations;
-    this.isNeeded = isNeeded;
   }
 
   /** Returns what the proxy of a bean does. */
@@ -22,7 +20,7 @@ abstract class SpringCloudProxies extends ProxyingPostProcessor {
 
   @Override
   protected final @Nullable MethodInterceptor interceptor(Object bean, String name) {
-    if (!isNeeded || !declarations.isSpringClouds(name)) {
+    if (!declarations.isSpringClouds(name)) {
       return null;
     }
     MethodInterceptor around = around(bean);

@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer.clients;
 
+import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.diagnostics.InstanceLostException;
 import io.gossip.spring.support.beans.Declarations;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -25,7 +26,7 @@ public final class WebClientCalls extends SpringCloudProxies {
 
   /** Creates the post-processor. */
   public WebClientCalls(Declarations declarations) {
-    super(declarations, true);
+    super(declarations);
   }
 
   @Override
@@ -66,14 +67,32 @@ public final class WebClientCalls extends SpringCloudProxies {
     ExchangeFunction ending =
         sent ->
             attempts.endedWhenLost(
-                next.exchange(sent)
+                exchangeAddressed(next, sent, attempts.last())
                     .contextWrite(context -> context.put(WebClientRequest.class, written)),
                 lost -> failure(sent, lost));
     return attempts
         .send(
-            Mono.defer(() -> balancing.filter(marked, ending)), failure -> written.canBeSentAgain())
+            Mono.defer(() -> balancing.filter(marked, ending))
+   .flatMap(response -> attempts.wasMisdirected() && written.isValue() && attempts.repeats()
+       ? response.releaseBody().onErrorComplete().then(Mono.error(ReactiveAttempts::grantedAfterRefusal)) : Mono.just(response)), failure -> written.canBeSentAgain())
         .onErrorMap(NoRetry.class, hidden -> hidden.failure)
         .map(response -> watchBody(response, attempts.last()));
+  }
+
+  private static Mono<ClientResponse> exchangeAddressed(
+      ExchangeFunction next, ClientRequest request, @Nullable Attempt attempt) {
+    String header = attempt == null ? null : attempt.headerFor(request.url());
+    if (attempt == null || header == null) {
+      return next.exchange(request);
+    }
+    return next.exchange(
+            ClientRequest.from(request).headers(all -> all.set(Addressee.HEADER, header)).build())
+        .doOnNext(response -> {
+          if (response.statusCode().value() == Addressee.STATUS) {
+            String mark = response.headers().asHttpHeaders().getFirst(Addressee.REFUSED);
+            attempt.checkRefusal(mark, request.method().name(), request.url());
+          }
+        });
   }
 
   private static RuntimeException failure(ClientRequest request, InstanceLostException lost) {

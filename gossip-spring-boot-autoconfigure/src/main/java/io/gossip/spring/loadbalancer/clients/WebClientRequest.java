@@ -72,6 +72,11 @@ final class WebClientRequest {
         .build();
   }
 
+  /** Returns whether the body can be written again after a connector has read it. */
+  boolean isValue() {
+    return isValue;
+  }
+
   /** Returns whether the body is still whole, and a POST is proved to be unsent. */
   synchronized boolean canBeSentAgain() {
     boolean isUnsent = wasSeen && !wasRead && writes <= bodiesHandedOver;

@@ -21,6 +21,9 @@ public final class DiscoveryScheme implements InitializingBean {
   private static final NameResolver.Args.Key<GrpcServers> SERVERS =
       NameResolver.Args.Key.create("gossip");
 
+  private static final NameResolver.Args.Key<ChannelAddressees> ADDRESSEES =
+      NameResolver.Args.Key.create("gossip addressees");
+
   private final GrpcServers servers;
   private final NameResolverProvider provider = new Provider();
 
@@ -29,10 +32,14 @@ public final class DiscoveryScheme implements InitializingBean {
     this.servers = servers;
   }
 
-  /** Lets a channel use the node of this context. A channel with another scheme is not changed. */
+  /** Lets a channel use the node of this context, and name the addressee of its calls. A channel with another scheme sends what it did before. */
   public void assign(ManagedChannelBuilder<?> channel) {
     try {
-      channel.setNameResolverArg(SERVERS, servers);
+      ChannelAddressees addressees = new ChannelAddressees();
+      channel
+          .setNameResolverArg(SERVERS, servers)
+          .setNameResolverArg(ADDRESSEES, addressees)
+          .intercept(addressees);
     } catch (UnsupportedOperationException e) {
       // The builder of another transport: its channels use the context that started first.
     }
@@ -80,7 +87,7 @@ public final class DiscoveryScheme implements InitializingBean {
                 + "'");
       }
       return new ServiceResolver(
-          service, Objects.requireNonNullElse(args.getArg(SERVERS), servers), args);
+          service, Objects.requireNonNullElse(args.getArg(SERVERS), servers), Objects.requireNonNullElseGet(args.getArg(ADDRESSEES), ChannelAddressees::new), args);
     }
   }
 }

@@ -1,5 +1,10 @@
 package io.gossip.spring.loadbalancer.grpc;
 
+import io.gossip.spring.addressee.Addressee.Server;
+import io.gossip.spring.addressee.Addressee;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
@@ -22,11 +27,17 @@ import org.springframework.util.function.SingletonSupplier;
 /** The gRPC servers of each service. It watches the view from the first channel on. Thread-safe. */
 public final class GrpcServers {
 
-  /** The addresses to call, and whether they end soon although no listener is told. */
-  record Found(Set<InetSocketAddress> addresses, boolean endSoon) {}
+  /**
+   * The servers of a service.
+   *
+   * @param addressees those of the servers that understand them
+   * @param endSoon whether the addresses end soon although no listener is told
+   */
+  record Found(Set<InetSocketAddress> addresses, Map<InetSocketAddress, Addressee> addressees, boolean endSoon) {}
 
   private final SingletonSupplier<GossipServices> services;
   private final SingletonSupplier<LastOutsideInstances> registered;
+  private final SingletonSupplier<Addressee.Cluster> cluster;
   private final boolean avoidsSuspects;
   private final Function<Runnable, AutoCloseable> watcher;
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
@@ -40,10 +51,12 @@ public final class GrpcServers {
    */
   public GrpcServers(
       Supplier<GossipServices> services,
+      Supplier<String> clusterName,
       boolean avoidsSuspects,
       InstantSource clock,
       Function<Runnable, AutoCloseable> watcher) {
     this.services = SingletonSupplier.of(services);
+    this.cluster = SingletonSupplier.of(() -> new Addressee.Cluster(clusterName.get()));
     this.registered =
         SingletonSupplier.of(() -> new LastOutsideInstances(this.services.obtain(), clock));
     this.avoidsSuspects = avoidsSuspects;
@@ -65,13 +78,20 @@ public final class GrpcServers {
     List<GossipInstance> all = services.obtain().peek().instances(service);
     List<GossipInstance> members = avoidsSuspects ? Suspects.avoid(all) : all;
     List<OutsideInstance> outside = registered.obtain().of(service, !all.isEmpty());
-    Set<InetSocketAddress> addresses =
-        Stream.concat(
-                members.stream().map(GossipInstance::service),
-                outside.stream().map(OutsideInstance::service))
-            .map(GrpcServers::address)
-            .collect(Collectors.toSet());
-    return new Found(addresses, !outside.equals(services.obtain().outside().instances(service)));
+    Set<InetSocketAddress> addresses = new HashSet<>();
+    Map<InetSocketAddress, Addressee> addressees = new HashMap<>();
+    for (GossipInstance each : members) {
+      ServiceRecord offer = each.service();
+      InetSocketAddress address = address(offer);
+      addresses.add(address);
+      Server server = offer.ports().containsKey("grpc") ? Server.GRPC : Server.WEB;
+      if (server.isAt(each.member())) {
+        addressees.put(
+            address, cluster.obtain().of(offer.serviceId(), offer.uriHost(), address.getPort()));
+      }
+    }
+    outside.forEach(each -> addresses.add(address(each.service())));
+    return new Found(addresses, addressees, !outside.equals(services.obtain().outside().instances(service)));
   }
 
   private void changed() {

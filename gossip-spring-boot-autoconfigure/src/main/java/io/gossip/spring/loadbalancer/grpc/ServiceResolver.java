@@ -1,5 +1,6 @@
 package io.gossip.spring.loadbalancer.grpc;
 
+import java.util.Map;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -24,6 +25,7 @@ final class ServiceResolver extends NameResolver {
 
   private final String service;
   private final GrpcServers servers;
+  private final ChannelAddressees addressees;
   private final SynchronizationContext channel;
   private final Executor blocking;
   private final ScheduledExecutorService timers;
@@ -36,7 +38,8 @@ final class ServiceResolver extends NameResolver {
   private boolean isReading;
   private boolean readsAgain;
 
-  ServiceResolver(String service, GrpcServers servers, Args args) {
+  ServiceResolver(String service, GrpcServers servers, ChannelAddressees addressees, Args args) {
+ this.addressees = addressees;
     this.service = service;
     this.servers = servers;
     this.channel = args.getSynchronizationContext();
@@ -81,6 +84,7 @@ final class ServiceResolver extends NameResolver {
       return;
     }
     Set<InetSocketAddress> now = found == null ? Set.of() : found.addresses();
+    addressees.set(found == null ? Map.of() : found.addressees());
     if (!now.equals(given)) {
       given = now;
       to.onResult(result(now));

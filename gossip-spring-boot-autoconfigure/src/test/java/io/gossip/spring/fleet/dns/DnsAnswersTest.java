@@ -7,7 +7,6 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.registry.Lease;
-import io.gossip.spring.fleet.server.PauseWatch;
 import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport.Phase;
@@ -56,7 +55,7 @@ class DnsAnswersTest {
             },
             Runnable::run);
     ServiceDomain domain =
-        new ServiceDomain("gossip.internal.", served.listed, none, new PauseWatch(() -> 0));
+        new ServiceDomain("gossip.internal.", served.listed, none, () -> false);
 
     Answer answer = domain.answer(new DefaultDnsQuestion(BOOKS, DnsRecordType.SRV), 0);
 

@@ -1,9 +1,9 @@
 package io.gossip.spring.fleet.dns;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.spring.fleet.dns.QueryCounts.Outcome;
-import io.gossip.spring.fleet.server.PauseWatch;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.DatagramPacket;
@@ -29,6 +29,7 @@ class DnsLimitsTest {
   @AutoClose private final ServedView served = new ServedView();
   private final QueryCounts counts = new QueryCounts();
   private final AtomicLong now = new AtomicLong();
+  private final AtomicBoolean isCatchingUp = new AtomicBoolean();
   private final EmbeddedChannel channel =
       new EmbeddedChannel(
           new DatagramDnsQueryDecoder(new WholeRecordDecoder()),
@@ -37,7 +38,7 @@ class DnsLimitsTest {
                   "gossip.internal.",
                   served.listed,
                   new HostAddresses(name -> NetUtil.LOCALHOST4, Runnable::run),
-                  new PauseWatch(() -> now.get() / 1_000_000)),
+                  isCatchingUp::get),
               counts,
               now::get));
 
@@ -75,18 +76,16 @@ class DnsLimitsTest {
     assertThat(isAnswered(ServedView.query(), 1)).isTrue();
   }
 
-  @ParameterizedTest
-  @CsvSource({"5, 0", "6, 3", "3600, 3", "-3600, 0"})
-  void memberGivesNoOldListAfterALongPause(int pausedSeconds, int failingSeconds) {
+  @Test
+  void memberGivesNoOldListAfterALongPause() {
     served.join(ServedView.books(2, 80));
-    now.addAndGet(TimeUnit.SECONDS.toNanos(pausedSeconds));
-    for (int second = 0; second < 10; second++) {
-      assertThat(isAnswered(ServedView.query(), 1)).isTrue();
-      now.addAndGet(TimeUnit.SECONDS.toNanos(1));
-    }
+    isCatchingUp.set(true);
+    assertThat(isAnswered(ServedView.query(), 1)).isTrue();
+    assertThat(counts.get(Outcome.SERVFAIL)).isOne();
 
-    assertThat(counts.get(Outcome.SERVFAIL)).isEqualTo(failingSeconds);
-    assertThat(counts.get(Outcome.NOERROR)).isEqualTo(10 - failingSeconds);
+    isCatchingUp.set(false);
+    assertThat(isAnswered(ServedView.query(), 1)).isTrue();
+    assertThat(counts.get(Outcome.NOERROR)).isOne();
   }
 
   @Test

@@ -1,8 +1,8 @@
 package io.gossip.spring.fleet.eureka;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.spring.fleet.server.PauseWatch;
 import io.gossip.spring.service.Members;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -126,18 +126,17 @@ class EurekaLimitsTest {
 
   @Test
   void memberGivesNoOldListAfterALongPause() {
-    AtomicLong millis = new AtomicLong();
-    ReadRoutes routes = new ReadRoutes(member.members, new PauseWatch(millis::get));
+    AtomicBoolean isCatchingUp = new AtomicBoolean(true);
+    ReadRoutes routes = new ReadRoutes(member.members, isCatchingUp::get);
     EurekaRequest request =
         Objects.requireNonNull(
             EurekaRequest.of(
                 new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/eureka/apps"),
                 new byte[0],
                 ""));
-    millis.set(60_000);
     assertThat(routes.answer(request).outcome).isEqualTo(Outcome.UNAVAILABLE);
 
-    millis.set(63_000);
+    isCatchingUp.set(false);
     assertThat(routes.answer(request).outcome).isEqualTo(Outcome.OK);
   }
 

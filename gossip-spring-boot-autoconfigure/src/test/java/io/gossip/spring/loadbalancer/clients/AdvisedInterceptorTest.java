@@ -91,7 +91,7 @@ class AdvisedInterceptorTest {
 
     @Bean
     static RestClientCalls calls(ConfigurableListableBeanFactory beans) {
-      return new RestClientCalls(new Declarations(beans), true);
+      return new RestClientCalls(new Declarations(beans));
     }
 
     @Bean

@@ -1,5 +1,14 @@
 package io.gossip.spring.loadbalancer.grpc;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import io.gossip.spring.addressee.AddresseeCheck;
+import io.gossip.spring.addressee.Addressee;
+import java.util.function.Consumer;
+import io.grpc.ServerBuilder;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerInterceptor;
+import io.gossip.GossipNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -183,6 +192,45 @@ class DiscoverySchemeTest {
         Stream.of(fleet).map(each -> each.id().value()).toArray(String[]::new));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "production, stock, oak",
+    "staging, stock, UNAVAILABLE: The call is meant for",
+    "production, mail, UNAVAILABLE: The call is meant for"
+  })
+  void serverRefusesACallThatIsMeantForAnother(String cluster, String service, String result)
+      throws IOException {
+    GossipNode node = GossipNode.builder().cluster(cluster).build();
+    opened.add(node);
+    List<String> seen = new CopyOnWriteArrayList<>();
+    Member oak =
+        server(
+            "oak",
+            builder -> {
+              builder.intercept(
+                  new ServerInterceptor() {
+                    @Override
+                    public <Q, A> ServerCall.Listener<Q> interceptCall(
+                        ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                      seen.addAll(headers.keys());
+                      return next.startCall(call, headers);
+                    }
+                  });
+              GrpcReceiver.addTo(builder, new AddresseeCheck(node, () -> service));
+            });
+    assertThat(node.state()).containsEntry(Addressee.STATE_KEY, "grpc");
+    show(Members.with(oak, Addressee.STATE_KEY, "grpc"));
+    Channel channel = channel(scheme, "discovery:///stock", "round_robin");
+
+    if (result.equals("oak")) {
+      assertThat(call(channel)).isEqualTo(result);
+      assertThat(seen).isNotEmpty().doesNotContain("gossip-addressee");
+    } else {
+      assertThatThrownBy(() -> call(channel)).hasMessageStartingWith(result);
+      assertThat(seen).isEmpty();
+    }
+  }
+
   private void show(Member... members) {
     view = Members.view(SELF, members);
     joined.complete(null);
@@ -194,6 +242,7 @@ class DiscoverySchemeTest {
         new DiscoveryScheme(
             new GrpcServers(
                 () -> services,
+() -> "production",
                 true,
                 () -> now,
                 task -> {
@@ -216,16 +265,19 @@ class DiscoverySchemeTest {
 
   /** Starts a server that answers with its name. Its member also announces a web port. */
   private Member server(String name) throws IOException {
+    return server(name, builder -> {});
+  }
+
+  private Member server(String name, Consumer<ServerBuilder<?>> setUp) throws IOException {
     ServerCallHandler<String, String> handler =
         ServerCalls.asyncUnaryCall((question, answer) -> {
           answer.onNext(name);
           answer.onCompleted();
         });
-    Server server =
-        NettyServerBuilder.forAddress(new InetSocketAddress(NetUtil.LOCALHOST4, 0))
-            .addService(ServerServiceDefinition.builder("Server").addMethod(NAME, handler).build())
-            .build()
-            .start();
+    NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(NetUtil.LOCALHOST4, 0))
+            .addService(ServerServiceDefinition.builder("Server").addMethod(NAME, handler).build());
+    setUp.accept(builder);
+    Server server = builder.build().start();
     opened.add(server::shutdownNow);
     Member member = Members.with(Members.serving(name, "stock", 1), "service.host", "127.0.0.1");
     return Members.with(member, "service.port.grpc", Integer.toString(server.getPort()));

@@ -1,0 +1,117 @@
+package io.gossip.spring.addressee;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import io.gossip.spring.discovery.WebAddress;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Checks the addressee of each request of a servlet application, before all other filters. */
+public final class ServletReceiver extends FilterRegistrationBean<Filter>
+    implements PriorityOrdered, SmartInitializingSingleton {
+
+  /** The status UNAVAILABLE of gRPC. */
+  private static final String UNAVAILABLE = "14";
+
+  private final SingletonSupplier<AddresseeCheck> check;
+
+  /**
+   * Creates the registration.
+   *
+   * @param check is asked for later, because the web server is created before all other beans
+   */
+  public ServletReceiver(Supplier<AddresseeCheck> check) {
+    this.check = SingletonSupplier.of(check);
+    setFilter(new Checking(this.check));
+    setOrder(HIGHEST_PRECEDENCE);
+    setDispatcherTypes(EnumSet.allOf(DispatcherType.class));
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    check.obtain().announce(Addressee.Server.WEB);
+  }
+
+  private record Checking(SingletonSupplier<AddresseeCheck> check) implements Filter {
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+        throws IOException, ServletException {
+      if (!(request instanceof HttpServletRequest http
+          && http.getHeader(Addressee.HEADER) instanceof String header)) {
+        chain.doFilter(request, response);
+        return;
+      }
+      Addressee addressee = new Addressee(header);
+      if (http.getDispatcherType() == DispatcherType.REQUEST
+          && check.obtain().refuses(addressee, () -> socketOf(http))) {
+        refuse(addressee, http, (HttpServletResponse) response);
+      } else {
+        chain.doFilter(new WithoutHeader(http), response);
+      }
+    }
+  }
+
+  private static @Nullable WebAddress socketOf(ServletRequest request) {
+    String host = request.getLocalAddr();
+    return host == null ? null : new WebAddress(host, request.getLocalPort());
+  }
+
+  private static void refuse(
+      Addressee addressee, HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    response.setHeader(
+        Addressee.REFUSED, addressee.mark(request.getMethod(), request.getRequestURI()));
+    if (request.getContentType() instanceof String type && type.startsWith("application/grpc")) {
+      response.setContentType(type);
+      response.setHeader("grpc-status", UNAVAILABLE);
+      response.setHeader("grpc-message", AddresseeCheck.REFUSAL);
+    } else {
+      response.setStatus(Addressee.STATUS); // sendError would run the application's error page
+      response.setContentType("text/plain");
+      response.getWriter().write(AddresseeCheck.REFUSAL);
+    }
+  }
+
+  private static final class WithoutHeader extends HttpServletRequestWrapper {
+
+    WithoutHeader(HttpServletRequest request) {
+      super(request);
+    }
+
+    @Override
+    public @Nullable String getHeader(String name) {
+      return Addressee.HEADER.equalsIgnoreCase(name) ? null : super.getHeader(name);
+    }
+
+    @Override
+    public Enumeration<String> getHeaders(String name) {
+      return Addressee.HEADER.equalsIgnoreCase(name)
+          ? Collections.emptyEnumeration()
+          : super.getHeaders(name);
+    }
+
+    @Override
+    public Enumeration<String> getHeaderNames() {
+      List<String> names = Collections.list(super.getHeaderNames());
+      names.removeIf(Addressee.HEADER::equalsIgnoreCase);
+      return Collections.enumeration(names);
+    }
+  }
+}
