@@ -22,6 +22,7 @@ gossip:
     strategy: least-busy
     load-number: load # counts for an inventory that the shop has not called lately
   settings.keys: feature.*, shop.* # nothing else can be set from outside
+  settings.file: none # settings end with the shop; a path would keep them
 
 feature.free-shipping: false # until a setting says otherwise
 

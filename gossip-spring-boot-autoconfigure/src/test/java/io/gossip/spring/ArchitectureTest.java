@@ -27,6 +27,7 @@ class ArchitectureTest {
           Map.entry("loadbalancer.grpc", "GossipGrpc"),
           Map.entry("message", "GossipMessages"),
           Map.entry("number", "GossipNumbers"),
+          Map.entry("override", "GossipOverride"),
           Map.entry("owner", "GossipOwners"),
           Map.entry("fleet.prometheus", "GossipTargets"),
           Map.entry("revocation", "GossipRevocation|Revocation"),

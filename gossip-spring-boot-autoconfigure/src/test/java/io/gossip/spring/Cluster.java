@@ -73,6 +73,7 @@ public final class Cluster implements AutoCloseable {
     properties.put("gossip.bind.host", "127.0.0.1");
     properties.put("gossip.bind.port", "0");
     properties.put("gossip.shutdown.drain-delay", "0s");
+    properties.put("gossip.settings.file", "none");
     properties.put("spring.cloud.loadbalancer.retry.enabled", "false");
     properties.put("logging.level.root", "warn");
     applications.stream()

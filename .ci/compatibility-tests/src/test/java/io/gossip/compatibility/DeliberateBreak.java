@@ -18,7 +18,13 @@ enum DeliberateBreak {
   UNSAFE_REVOCATION("A revocation that is neither stored nor held by others gets the status 202."),
   NO_KEY("Without a key, a node stays on its machine."),
   WEAK_SECRETS("Secrets that can be guessed fail the start outside loopback."),
-  ADDRESSEE("An application refuses a load-balanced call that is meant for another.");
+  ADDRESSEE("An application refuses a load-balanced call that is meant for another."),
+  HIDDEN_VALUES("Endpoints hide the values of metadata and settings."),
+  REGISTRY_UNDER_STAR("`serviceregistry` is read-only if only a star exposes it."),
+  SETTINGS_NEED_FILE("A setting is refused while no member stores settings in a file."),
+  LASTING_STATUS("A member with a fixed id stays out of service when it restarts."),
+  GENERATED_SUBJECT("A generated node id cannot be revoked."),
+  FIRST_REVOCATIONS("An instance is not ready before its first revocation list.");
 
   private final String title;
 

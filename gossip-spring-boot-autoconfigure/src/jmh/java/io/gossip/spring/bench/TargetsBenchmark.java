@@ -1,5 +1,8 @@
 package io.gossip.spring.bench;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.spring.fleet.prometheus.GossipTargetsEndpoint;
@@ -57,10 +60,10 @@ public class TargetsBenchmark {
             new GossipServices(() -> view, true),
             () -> false,
             Duration.ZERO,
-            FirstWait.usual(() -> Instant.ofEpochSecond(seconds.get())));
+            FirstWait.usual(() -> Instant.ofEpochSecond(seconds.get())), user -> new ShownValues(false, new Sanitizer()));
     endpoint.onResync(view, 0);
     seconds.set(60);
-    if (endpoint.targets(null).getStatus() != 200) {
+    if (endpoint.targets(null, SecurityContext.NONE).getStatus() != 200) {
       throw new IllegalStateException("the endpoint must answer with its list");
     }
   }
@@ -68,6 +71,6 @@ public class TargetsBenchmark {
   /** Builds and writes one answer. */
   @Benchmark
   public byte[] answer() {
-    return JsonMapper.shared().writeValueAsBytes(endpoint.targets(null).getBody());
+    return JsonMapper.shared().writeValueAsBytes(endpoint.targets(null, SecurityContext.NONE).getBody());
   }
 }

@@ -52,6 +52,7 @@ final class DescriptorFactory {
   private final Map<Identity, QuarantinedInstance> quarantined;
 
   private final Protection protection;
+  private final ShownValues values;
   private final @Nullable Instant certificateNotAfter;
 
   /**
@@ -65,7 +66,9 @@ final class DescriptorFactory {
       Instant reportedAt,
       Protection protection,
       @Nullable Instant certificateNotAfter,
-      Explanations explanations) {
+      Explanations explanations,
+ ShownValues values) {
+    this.values = values;
     this.now = now;
     this.reportedAt = reportedAt;
     this.protection = protection;
@@ -142,7 +145,7 @@ final class DescriptorFactory {
         outside.all().stream()
             .sorted(Comparator.comparing(OutsideInstance::isRoutable))
             .limit(GossipDescriptor.MAX_GROUPS)
-            .map(InstanceDescriptor::of)
+            .map(each -> InstanceDescriptor.of(each, values))
             .toList());
   }
 
@@ -314,7 +317,7 @@ final class DescriptorFactory {
         entry.detail());
   }
 
-  private static GossipDescriptor.Service service(ServiceRecord service, String zone) {
+  private GossipDescriptor.Service service(ServiceRecord service, String zone) {
     return new GossipDescriptor.Service(
         service.serviceId(),
         service.instanceId(),
@@ -323,7 +326,7 @@ final class DescriptorFactory {
         service.weight(),
         service.version(),
         service.ports(),
-        MetadataSecrets.hide(service.metadata()));
+        values.metadata(service.metadata()));
   }
 
   private static @Nullable String zone(String zone) {

@@ -1,5 +1,7 @@
 package io.gossip.spring.actuate;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import java.util.function.Function;
 import io.gossip.GossipNode;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.TrailEntry;
@@ -34,6 +36,7 @@ public final class GossipEndpoint {
   private final GossipServices services;
   private final Explanations explanations;
   private final @Nullable OwnCertificate certificate;
+  private final Function<SecurityContext, ShownValues> shownTo;
 
   /**
    * Reads from this node.
@@ -48,7 +51,9 @@ public final class GossipEndpoint {
       GossipLeaveLifecycle leaving,
       GossipServices services,
       Explanations explanations,
-      @Nullable OwnCertificate certificate) {
+      @Nullable OwnCertificate certificate,
+      Function<SecurityContext, ShownValues> shownTo) {
+    this.shownTo = shownTo;
     this.node = node;
     this.reports = reports;
     this.local = local;
@@ -76,7 +81,7 @@ public final class GossipEndpoint {
       @Nullable String zone,
       @Nullable String state,
       @Nullable String member,
-      @Nullable String limit) {
+      @Nullable String limit, SecurityContext security) {
     MemberQuery query;
     try {
       query = MemberQuery.of(zone, MemberQuery.state(state), member, MemberQuery.limit(limit));
@@ -87,7 +92,7 @@ public final class GossipEndpoint {
     return account == null
         ? new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND)
         : new WebEndpointResponse<>(
-            descriptorFactory(account)
+            descriptorFactory(account, security)
                 .describe(account.report(), local, services, query, trail(member)));
   }
 
@@ -95,25 +100,25 @@ public final class GossipEndpoint {
     return member == null || !NodeId.isValid(member) ? null : reports.trail(new NodeId(member));
   }
 
-  private DescriptorFactory descriptorFactory(Reports.Account account) {
+  private DescriptorFactory descriptorFactory(Reports.Account account, SecurityContext security) {
     return new DescriptorFactory(
         Instant.now(),
         account.at(),
         node.protection(),
         certificate == null ? null : certificate.notAfter(),
-        explanations);
+        explanations, shownTo.apply(security));
   }
 
   /** Returns one member; 404 if it is not known. */
   @ReadOperation
-  public GossipDescriptor.@Nullable Member member(@Selector String nodeId) {
+  public GossipDescriptor.@Nullable Member member(@Selector String nodeId, SecurityContext security) {
     Reports.Account account = reports.current();
     return account == null
         ? null
         : DescriptorFactory.find(account.report(), nodeId).stream()
             .findFirst()
             .map(found ->
-                descriptorFactory(account)
+                descriptorFactory(account, security)
                     .member(
                         found,
                         account.report().swim().unreachableZones(),

@@ -1,5 +1,6 @@
 package io.gossip.spring.actuate;
 
+import java.util.function.Function;
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.spring.actuate.status.StatusChanges;
@@ -36,20 +37,23 @@ public final class GossipInstancesEndpoint {
 
   private final GossipServices services;
   private final StatusChanges changes;
+  private final Function<SecurityContext, ShownValues> shownTo;
 
   /** Reads these services, and writes through this node. */
-  public GossipInstancesEndpoint(GossipNode node, GossipServices services) {
+  public GossipInstancesEndpoint(GossipNode node, GossipServices services, Function<SecurityContext, ShownValues> shownTo) {
+    this.shownTo = shownTo;
     this.services = services;
     this.changes = new StatusChanges(node);
   }
 
   /** Returns the instances with any status, of one service or of all. */
   @ReadOperation
-  public Instances instances(@Nullable String service) {
+  public Instances instances(@Nullable String service, SecurityContext security) {
+    ShownValues shown = shownTo.apply(security);
     return new Instances(
         Stream.concat(
-                members(service).map(InstanceDescriptor::of),
-                outside(service).map(InstanceDescriptor::of))
+                members(service).map(each -> InstanceDescriptor.of(each, shown)),
+                outside(service).map(each -> InstanceDescriptor.of(each, shown)))
             .toList());
   }
 

@@ -25,17 +25,17 @@ public record InstanceDescriptor(
     @Nullable String statusCause,
     Map<String, String> metadata) {
 
-  static InstanceDescriptor of(GossipInstance instance) {
+  static InstanceDescriptor of(GossipInstance instance, ShownValues shown) {
     return of(
-        instance.service(), instance.member().id().value(), StatusCause.of(instance.member()));
+        instance.service(), instance.member().id().value(), StatusCause.of(instance.member()), shown);
   }
 
-  static InstanceDescriptor of(OutsideInstance instance) {
-    return of(instance.service(), null, instance.statusCause());
+  static InstanceDescriptor of(OutsideInstance instance, ShownValues shown) {
+    return of(instance.service(), null, instance.statusCause(), shown);
   }
 
   private static InstanceDescriptor of(
-      ServiceRecord service, @Nullable String member, @Nullable String cause) {
+      ServiceRecord service, @Nullable String member, @Nullable String cause, ShownValues shown) {
     return new InstanceDescriptor(
         service.serviceId(),
         service.instanceId(),
@@ -44,6 +44,6 @@ public record InstanceDescriptor(
         service.port() > 0 ? service.uri().toString() : null,
         service.status().name(),
         cause,
-        MetadataSecrets.hide(service.metadata()));
+        shown.metadata(service.metadata()));
   }
 }

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.util.StringUtils;
 
-/** Keeps the secrets in the metadata of an instance out of the answers of endpoints. */
+/** Hides the metadata that are secrets by their names, also from those who may see all others. */
 public final class MetadataSecrets {
 
   private static final List<String> ENDINGS = List.of("password", "secret", "token");

@@ -54,7 +54,7 @@ final class Operations {
 
   private WebEndpointResponse<?> override(String status) {
     try {
-      local.override(status, "its endpoint gossip");
+      local.overrideLastingly(status, "its endpoint gossip");
       return PlainText.answer(local.status().name());
     } catch (IllegalArgumentException e) {
       return PlainText.refuse(String.valueOf(e.getMessage()));

@@ -1,5 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.actuate.ShownValues;
+import org.springframework.context.ApplicationContext;
 import io.gossip.GossipNode;
 import io.gossip.spring.actuate.Explanations;
 import io.gossip.spring.actuate.GossipEndpoint;
@@ -53,7 +55,7 @@ public final class GossipEndpointAutoConfiguration {
       ObjectProvider<FlapScores> scores,
       ObjectProvider<OwnCertificate> certificate,
       ObjectProvider<MessageCounts.Source> messages,
-      ObjectProvider<CallTable> calls) {
+      ObjectProvider<CallTable> calls, ApplicationContext context) {
 
     CallTable table = calls.getIfAvailable();
 
@@ -69,7 +71,7 @@ public final class GossipEndpointAutoConfiguration {
             scores.getIfAvailable(),
             messages.getIfAvailable(() -> MessageCounts.Source.NONE)::counts,
             table == null ? List::of : table::called),
-        certificate.getIfAvailable());
+        certificate.getIfAvailable(), ShownValues.at("gossip", context));
   }
 
   @Bean
@@ -91,8 +93,8 @@ public final class GossipEndpointAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   @ConditionalOnAvailableEndpoint
-  GossipInstancesEndpoint gossipInstancesEndpoint(GossipNode node, GossipServices services) {
-    return new GossipInstancesEndpoint(node, services);
+  GossipInstancesEndpoint gossipInstancesEndpoint(GossipNode node, GossipServices services, ApplicationContext context) {
+    return new GossipInstancesEndpoint(node, services, ShownValues.at("gossipinstances", context));
   }
 
   /** Hides encryption keys in all endpoints, even if these show the values of other properties. */

@@ -1,5 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.revocation.GeneratedIds;
+import io.gossip.spring.node.GeneratedIdentity;
 import io.gossip.GossipNode;
 import io.gossip.crypto.Authority;
 import io.gossip.revocation.RevocationSource;
@@ -85,8 +87,12 @@ public final class GossipRevocationAutoConfiguration {
 
     @Bean
     @Nullable RevocationMonitor gossipRevocationMonitor(
-        GossipNode node, GossipRevocationProperties properties, ApplicationContext context) {
-      return RevocationFactory.monitor(node, properties, context);
+        GossipNode node, GossipRevocationProperties properties, GeneratedIdentity identity, ApplicationContext context) {
+      RevocationMonitor monitor = RevocationFactory.monitor(node, properties, context);
+      if (monitor != null && node.id().equals(identity.id())) {
+        GeneratedIds.announce(node);
+      }
+      return monitor;
     }
 
     @Bean

@@ -1,5 +1,8 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.registry.RegistryEndpointWrites;
+import org.springframework.boot.actuate.endpoint.OperationFilter;
+import org.springframework.context.annotation.Configuration;
 import io.gossip.GossipNode;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.registry.GossipAutoServiceRegistration;
@@ -77,5 +80,18 @@ public final class GossipServiceRegistryAutoConfiguration {
   NoAutoServiceRegistration gossipNoAutoServiceRegistration(
       GossipRegistration registration, ApplicationContext context) {
     return new NoAutoServiceRegistration(new RegistrationEvents(context, registration));
+  }
+
+  /** For applications with endpoints. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(OperationFilter.class)
+  static class EndpointConfiguration {
+
+    @Bean
+    RegistryEndpointWrites gossipRegistryEndpointWrites(ApplicationContext context) {
+      return new RegistryEndpointWrites(
+          context.getEnvironment(),
+          () -> context.getBeanNamesForType(ServiceRegistry.class, true, false).length > 1);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
@@ -82,9 +83,8 @@ public final class GossipSettingsAutoConfiguration {
         binder.bindOrCreate("gossip.settings", GossipSettingsProperties.class);
     PropertyRules.notNegative("gossip.settings.startup-timeout", properties.startupTimeout());
     PropertyRules.notNegative("gossip.settings.wave-interval", properties.waveInterval());
-    String path = properties.file();
+    String path = properties.path();
     if (path == null
-        || path.isBlank()
         || context.getBeanNamesForType(GossipNode.class, false, false).length == 0) {
       return new SettingsStart(context, properties, null, inspection);
     }
@@ -159,8 +159,8 @@ public final class GossipSettingsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint
-    GossipSettingsEndpoint gossipSettingsEndpoint(SettingsService service) {
-      return new GossipSettingsEndpoint(service);
+    GossipSettingsEndpoint gossipSettingsEndpoint(SettingsService service, ApplicationContext context) {
+      return new GossipSettingsEndpoint(service, ShownValues.at("gossipsettings", context));
     }
 
     @Bean

@@ -1,5 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.actuate.ShownValues;
+import org.springframework.context.ApplicationContext;
 import io.gossip.GossipNode;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.fleet.prometheus.GossipTargetsEndpoint;
@@ -36,7 +38,7 @@ public final class GossipTargetsAutoConfiguration {
       PhaseForOutsiders phase,
       FirstWait wait,
       GossipServices services,
-      GossipTargetsProperties properties) {
+      GossipTargetsProperties properties, ApplicationContext context) {
     PropertyRules.notNegative("gossip.targets.keep-failed", properties.keepFailed());
     return new GossipTargetsEndpoint(
         node::members,
@@ -45,6 +47,6 @@ public final class GossipTargetsAutoConfiguration {
         services,
         node.leases()::isAwaited,
         properties.keepFailed(),
-        wait);
+        wait, ShownValues.at("gossiptargets", context));
   }
 }

@@ -46,6 +46,7 @@ public final class LocalService {
   private final Map<String, String> registered = new TreeMap<>();
 
   private volatile boolean isOffered;
+  private volatile OverrideListener overrideListener = (status, through, isLasting) -> {};
   private ServiceDefinition definition;
   private boolean announced;
   private boolean serving;
@@ -305,6 +306,11 @@ public final class LocalService {
     }
   }
 
+  /** Returns the id of the instance. */
+  public synchronized String instanceId() {
+    return definition.instanceId();
+  }
+
   /** Gives the instance another id, which is announced when the node starts next. */
   public synchronized void instanceId(String id) {
     definition = definition.withInstanceId(id);
@@ -323,6 +329,20 @@ public final class LocalService {
    * @throws IllegalArgumentException if it is none of these
    */
   public void override(String status, String through) {
+    override(status, through, /* isLasting= */ false);
+  }
+
+  /** Does the same with a status that the next process with this instance id is to have too. */
+  public void overrideLastingly(String status, String through) {
+    override(status, through, /* isLasting= */ true);
+  }
+
+  /** Sets who is told of each status that an operator sets. */
+  public void onOverride(OverrideListener listener) {
+    overrideListener = listener;
+  }
+
+  private synchronized void override(String status, String through, boolean isLasting) {
     if (!isStatus(status)) {
       throw new UnknownStatusException(
           "status must be UP, OUT_OF_SERVICE, DOWN or CANCEL_OVERRIDE, but was '" + status + "'");
@@ -335,12 +355,13 @@ public final class LocalService {
       overrideCause =
           StatusCause.byOperator(through) + "; to end this, post the status CANCEL_OVERRIDE there";
     });
+    overrideListener.overridden(wanted, through, isLasting);
   }
 
   private void overrideFromElsewhere(String status, String origin) {
     String through = StatusCause.plain(origin);
     log.info("An operator has set {} for this instance through {}", status, through);
-    override(status, through);
+    overrideLastingly(status, through);
   }
 
   /** Returns whether the operator's status that is in force was set in this way. */

@@ -1,5 +1,6 @@
 package io.gossip.spring.revocation;
 
+import java.util.Objects;
 import io.gossip.Revocations;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;
@@ -59,10 +60,13 @@ public final class ClusterRevocations {
    *
    * @return completes within two seconds of that, and never with an exception
    * @throws SettingRefusedException if this member has no private key of the authority or has a
-   *     source, the end is in the past, or the list is full
+   *     source, the subject is a generated id, the end is in the past, or the list is full
    */
   public CompletionStage<Receipt> revoke(Revocation revocation) {
-    CompletionStage<Receipt> receipt = write(list -> list.revoke(revocation));
+    CompletionStage<Receipt> receipt = write(list -> {
+      GeneratedIds.refuse(revocation, Objects.requireNonNull(monitor).node().members());
+      return list.revoke(revocation);
+    });
     // It is no refusal, or a member could prevent its revocation by claiming a wrong time.
     clockWarning(revocation).ifPresent(log::warn);
     return receipt;

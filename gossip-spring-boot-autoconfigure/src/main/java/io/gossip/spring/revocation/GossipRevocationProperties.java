@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sourceTimeout Time after which a call of a RevocationSource bean counts as failed.
  * @param staleAfter Time without a confirmation or an answer after which the list is stale.
  * @param startupTimeout Longest time that the start waits for the list.
- * @param whenStale Whether this instance serves or refuses traffic while its list is stale.
+ * @param whenStale Whether this instance serves or refuses traffic while its list is stale. Only serve-without-list serves before the first list.
  */
 @ConfigurationProperties("gossip.revocation")
 public record GossipRevocationProperties(
@@ -30,8 +30,10 @@ public record GossipRevocationProperties(
 
   /** What an instance does while it cannot know whether it is revoked. */
   public enum WhenStale {
-    /** It goes on with the list that it has. */
+    /** It goes on with the list that it has, but waits for the first one. */
     SERVE,
+    /** It also serves before the first list, as an issuer must that is itself a member. */
+    SERVE_WITHOUT_LIST,
     /** It refuses traffic like a revoked instance. */
     REFUSE
   }

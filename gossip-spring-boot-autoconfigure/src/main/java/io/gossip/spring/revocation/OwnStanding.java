@@ -47,10 +47,8 @@ final class OwnStanding {
     RevocationList list = node.revocations().list();
     boolean isStale = isStale(list);
     String cause = list.find(node.members().self()).map(RevocationText::sentence).orElse(null);
-    if (cause == null
-        && isStale
-        && properties.whenStale() == GossipRevocationProperties.WhenStale.REFUSE) {
-      cause = "its revocation list is stale (gossip.revocation.when-stale=refuse)";
+    if (cause == null && isStale) {
+      cause = whyStaleListRefuses(list);
     }
     logEntries(list.entries());
     logStaleness(list, isStale);
@@ -66,6 +64,19 @@ final class OwnStanding {
   boolean isStale(RevocationList list) {
     Instant oldest = Instant.now().minus(properties.staleAfter());
     return list.confirmedAt().filter(oldest::isBefore).isEmpty();
+  }
+
+  /** Returns {@code null} if the instance serves with this list although it is stale. */
+  @Nullable String whyStaleListRefuses(RevocationList list) {
+    return switch (properties.whenStale()) {
+      case REFUSE -> "its revocation list is stale (gossip.revocation.when-stale=refuse)";
+      case SERVE ->
+          list.confirmedAt().isPresent()
+              ? null
+              : "no revocation list has arrived yet (an issuer that is a member needs"
+                  + " gossip.revocation.when-stale=serve-without-list)";
+      case SERVE_WITHOUT_LIST -> null;
+    };
   }
 
   private void refuse(@Nullable String cause) {

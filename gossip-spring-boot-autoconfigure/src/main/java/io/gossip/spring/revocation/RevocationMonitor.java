@@ -148,7 +148,7 @@ public final class RevocationMonitor extends BackgroundLifecycle
         list.isComplete(),
         list.confirmedAt().orElse(null),
         standing.isStale(list),
-        properties.whenStale().name().toLowerCase(Locale.ROOT),
+        properties.whenStale().name().toLowerCase(Locale.ROOT).replace('_', '-'),
         isWritable(),
         standing.refusal(),
         problems(),
@@ -245,7 +245,7 @@ public final class RevocationMonitor extends BackgroundLifecycle
     boolean isFetched = fetched.isDone() && !fetched.isCompletedExceptionally();
     // Its seeds may be started only when it is ready, so it must not wait for them.
     boolean wouldRefuseAlone =
-        properties.whenStale() == GossipRevocationProperties.WhenStale.REFUSE
+        standing.whyStaleListRefuses(node.revocations().list()) != null
             && node.members().members().size() == 1;
     if (isWritable() && knowsList && (isFetched || wouldRefuseAlone)) {
       node.revocations().confirm(properties.interval());

@@ -27,7 +27,7 @@ import org.springframework.util.ClassUtils;
  * The configuration of an application without the settings, and the settings that would damage it.
  */
 final class ConfiguredValues {
-  private static final ConfigurationPropertyName FLAGS = ConfigurationPropertyName.of("feature");
+  static final ConfigurationPropertyName FLAGS = ConfigurationPropertyName.of("feature");
   private static final boolean HAS_FLAGS =
       ClassUtils.isPresent("dev.openfeature.sdk.Client", ConfiguredValues.class.getClassLoader());
 

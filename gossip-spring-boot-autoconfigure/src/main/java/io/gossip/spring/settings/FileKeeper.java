@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import java.util.function.Consumer;
 import io.gossip.setting.Setting;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.settings.store.FileSync;
@@ -20,11 +21,18 @@ final class FileKeeper {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   final FileSync file;
+  private final Consumer<Boolean> onSync;
   private final Background thread = new Background("gossip-settings-file");
   private final AtomicReference<@Nullable CompletableFuture<Boolean>> requested =
       new AtomicReference<>();
 
-  FileKeeper(FileSync file) {
+  /**
+   * Creates the keeper.
+   *
+   * @param onSync is told whether the file can be written
+   */
+  FileKeeper(FileSync file, Consumer<Boolean> onSync) {
+    this.onSync = onSync;
     this.file = file;
   }
 
@@ -58,6 +66,7 @@ final class FileKeeper {
     CompletableFuture<Boolean> waiting = requested.getAndSet(null);
     if (thread.isRunning()) {
       file.sync();
+      onSync.accept(file.isStoring());
     }
     if (waiting != null) {
       waiting.complete(true);

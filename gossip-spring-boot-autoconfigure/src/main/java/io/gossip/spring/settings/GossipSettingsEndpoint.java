@@ -1,5 +1,9 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.settings.binding.LogLevels;
+import io.gossip.spring.actuate.ShownValues;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import java.util.function.Function;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingUse;
@@ -46,25 +50,28 @@ public final class GossipSettingsEndpoint {
   private static final int CONFLICT = 409;
 
   private final SettingsService service;
+  private final Function<SecurityContext, ShownValues> shownTo;
 
   /** Creates the endpoint. */
-  public GossipSettingsEndpoint(SettingsService service) {
+  public GossipSettingsEndpoint(SettingsService service, Function<SecurityContext, ShownValues> shownTo) {
+    this.shownTo = shownTo;
     this.service = service;
   }
 
   /** Returns all settings, and whether this application uses them. */
   @ReadOperation
-  public SettingsDescriptor settings() {
+  public SettingsDescriptor settings(SecurityContext security) {
+    ShownValues shown = shownTo.apply(security);
     FileKeeper keeper = service.keeper;
     return new SettingsDescriptor(
         service.properties.keys(),
-        service.table.whyReadOnly().orElse(null),
+        service.whyReadOnly(),
         service.table.isFetched(),
-        entries(),
+        entries(shown),
         service.conflicts.stream()
             .map(each ->
                 new SettingsDescriptor.Conflict(
-                    each.lost().key(), describe(each.lost()), describe(each.won()), each.isOwn()))
+                    each.lost().key(), describe(each.lost(), shown), describe(each.won(), shown), each.isOwn()))
             .toList(),
         keeper == null
             ? null
@@ -84,11 +91,12 @@ public final class GossipSettingsEndpoint {
       @Selector(match = Selector.Match.ALL_REMAINING) String[] key,
       @Nullable String value,
       @Nullable String service,
-      @Nullable Duration timeout) {
+      @Nullable Duration timeout, SecurityContext security) {
+    ShownValues shown = shownTo.apply(security);
     OutcomeQuery query = new OutcomeQuery(this.service, keyOf(key), service);
     if (timeout == null) {
       return new WebEndpointResponse<>(
-          query.ask(value, OutcomeQuery.ROUND),
+          asShown(query.ask(value, OutcomeQuery.ROUND), value, shown),
           query.lastWrite() == null
               ? WebEndpointResponse.STATUS_NOT_FOUND
               : WebEndpointResponse.STATUS_OK);
@@ -96,28 +104,28 @@ public final class GossipSettingsEndpoint {
     SettingOutcome outcome = query.await(value, timeout);
     int failure = outcome.refused().isEmpty() ? TIMED_OUT : CONFLICT;
     return new WebEndpointResponse<>(
-        outcome, outcome.complete() ? WebEndpointResponse.STATUS_OK : failure);
+        asShown(outcome, value, shown), outcome.complete() ? WebEndpointResponse.STATUS_OK : failure);
   }
 
   /** Sets a key. The status is 202 if only the memory of this process has the write. */
   @WriteOperation
-  public WebEndpointResponse<?> set(String key, String value) {
-    return write(key, value);
+  public WebEndpointResponse<?> set(String key, String value, SecurityContext security) {
+    return write(key, value, security);
   }
 
   /** Deletes a key, and answers like {@link #set}. */
   @DeleteOperation
   public WebEndpointResponse<?> remove(
-      @Selector(match = Selector.Match.ALL_REMAINING) String... key) {
-    return write(keyOf(key), null);
+      @Selector(match = Selector.Match.ALL_REMAINING) String[] key, SecurityContext security) {
+    return write(keyOf(key), null, security);
   }
 
   /**
    * Deletes a key that is given as a parameter, because servers refuse some characters in a path.
    */
   @DeleteOperation
-  public WebEndpointResponse<?> removeByParameter(String key) {
-    return write(key, null);
+  public WebEndpointResponse<?> removeByParameter(String key, SecurityContext security) {
+    return write(key, null, security);
   }
 
   /** The key of a map may have slashes, and the server drops repeated ones. */
@@ -132,7 +140,7 @@ public final class GossipSettingsEndpoint {
             .orElse(key);
   }
 
-  private WebEndpointResponse<?> write(String key, @Nullable String value) {
+  private WebEndpointResponse<?> write(String key, @Nullable String value, SecurityContext security) {
     try {
       OutcomeQuery query = new OutcomeQuery(service, key, null);
       Setting before = query.lastWrite();
@@ -153,7 +161,7 @@ public final class GossipSettingsEndpoint {
 
       ClusterSettings.Receipt receipt = kept.toCompletableFuture().join();
       return new WebEndpointResponse<>(
-          new Written(receipt.heldByOthers(), receipt.stored(), outcome),
+          new Written(receipt.heldByOthers(), receipt.stored(), asShown(outcome, value, shownTo.apply(security))),
           receipt.heldByOthers() || receipt.stored() ? WebEndpointResponse.STATUS_OK : ACCEPTED);
     } catch (SettingRefusedException e) {
       int status =
@@ -187,7 +195,7 @@ public final class GossipSettingsEndpoint {
         .toList();
   }
 
-  private List<SettingsDescriptor.Entry> entries() {
+  private List<SettingsDescriptor.Entry> entries(ShownValues shown) {
     SettingsBinding binding = service.binding();
     List<Setting> held = service.table.entries();
     Map<String, String> allowed = AllowedValues.of(binding.keys, held);
@@ -197,7 +205,7 @@ public final class GossipSettingsEndpoint {
     for (Setting entry : held) {
       String key = entry.key();
       String value = entry.value();
-      if (value == null || LastGoodValues.isRecord(key)) {
+      if (value == null || SettingKeys.isOfStarter(key)) {
         continue;
       }
       SettingUse use = uses.of(key);
@@ -214,7 +222,7 @@ public final class GossipSettingsEndpoint {
       entries.add(
           new SettingsDescriptor.Entry(
               key,
-              value,
+              asShown(key, value, shown),
               entry.writer(),
               Instant.ofEpochMilli(entry.stamp()),
               whyNot == null,
@@ -223,8 +231,26 @@ public final class GossipSettingsEndpoint {
     return entries;
   }
 
-  private static SettingsDescriptor.Write describe(Setting write) {
+  private static SettingsDescriptor.Write describe(Setting write, ShownValues shown) {
+    String value = write.value();
     return new SettingsDescriptor.Write(
-        write.value(), write.writer(), Instant.ofEpochMilli(write.stamp()));
+        value == null ? null : asShown(write.key(), value, shown),
+        write.writer(),
+        Instant.ofEpochMilli(write.stamp()));
+  }
+
+  /** A request may see the value that it has sent. */
+  private static SettingOutcome asShown(
+      SettingOutcome outcome, @Nullable String sent, ShownValues shown) {
+    String value = outcome.value();
+    return value == null || value.equals(sent)
+        ? outcome
+        : outcome.withValue(asShown(outcome.key(), value, shown));
+  }
+
+  private static String asShown(String key, String value, ShownValues shown) {
+    ConfigurationPropertyName name = SettingKeys.parse(key);
+    return shown.value(
+        key, value, ConfiguredValues.FLAGS.isAncestorOf(name) || LogLevels.LEVELS.isAncestorOf(name));
   }
 }

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param keys Comma-separated list of properties that may be set from outside, as shop.limit or
  *     feature.*. Never those of gossip, spring and management.
- * @param file File that keeps the settings while all members are stopped.
+ * @param file File that keeps the settings while all members are stopped. A write needs a member that has one, unless this is none.
  * @param authority Name of the SSL bundle whose Ed25519 keys sign settings. Only members with a
  *     private key can write.
  * @param startupTimeout Time that the start waits for a member to send its settings.
@@ -29,4 +29,17 @@ public record GossipSettingsProperties(
     @DefaultValue("2s") Duration startupTimeout,
     @DefaultValue("true") boolean refreshScope,
     @DefaultValue("2s") Duration waveInterval,
-    @DefaultValue("true") boolean inspectCode) {}
+    @DefaultValue("true") boolean inspectCode) {
+
+  private static final String NO_FILE = "none";
+
+  /** Returns the path of the file; {@code null} if there is none. */
+  public @Nullable String path() {
+    return file == null || file.isBlank() || areOnlyInMemory() ? null : file;
+  }
+
+  /** Returns whether the settings are meant to end with the last member. */
+  boolean areOnlyInMemory() {
+    return file != null && file.strip().equalsIgnoreCase(NO_FILE);
+  }
+}

@@ -69,9 +69,17 @@ public record SettingOutcome(
   }
 
   SettingOutcome withWarning(String text) {
+    return with(value, text);
+  }
+
+  SettingOutcome withValue(String shown) {
+    return with(shown, warning);
+  }
+
+  private SettingOutcome with(@Nullable String shown, @Nullable String text) {
     return new SettingOutcome(
         key,
-        value,
+        shown,
         complete,
         members,
         applied,

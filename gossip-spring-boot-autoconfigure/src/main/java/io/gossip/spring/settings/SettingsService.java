@@ -1,5 +1,8 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.setting.SettingRefusedException;
+import java.util.Objects;
 import io.gossip.GossipNode;
 import io.gossip.Settings;
 import io.gossip.Subscription;
@@ -92,7 +95,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     this.keeper =
         start.file == null
             ? null
-            : new FileKeeper(new FileSync(start.file, table, writer()::write, writer()::fill));
+            : new FileKeeper(new FileSync(start.file, table, writer()::write, writer()::fill), stores -> FileHolders.announce(Objects.requireNonNull(node), stores));
     this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
     if (subscription != null) {
       firstUse.note();
@@ -210,7 +213,20 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     return writer.obtain();
   }
 
+  /** Returns why this member sets no key now, with the remedy; {@code null} if it does. */
+  @Nullable String whyReadOnly() {
+    boolean needsFile = node != null && !start.mayEndWithProcess() && keeper == null;
+    return table
+        .whyReadOnly()
+        .orElse(needsFile && !FileHolders.areKnownTo(Objects.requireNonNull(node)) ? FileHolders.NONE : null);
+  }
+
   private CompletionStage<ClusterSettings.Receipt> write(Map<String, @Nullable String> values) {
+    String whyNot = whyReadOnly();
+    if (whyNot != null && values.values().stream().anyMatch(Objects::nonNull)) {
+      writer().refused.increment();
+      throw new SettingRefusedException(SettingRefusedException.Reason.NOT_ALLOWED, whyNot);
+    }
     boolean hadOthers = hasOthers();
     SettingsWriter.Written written = writer().write(values);
     CompletionStage<Boolean> held =
@@ -289,7 +305,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
 
     @Override
     public void onConflict(SettingConflict conflict) {
-      if (LastGoodValues.isRecord(conflict.lost().key())) {
+      if (SettingKeys.isOfStarter(conflict.lost().key())) {
         return;
       }
       conflicts.addFirst(conflict);

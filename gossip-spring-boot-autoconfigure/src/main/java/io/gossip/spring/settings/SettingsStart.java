@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import io.gossip.spring.support.isolation.Isolation;
 import io.gossip.spring.settings.binding.Inspection;
 import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.store.SettingsFile;
@@ -145,6 +146,11 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
       context = existing;
     }
     return existing;
+  }
+
+  /** Returns whether settings need no file: by choice, or in an isolated test. */
+  boolean mayEndWithProcess() {
+    return properties.areOnlyInMemory() || Isolation.isOn(application.getEnvironment());
   }
 
   boolean hasKeys() {

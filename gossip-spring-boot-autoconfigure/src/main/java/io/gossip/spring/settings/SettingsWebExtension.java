@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import io.gossip.setting.SettingRefusedException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +25,9 @@ public final class SettingsWebExtension {
       @Nullable String key,
       @Nullable String value,
       @Nullable String service,
-      @Nullable Duration timeout) {
+      @Nullable Duration timeout, SecurityContext security) {
     if (key != null) {
-      return endpoint.outcome(new String[] {key}, value, service, timeout);
+      return endpoint.outcome(new String[] {key}, value, service, timeout, security);
     }
     if (value != null || timeout != null) {
       return new WebEndpointResponse<>(
@@ -35,6 +36,6 @@ public final class SettingsWebExtension {
               "value and timeout need a key: add one, as in ?key=shop.limit"),
           WebEndpointResponse.STATUS_BAD_REQUEST);
     }
-    return new WebEndpointResponse<>(endpoint.settings());
+    return new WebEndpointResponse<>(endpoint.settings(security));
   }
 }

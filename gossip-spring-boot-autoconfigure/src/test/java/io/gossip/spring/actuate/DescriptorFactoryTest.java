@@ -1,5 +1,6 @@
 package io.gossip.spring.actuate;
 
+import org.springframework.boot.actuate.endpoint.Sanitizer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
@@ -128,7 +129,7 @@ class DescriptorFactoryTest {
         NOW,
         none,
         null,
-        new Explanations(List::of, reasons, scores, MessageCounts.Source.NONE::counts, List::of));
+        new Explanations(List::of, reasons, scores, MessageCounts.Source.NONE::counts, List::of), new ShownValues(true, new Sanitizer()));
   }
 
   /**

@@ -182,6 +182,15 @@ class RevocationTest {
     assertThat(stock.getBeanNamesForType(GossipRevocationsEndpoint.class)).isEmpty();
   }
 
+  @Test
+  void generatedIdIsRefusedBecauseARestartWouldEndItsRevocation() {
+    String id = Cluster.node(shop).id().value();
+
+    assertThat(actuator.status(POST, PATH, entry("member", id, "1h"))).isEqualTo(400);
+    assertThat(actuator.text(POST, PATH, entry("member", id, "1h")))
+        .contains("certificate", "shop-*", "gossip.node-id");
+  }
+
   private boolean isBalanced(String service) {
     return shop.getBean(LoadBalancerClient.class).choose(service) != null;
   }

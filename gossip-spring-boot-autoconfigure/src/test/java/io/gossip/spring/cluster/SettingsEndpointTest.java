@@ -1,5 +1,7 @@
 package io.gossip.spring.cluster;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,7 +25,7 @@ class SettingsEndpointTest {
       ConfigurableApplicationContext first =
           cluster.web(
               "shop",
-              Actuator.open(KEYS, "management.endpoint.gossipsettings.access=unrestricted"));
+              Actuator.open(KEYS, "management.endpoint.gossipsettings.access=unrestricted", "management.endpoint.gossipsettings.show-values=always"));
       Actuator open = new Actuator(first);
       assertThat(post(open, "shop.limit", "5")).as("no other member has it").isEqualTo(202);
       assertThat(post(open, "spring.a", "5")).isEqualTo(403);
@@ -63,6 +65,36 @@ class SettingsEndpointTest {
       await()
           .atMost(Cluster.PATIENCE)
           .until(() -> !second.getEnvironment().containsProperty("shop.limit"));
+    }
+  }
+
+  @Test
+  void writeIsRefusedWhileNoMemberStoresSettings(@TempDir Path folder) {
+    try (Cluster cluster = new Cluster()) {
+      ConfigurableApplicationContext shop =
+          cluster.web(
+              "shop",
+              Actuator.open(
+                  KEYS,
+                  "gossip.settings.file=",
+                  "management.endpoint.gossipsettings.access=unrestricted"));
+      Actuator open = new Actuator(shop);
+      Map<String, String> write = Map.of("key", "shop.limit", "value", "5");
+      assertThat(open.status(HttpMethod.POST, PATH, write)).isEqualTo(403);
+      assertThat(open.text(HttpMethod.POST, PATH, write)).contains("gossip.settings.file");
+      assertThat(shop.getEnvironment().getProperty("shop.limit")).isNull();
+
+      Path file = folder.resolve("settings.json");
+      ConfigurableApplicationContext admin = cluster.plain("admin", "gossip.settings.file=" + file);
+      await().atMost(Cluster.PATIENCE).until(() -> post(open, "shop.limit", "5") == 200);
+      await()
+          .atMost(Cluster.PATIENCE)
+          .untilAsserted(() -> assertThat(file).content().contains("shop.limit"));
+
+      admin.close();
+      Cluster.awaitMembers(shop, 1);
+      assertThat(post(open, "shop.limit", "6")).isEqualTo(403);
+      assertThat(open.status(HttpMethod.DELETE, PATH + "/shop.limit", null)).isEqualTo(202);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.gossip.spring.settings;
 
+import org.springframework.boot.actuate.endpoint.Sanitizer;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipFlagsAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipSettingsAutoConfiguration;
@@ -47,6 +49,7 @@ final class Applications {
             "gossip.bind.host=127.0.0.1",
             "gossip.bind.port=0",
             "gossip.shutdown.drain-delay=0s",
+            "gossip.settings.file=none",
             "gossip.settings.startup-timeout=0s");
   }
 
@@ -62,6 +65,11 @@ final class Applications {
 
   static ClusterSettings settings(ApplicationContext context) {
     return context.getBean(ClusterSettings.class);
+  }
+
+  /** Returns an endpoint that shows all values. */
+  static GossipSettingsEndpoint endpoint(ApplicationContext context) {
+    return new GossipSettingsEndpoint(context.getBean(SettingsService.class), user -> new ShownValues(true, new Sanitizer()));
   }
 
   /** Sets a key, and returns its outcome after the wave. */

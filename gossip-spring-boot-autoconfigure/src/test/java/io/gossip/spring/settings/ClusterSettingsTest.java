@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -375,7 +376,7 @@ class ClusterSettingsTest {
   }
 
   private static SettingsDescriptor describe(ApplicationContext context) {
-    return new GossipSettingsEndpoint(context.getBean(SettingsService.class)).settings();
+    return Applications.endpoint(context).settings(SecurityContext.NONE);
   }
 
   private static @Nullable String whyNot(ApplicationContext context, String key) {

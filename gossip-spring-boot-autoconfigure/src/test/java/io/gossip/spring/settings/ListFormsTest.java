@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
@@ -135,11 +136,11 @@ class ListFormsTest {
               .update(
                   Map.of("shop.sizes[0]", "1", "shop.sizes[1]", "2", "shop.any.mail.host", "away"));
           GossipSettingsEndpoint endpoint =
-              new GossipSettingsEndpoint(context.getBean(SettingsService.class));
+              Applications.endpoint(context);
 
-          endpoint.remove("shop.sizes");
+          endpoint.removeByParameter("shop.sizes", SecurityContext.NONE);
           settings(context).set("shop.any[404]", "missing");
-          endpoint.remove("shop.any");
+          endpoint.removeByParameter("shop.any", SecurityContext.NONE);
 
           assertThat(settings(context).values())
               .containsOnlyKeys("shop.any.mail.host", "shop.any[404]");

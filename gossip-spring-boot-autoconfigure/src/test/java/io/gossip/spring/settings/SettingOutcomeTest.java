@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.member;
@@ -216,13 +217,13 @@ class SettingOutcomeTest {
     member("shop", Shop.bean())
         .withInitializer(configured(Map.of("shop.limit", 3)))
         .run(context -> {
-          var endpoint = new GossipSettingsEndpoint(context.getBean(SettingsService.class));
-          assertThat(endpoint.remove("shop.limit").getBody())
+          var endpoint = Applications.endpoint(context);
+          assertThat(endpoint.removeByParameter("shop.limit", SecurityContext.NONE).getBody())
               .extracting("outcome.warning")
               .asString()
               .contains("was not set");
-          endpoint.set("shop.limit", "5");
-          assertThat(endpoint.remove("shop.limit").getBody())
+          endpoint.set("shop.limit", "5", SecurityContext.NONE);
+          assertThat(endpoint.removeByParameter("shop.limit", SecurityContext.NONE).getBody())
               .extracting("outcome.warning")
               .isNull();
         });
@@ -366,8 +367,8 @@ class SettingOutcomeTest {
         .run(admin -> {
           ClusterSettings writer = settings(admin);
           GossipSettingsEndpoint endpoint =
-              new GossipSettingsEndpoint(admin.getBean(SettingsService.class));
-          assertThat(endpoint.settings().fetched()).isFalse();
+              Applications.endpoint(admin);
+          assertThat(endpoint.settings(SecurityContext.NONE).fetched()).isFalse();
           ApplicationContextRunner shops =
               member("shop", Shop.bean())
                   .withPropertyValues(
@@ -389,10 +390,10 @@ class SettingOutcomeTest {
                 .atMost(Cluster.PATIENCE)
                 .until(() ->
                     Cluster.node(admin).settings().values().containsValue("500")
-                        && endpoint.settings().fetched());
+                        && endpoint.settings(SecurityContext.NONE).fetched());
           });
           shops.run(shop -> assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500));
-          assertThat(endpoint.settings().settings()).hasSize(1);
+          assertThat(endpoint.settings(SecurityContext.NONE).settings()).hasSize(1);
           writer.remove("shop.limit");
           assertThat(Cluster.node(admin).settings().values()).isEmpty();
         });

@@ -1,5 +1,9 @@
 package io.gossip.spring.fleet.prometheus;
 
+import java.util.HashMap;
+import io.gossip.spring.actuate.ShownValues;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import java.util.function.Function;
 import io.gossip.MembershipListener;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
@@ -55,11 +59,12 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
   private final Reconnection reconnection;
   private final FailedTargets failed;
   private final BooleanSupplier awaitsOutside;
+  private final Function<SecurityContext, ShownValues> shownTo;
 
   /**
    * Labels take most of the time of an answer. An entry lasts as long as its instance is in use.
    */
-  private final Map<GossipInstance, Map<String, Object>> knownGroups = new WeakHashMap<>();
+  private final Map<ShownValues, Map<GossipInstance, Map<String, Object>>> knownGroups = new HashMap<>();
 
   /** Lists the instances that a node with this view and phase knows. */
   public GossipTargetsEndpoint(
@@ -69,7 +74,8 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
       GossipServices services,
       BooleanSupplier awaitsOutside,
       Duration keepFailed,
-      FirstWait wait) {
+      FirstWait wait, Function<SecurityContext, ShownValues> shownTo) {
+    this.shownTo = shownTo;
     this.view = view;
     this.phase = phase;
     this.services = services;
@@ -100,7 +106,7 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
    * @param service only these services, in upper or lower case
    */
   @ReadOperation(produces = "application/json") // Prometheus refuses Actuator's own media type
-  public WebEndpointResponse<?> targets(String @Nullable [] service) {
+  public WebEndpointResponse<?> targets(String @Nullable [] service, SecurityContext security) {
     String why = firstView.whyIncomplete(view.get(), phase.get());
     if (why != null) {
       return PlainText.unavailable(why);
@@ -115,6 +121,7 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
         wanted,
         StringUtils.tokenizeToStringArray(StringUtils.arrayToCommaDelimitedString(service), ","));
     RevocationList revoked = services.revocations();
+    ShownValues shown = shownTo.apply(security);
     Groups groups = new Groups();
     Map<MetricsUrl, GossipInstance> members = instances();
     Set<MetricsUrl> outside = new HashSet<>();
@@ -123,13 +130,13 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
       if (url != null
           && (wanted.isEmpty() || wanted.contains(each.service().serviceId()))
           && takePlace(url, members, outside)) {
-        groups.add(Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(each, url)));
+        groups.add(Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(each, url, shown)));
       }
     }
     members.forEach((url, instance) -> {
       if ((wanted.isEmpty() || wanted.contains(instance.service().serviceId()))
           && revoked.find(instance.member()).isEmpty()) {
-        groups.add(group(instance, url));
+        groups.add(group(instance, url, shown));
       }
     });
     return new WebEndpointResponse<>(groups);
@@ -149,10 +156,10 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
     return !members.containsKey(url) && outside.add(url);
   }
 
-  private synchronized Map<String, Object> group(GossipInstance instance, MetricsUrl url) {
-    return knownGroups.computeIfAbsent(
+  private synchronized Map<String, Object> group(GossipInstance instance, MetricsUrl url, ShownValues shown) {
+    return knownGroups.computeIfAbsent(shown, any -> new WeakHashMap<>()).computeIfAbsent(
         instance,
-        any -> Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(instance, url)));
+        any -> Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(instance, url, shown)));
   }
 
   private synchronized Map<MetricsUrl, GossipInstance> instances() {

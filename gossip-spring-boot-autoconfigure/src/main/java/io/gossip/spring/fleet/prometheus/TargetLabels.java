@@ -1,6 +1,6 @@
 package io.gossip.spring.fleet.prometheus;
 
-import io.gossip.spring.actuate.MetadataSecrets;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.OutsideInstance;
 import io.gossip.spring.service.ServiceRecord;
@@ -20,8 +20,8 @@ final class TargetLabels {
 
   private TargetLabels() {}
 
-  static Map<String, String> of(GossipInstance instance, MetricsUrl url) {
-    Map<String, String> labels = of(instance.service(), instance.zone(), url);
+  static Map<String, String> of(GossipInstance instance, MetricsUrl url, ShownValues shown) {
+    Map<String, String> labels = of(instance.service(), instance.zone(), url, shown);
     labels.put(META + "member", instance.member().id().value());
     if (!instance.member().status().isActive()) {
       labels.put(META + "status", "FAILED");
@@ -29,13 +29,13 @@ final class TargetLabels {
     return labels;
   }
 
-  static Map<String, String> of(OutsideInstance instance, MetricsUrl url) {
-    Map<String, String> labels = of(instance.service(), instance.zone(), url);
+  static Map<String, String> of(OutsideInstance instance, MetricsUrl url, ShownValues shown) {
+    Map<String, String> labels = of(instance.service(), instance.zone(), url, shown);
     labels.put(META + "outside", "true");
     return labels;
   }
 
-  private static Map<String, String> of(ServiceRecord service, String zone, MetricsUrl url) {
+  private static Map<String, String> of(ServiceRecord service, String zone, MetricsUrl url, ShownValues shown) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("__scheme__", url.scheme());
     labels.put("__metrics_path__", url.path());
@@ -46,7 +46,7 @@ final class TargetLabels {
     labels.put(META + "version", Objects.requireNonNullElse(service.version(), ""));
     labels.put(META + "status", service.status().name());
     service.ports().forEach((name, port) -> add(labels, "port_" + name, port.toString()));
-    MetadataSecrets.hide(service.metadata())
+    shown.metadata(service.metadata())
         .forEach((key, value) -> add(labels, "metadata_" + key, value));
     return labels;
   }

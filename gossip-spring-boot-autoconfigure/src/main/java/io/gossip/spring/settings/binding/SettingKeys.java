@@ -135,6 +135,11 @@ public final class SettingKeys {
     return RESERVED.stream().anyMatch(word -> first.equals(word) || lower.startsWith(word + "_"));
   }
 
+  /** Returns whether the starter itself keeps something under this key. */
+  public static boolean isOfStarter(String key) {
+    return key.startsWith("gossip.");
+  }
+
   /** Returns a name that is equal for all spellings of a key. */
   public static ConfigurationPropertyName parse(String name) {
     return ConfigurationPropertyName.adapt(name, '.');

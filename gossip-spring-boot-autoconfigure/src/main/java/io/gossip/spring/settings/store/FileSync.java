@@ -46,6 +46,7 @@ public final class FileSync {
   private @Nullable List<Setting> synced;
   private volatile Map<String, Setting> stored = Map.of();
   private volatile List<String> problems = List.of();
+  private volatile boolean isStoring;
 
   /** Like the other constructor, but only the node checks initial values. */
   public FileSync(
@@ -83,12 +84,15 @@ public final class FileSync {
       }
       initial.fill();
       file.locked(() -> merge(found));
+      isStoring = true;
     } catch (DamagedFileException e) {
       synced = null;
+      isStoring = false;
       found.add(
           e.getMessage() + ". Nothing is read or stored until the file is corrected or removed");
     } catch (IOException | RuntimeException e) {
       synced = null;
+      isStoring = false;
       found.add(
           0,
           "cannot store settings or take edits, and tries again each second: "
@@ -110,6 +114,11 @@ public final class FileSync {
   public boolean holds(Setting write) {
     Setting held = stored.get(write.key());
     return held != null && (held.equals(write) || held.winsAgainst(write));
+  }
+
+  /** Returns whether the last attempt to write the file has worked. */
+  public boolean isStoring() {
+    return isStoring;
   }
 
   /** Returns what is wrong at present, with the remedy. */

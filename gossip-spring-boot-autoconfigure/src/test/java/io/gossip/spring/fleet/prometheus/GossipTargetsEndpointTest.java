@@ -1,5 +1,8 @@
 package io.gossip.spring.fleet.prometheus;
 
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
+import io.gossip.spring.actuate.ShownValues;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Member;
@@ -55,7 +58,7 @@ class GossipTargetsEndpointTest {
               () -> leases),
           () -> awaitsOutside,
           KEEP,
-          FirstWait.usual(() -> now));
+          FirstWait.usual(() -> now), user -> new ShownValues(true, new Sanitizer()));
 
   @Test
   void outsideInstanceIsMarkedAndReplacesAFailedMemberAtItsAddress() {
@@ -307,12 +310,12 @@ class GossipTargetsEndpointTest {
   }
 
   private int status() {
-    return endpoint.targets(null).getStatus();
+    return endpoint.targets(null, SecurityContext.NONE).getStatus();
   }
 
   private JsonNode groups(String... services) {
     assertThat(status()).isEqualTo(200);
-    return JsonMapper.shared().valueToTree(endpoint.targets(services).getBody());
+    return JsonMapper.shared().valueToTree(endpoint.targets(services, SecurityContext.NONE).getBody());
   }
 
   private String label(String name) {
