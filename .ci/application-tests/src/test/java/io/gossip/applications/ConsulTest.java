@@ -1,7 +1,6 @@
 package io.gossip.applications;
 
 import static io.gossip.applications.Movers.awaitCalls;
-import static io.gossip.applications.Movers.awaitNoInstance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -113,19 +112,24 @@ class ConsulTest {
           .contains("track=canary", "zone=north")
           .hasLineCount(1);
 
-      assertThat(books.output()).doesNotContain("announced as DOWN");
-      books.get("/health/DOWN");
-      awaitNoInstance(desk, "books-svc");
-      books.get("/health/UP");
-      awaitCalls(desk, "books-svc", books);
+      // Consul selects only while it lists an instance of the service.
+      try (ApplicationProcess spare = movers.start(mover, "books-svc")) {
+        spare.awaitStarted();
+        desk.awaitThat(() -> assertThat(desk.get("/instances/books-svc")).hasLineCount(2));
+        assertThat(books.output()).doesNotContain("announced as DOWN");
+        books.get("/health/DOWN");
+        awaitOnly(spare);
+        books.get("/health/UP");
+        desk.awaitThat(() -> assertThat(desk.get("/instances/books-svc")).hasLineCount(2));
 
-      Movers.setAtEndpoint(books, "OUT_OF_SERVICE");
-      awaitNoInstance(desk, "books-svc");
-      put("maintenance/books-1?enable=false");
-      awaitCalls(desk, "books-svc", books);
+        Movers.setAtEndpoint(books, "OUT_OF_SERVICE");
+        awaitOnly(spare);
+        put("maintenance/books-1?enable=false");
+        desk.awaitThat(() -> assertThat(desk.get("/instances/books-svc")).hasLineCount(2));
 
-      put("maintenance/books-1?enable=true");
-      awaitNoInstance(desk, "books-svc");
+        put("maintenance/books-1?enable=true");
+        awaitOnly(spare);
+      }
       books.get("/readiness/REFUSING_TRAFFIC");
       assertThat(agent.get("/v1/agent/services")).doesNotContain("books-1");
       books.get("/readiness/ACCEPTING_TRAFFIC");
@@ -158,19 +162,18 @@ class ConsulTest {
   }
 
   @Test
-  void callsGoOnForATimeWhenConsulForgetsAService() {
-    try (ApplicationProcess maps = movers.start(mover, "maps", DISCOVERY + "instance-id=maps-1");
-        ApplicationProcess caller =
-            movers.start(mover, "atlas", "--spring.cloud.loadbalancer.cache.ttl=10m")) {
+  void callsGoOnWhenConsulForgetsAService() {
+    try (ApplicationProcess maps = movers.start(mover, "maps", DISCOVERY + "instance-id=maps-1")) {
       maps.awaitStarted();
-      awaitCalls(caller.awaitStarted(), "maps", maps);
       awaitCalls(desk.awaitStarted(), "maps", maps);
-      String answer = caller.get("/call/maps");
 
       put("deregister/maps-1");
 
-      desk.awaitLine("(maps) is not called because it is not among the instances");
-      assertThat(caller.get("/call/maps")).isEqualTo(answer);
+      try (ApplicationProcess caller = movers.start(mover, "atlas")) {
+        awaitCalls(caller.awaitStarted(), "maps", maps);
+      }
+      assertThat(agent.get("/v1/agent/services")).doesNotContain("maps-1");
+      assertThat(desk.get("/instances/maps")).hasLineCount(1);
     }
   }
 
@@ -287,6 +290,11 @@ class ConsulTest {
       worker.awaitLine("Service worker is announced as UP");
       assertThat(worker.output()).doesNotContain("Exception");
     }
+  }
+
+  private static void awaitOnly(ApplicationProcess instance) {
+    desk.awaitThat(() -> assertThat(desk.get("/instances/books-svc")).hasLineCount(1));
+    awaitCalls(desk, "books-svc", instance);
   }
 
   private static void put(String path) {

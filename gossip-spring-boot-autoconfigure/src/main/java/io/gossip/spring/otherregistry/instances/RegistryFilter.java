@@ -75,11 +75,12 @@ public final class RegistryFilter {
   }
 
   /**
-   * While the registry is down, members are better than no instances, unless they may belong to a
-   * part that must not be called.
+   * While the registry is down, or lists nothing as after the loss of its data, members are better
+   * than no instances, unless they may belong to a part that must not be called.
    */
   private boolean registrySelects(Listing listing) {
-    return registry != null && (listing.isRecent() || wantsPart);
+    return registry != null
+        && (wantsPart || (listing.isRecent() && !listing.instances().isEmpty()));
   }
 
   private boolean mustBeListed(ServiceInstance member, Listing listing) {

@@ -42,11 +42,19 @@ class RegistryFilterTest {
   }
 
   @Test
+  void aRegistryThatListsNothingSelectsOnlyForACallerThatWantsAPart() {
+    List<ServiceInstance> members = List.of(instance("10.0.0.1", IN_CONSUL));
+
+    assertThat(filter.apply(members, recent())).isEqualTo(members);
+    assertThat(new RegistryFilter("consul", true).apply(members, recent())).isEmpty();
+  }
+
+  @Test
   void membersThatAreNotInThatRegistryAlwaysCount() {
     List<ServiceInstance> members =
         List.of(instance("10.0.0.1"), instance("10.0.0.2", Map.of("registered-in", "nacos")));
 
-    assertThat(filter.apply(members, recent())).isEqualTo(members);
+    assertThat(filter.apply(members, recent(instance("10.0.0.3")))).isEqualTo(members);
   }
 
   @Test
@@ -57,7 +65,7 @@ class RegistryFilterTest {
     List<ServiceInstance> first = filter.cached("stock", members, listed);
 
     assertThat(filter.cached("stock", members, listed)).isSameAs(first).hasSize(1);
-    assertThat(filter.cached("stock", members, recent())).isEmpty();
+    assertThat(filter.cached("stock", members, recent(instance("10.0.0.2")))).isEmpty();
   }
 
   private static Listing recent(ServiceInstance... instances) {
