@@ -1,16 +1,13 @@
 package fleet.stock;
 
 import fleet.Console;
-import fleet.Ledger;
 import fleet.Orders;
-import io.gossip.spring.event.ServiceInstancesChangedEvent;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.ExecutionException;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Import;
-import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -38,10 +35,5 @@ public class Stock {
   String scheduled() throws ExecutionException, InterruptedException {
     scheduler.schedule(() -> {}, Instant.now()).get();
     return "done";
-  }
-
-  @EventListener(condition = "#event.serviceId() == 'stock'")
-  void noteDepartures(ServiceInstancesChangedEvent event) {
-    event.removed().forEach(gone -> Ledger.note("GONE", "-", gone.member().address()));
   }
 }

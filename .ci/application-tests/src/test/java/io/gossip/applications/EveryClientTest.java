@@ -1,6 +1,5 @@
 package io.gossip.applications;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each way in which an instance fails, with each client of Spring Cloud and a POST. */
@@ -139,7 +139,8 @@ class EveryClientTest {
   void aRefusalThatAnInstanceRelaysRepeatsNoPost() {
     HttpRequest.Builder misdirected =
         HttpRequest.newBuilder(URI.create(retrying.url("/order")))
-            .header("Gossip-Addressee", "default/mail@" + Ports.HOST + ":" + retrying.ports().http())
+            .header(
+                "Gossip-Addressee", "default/mail@" + Ports.HOST + ":" + retrying.ports().http())
             .POST(HttpRequest.BodyPublishers.ofString("apple"));
     String mark = retrying.send(misdirected).headers().firstValue("Gossip-Refused").orElseThrow();
     for (CalledService service : services(Client.WITHOUT_RETRY, Source.MEMBERS, "near", "far")) {

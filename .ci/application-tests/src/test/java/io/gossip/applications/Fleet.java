@@ -26,6 +26,9 @@ final class Fleet implements AutoCloseable {
   /** A service that takes the address of an instance, and must get none of its calls. */
   static final String OTHER = "other";
 
+  /** The ledger's name for the called service of another cluster, which must get none either. */
+  static final String STAGING = "staging";
+
   final Lab lab;
   final FleetSetup setup;
   final Ledger ledger = new Ledger();
@@ -70,7 +73,6 @@ final class Fleet implements AutoCloseable {
     List<String> all = new ArrayList<>(command);
     all.add("--spring.main.banner-mode=off");
     all.add("--spring.config.import=" + keyFile.toUri());
-    all.add("--gossip.cluster-name=fleet");
     all.addAll(seedArguments());
     if (setup.hasFixedIds()) {
       all.add("--gossip.node-id=${spring.application.name}-" + index);

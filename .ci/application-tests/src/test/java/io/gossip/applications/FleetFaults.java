@@ -25,6 +25,10 @@ final class FleetFaults {
     REMOVAL,
     /** A new process on another host, and SIGTERM for the old one when that is ready. */
     OVERLAP,
+    /** While the caller is paused, an instance stops, and one of staging takes its host. */
+    REUSE_IN_PAUSE,
+    /** The same, while the cable of the caller is out. */
+    REUSE_IN_CUT,
     /**
      * The caller stops, and its job goes on. Meanwhile an instance is replaced with an overlap, and
      * another service takes its host.
@@ -46,6 +50,10 @@ final class FleetFaults {
 
     boolean endsProcess() {
       return compareTo(JOINT_DEPLOYMENT) <= 0;
+    }
+
+    boolean leavesHostToOther() {
+      return this == TAKEOVER || this == REUSE_IN_PAUSE || this == REUSE_IN_CUT;
     }
 
     boolean needsSpareHost() {
@@ -120,6 +128,21 @@ final class FleetFaults {
       case OVERLAP -> {
         startSuccessor(event.member);
         yield () -> stop(member, Kind.DEPLOYMENT);
+      }
+      case REUSE_IN_PAUSE, REUSE_IN_CUT -> {
+        Kind away = event.kind == Kind.REUSE_IN_PAUSE ? Kind.PAUSE : Kind.CABLE;
+        FleetMember caller = fleet.members.get(0);
+        fleet.ledger.during(
+            away,
+            caller.host.name(),
+            () -> {
+              Runnable end = begin(new Event(away, 0, 0), caller);
+              stop(member, Kind.DEPLOYMENT);
+              member.start(Fleet.STAGING);
+              member.awaitReady();
+              end.run();
+            });
+        yield () -> {};
       }
       case JOINT_DEPLOYMENT -> beginJointDeployment(event.member);
       case NEW_KEY -> {

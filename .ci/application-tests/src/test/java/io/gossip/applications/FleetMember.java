@@ -102,7 +102,6 @@ final class FleetMember {
 
   void awaitEnd() {
     await(host + " ends").atMost(PATIENCE).until(() -> !process.isAlive());
-    ledger.ended(life);
   }
 
   /** Starts another process, and does not wait for it. */
@@ -132,7 +131,9 @@ final class FleetMember {
   private HostProcess launch(Ledger.Life next) {
     List<String> named = new ArrayList<>(command);
     named.add("--host=" + host.name());
-    named.add("--spring.application.name=" + next.service);
+    boolean isStaging = next.service.equals(Fleet.STAGING);
+    named.add("--spring.application.name=" + (isStaging ? Fleet.STOCK : next.service));
+    named.add("--gossip.cluster-name=" + (isStaging ? Fleet.STAGING : "fleet"));
     return host.start(
         host.name(),
         named,

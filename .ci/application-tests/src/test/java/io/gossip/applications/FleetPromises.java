@@ -22,7 +22,7 @@ record FleetPromises(Ledger ledger) {
   /** News reaches each member of a small fleet within this time. */
   private static final long NEWS_MILLIS = 2_000;
 
-  /** Members find each other again within this time after a cut, or after their database. */
+  /** Members find each other again within this time after a stall of their database. */
   private static final long REUNION_MILLIS = 30_000;
 
   private static final long QUICK_MILLIS = 1_000;
@@ -95,15 +95,14 @@ record FleetPromises(Ledger ledger) {
     return read(ledger.refusals::stream);
   }
 
-  /** The right service: returns the calls that went to an address whose instance had gone. */
+  /** The right service: returns the calls that another service or environment has received. */
   List<Request> atWrongService() {
+    Set<String> wrong = Set.of(Fleet.OTHER, Fleet.STAGING);
     return read(() ->
         ledger.requests().stream()
-            .filter(each -> each.beganAt != Ledger.NEVER && !isOfStoppedLoad(each))
-            .filter(each ->
-                each.receivers.stream()
-                    .filter(life -> life.service.equals(Fleet.OTHER))
-                    .anyMatch(other -> couldKnowOfDeparture(other.host, each))));
+            .filter(each -> each.beganAt != Ledger.NEVER)
+            .filter(
+                each -> each.receivers.stream().anyMatch(life -> wrong.contains(life.service))));
   }
 
   /** It heals: returns the new processes that got no calls for this time, without a fault. */
@@ -147,12 +146,6 @@ record FleetPromises(Ledger ledger) {
         && request.caller.stoppedAt < request.endedAt;
   }
 
-  private boolean couldKnowOfDeparture(String host, Request request) {
-    return instances()
-        .filter(life -> life.host.equals(host) && life.missedAt < request.beganAt - NEWS_MILLIS)
-        .anyMatch(life -> !wasCut(life.stoppedAt - REUNION_MILLIS, request.beganAt));
-  }
-
   /** The time of a process that has started beside the old one begins when that has ended. */
   private boolean hasWaitedInVain(Life life, long millis) {
     long from =
@@ -175,12 +168,6 @@ record FleetPromises(Ledger ledger) {
     return ledger.lives.stream()
         .filter(life -> life.service.equals(Fleet.CALLER))
         .anyMatch(life -> life.readyAt < from && life.stoppedAt > to);
-  }
-
-  private boolean wasCut(long from, long to) {
-    return ledger.faults.stream()
-        .filter(fault -> fault.kind == Kind.CABLE || fault.kind == Kind.PAUSE)
-        .anyMatch(fault -> !fault.overlap(from, to).isZero());
   }
 
   private Stream<Life> instances() {

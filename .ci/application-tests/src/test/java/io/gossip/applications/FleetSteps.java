@@ -31,6 +31,8 @@ final class FleetSteps {
           Kind.REBOOT,
           Kind.REBOOT,
           Kind.TAKEOVER,
+          Kind.REUSE_IN_PAUSE,
+          Kind.REUSE_IN_CUT,
           Kind.PAUSE,
           Kind.CABLE,
           Kind.CABLE);
@@ -49,7 +51,7 @@ final class FleetSteps {
   private final boolean hasJob;
   private final List<Step> steps = new ArrayList<>();
 
-  /** The members whose hosts another service has taken. */
+  /** The members whose hosts another service or environment has taken. */
   private final Set<Integer> takenOver = new HashSet<>();
 
   private FleetSteps(SplittableRandom random, int instances, FleetSetup setup, boolean hasJob) {
@@ -82,7 +84,7 @@ final class FleetSteps {
     if (!isPossible(kind, member)) {
       return;
     }
-    if (kind == Kind.TAKEOVER) {
+    if (kind.leavesHostToOther()) {
       takenOver.add(member);
     } else if (kind == Kind.REMOVAL && !steps.isEmpty()) {
       steps.set(steps.size() - 1, new Step(last().event(), LONG_CALM));
@@ -95,6 +97,8 @@ final class FleetSteps {
     boolean isInstance = member > 0 && !takenOver.contains(member);
     return switch (kind) {
       case TAKEOVER -> isInstance && instances > 1 && takenOver.isEmpty();
+      case REUSE_IN_PAUSE, REUSE_IN_CUT ->
+          isPossible(Kind.TAKEOVER, member) && !setup.needsHostOf(member, instances + 1);
       case REMOVAL -> isInstance;
       case OVERLAP -> isInstance && !setup.needsHostOf(member, instances + 1);
       case JOINT_DEPLOYMENT -> isInstance && hasJob && instances < 3 && !has(kind);

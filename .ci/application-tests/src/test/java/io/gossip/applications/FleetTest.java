@@ -180,8 +180,10 @@ class FleetTest {
 
   /** Every port answers. */
   private static List<String> wrongLists(Fleet fleet) {
-    List<Life> running = fleet.running().stream().map(FleetMember::life).toList();
-    return fleet.running().stream()
+    List<FleetMember> members =
+        fleet.running().stream().filter(each -> !each.service().equals(Fleet.STAGING)).toList();
+    List<Life> running = members.stream().map(FleetMember::life).toList();
+    return members.stream()
         .filter(FleetMember::answersOutsiders)
         .flatMap(member -> fleet.outsider.wrongLists(member.host, running).stream())
         .toList();

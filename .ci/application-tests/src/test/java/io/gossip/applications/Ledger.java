@@ -33,9 +33,6 @@ final class Ledger {
     /** When a process with the same node id has started beside it. */
     long replacedAt = NEVER;
 
-    /** When other members have first known that it has gone. */
-    long missedAt = NEVER;
-
     private Life(Host host, String service) {
       this.host = host.name();
       this.address = host.address();
@@ -127,13 +124,6 @@ final class Ledger {
     life.stoppedBy = by;
   }
 
-  /** A process that stops in good order has told the members before it ends. */
-  synchronized void ended(Life life) {
-    if (life.stoppedBy == FleetFaults.Kind.DEPLOYMENT) {
-      life.missedAt = Math.min(life.missedAt, System.currentTimeMillis());
-    }
-  }
-
   synchronized void replaced(Life life) {
     life.replacedAt = System.currentTimeMillis();
   }
@@ -178,16 +168,9 @@ final class Ledger {
     switch (words[2]) {
       case "READY" -> from.readyAt = at;
       case "DAMAGED" -> damages.add(from + ": " + words[4]);
-      case "GONE" -> gone(at, words[4]);
       default ->
           read(from, at, words[2], requests.computeIfAbsent(words[3], Request::new), words[4]);
     }
-  }
-
-  private void gone(long at, String address) {
-    lives.stream()
-        .filter(life -> life.stoppedAt <= at && address.contains("/" + life.address + ":"))
-        .forEach(life -> life.missedAt = Math.min(life.missedAt, at));
   }
 
   private static void read(Life from, long at, String event, Request request, String detail) {

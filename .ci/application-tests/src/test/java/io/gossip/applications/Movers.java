@@ -90,7 +90,10 @@ final class Movers implements AutoCloseable {
   /** Checks that two applications without seeds form a cluster through their registry. */
   void assertThatRegistryGivesSeeds(Application application) {
     String[] settings = {
-      "--gossip.seeds=", "--gossip.seed-registry.enabled=true", "--gossip.security.insecure=true", "--gossip.cluster-name=seedless"
+      "--gossip.seeds=",
+      "--gossip.seed-registry.enabled=true",
+      "--gossip.security.insecure=true",
+      "--gossip.cluster-name=seedless"
     };
     try (ApplicationProcess north = start(application, "north", settings);
         ApplicationProcess south = start(application, "south", settings)) {

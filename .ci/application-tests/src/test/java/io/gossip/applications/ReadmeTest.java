@@ -1,8 +1,8 @@
 package io.gossip.applications;
 
-import io.gossip.lab.Lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.lab.Lab;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -51,11 +51,18 @@ class ReadmeTest {
     Application readme = readme();
     try (ApplicationProcess stock =
             gettingStarted()
-                .start("stock", "--gossip.cluster-name=production", "--gossip.node-id=stock-0", "--gossip.encryption.keys=" + Lab.KEY)
+                .start(
+                    "stock",
+                    "--gossip.cluster-name=production",
+                    "--gossip.node-id=stock-0",
+                    "--gossip.encryption.keys=" + Lab.KEY)
                 .awaitStarted();
         ApplicationProcess shop =
             readme.start(
-                "shop", stock.asSeed(), "--GOSSIP_KEY=" + Lab.KEY, "--management.endpoint.health.show-details=always")) {
+                "shop",
+                stock.asSeed(),
+                "--GOSSIP_KEY=" + Lab.KEY,
+                "--management.endpoint.health.show-details=always")) {
       shop.awaitThat(() -> assertThat(shop.get("/apples")).isEqualTo("[\"42\",\"42\",\"42\"]"));
       assertThat(shop.get("/stocks")).isEqualTo("[\"" + stock.url("") + "\"]");
       shop.awaitThat(() -> assertThat(shop.output().lines()).contains("stock-0 joined"));

@@ -1,8 +1,8 @@
 package io.gossip.applications;
 
-import io.gossip.lab.Lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
