@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.gossip.addon.messages.protocol.stream.StreamMember;
 import io.gossip.crypto.Key;
 import io.gossip.crypto.Keyring;
@@ -40,6 +44,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Messages between nodes on real sockets. */
 class NodeMessagesTest {
@@ -107,6 +112,31 @@ class NodeMessagesTest {
     assertThat(receipts)
         .allSatisfy(receipt -> assertThat(receipt.held()).succeedsWithin(Duration.ofSeconds(5)));
     assertThat(a.messages().stats().published()).isEqualTo(200);
+  }
+
+  @Test
+  void aPublisherThatStopsWithoutContactLogsTheLoss() {
+    Logger logger = (Logger) LoggerFactory.getLogger("io.gossip.addon.messages");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    logger.setLevel(Level.WARN);
+    try {
+      GossipNode first = nodes.start("first");
+      GossipNode cutOff = nodes.build("cut-off", builder -> builder.seeds("127.0.0.1:1"));
+      cutOff.start();
+      first.messages().publish("n", "nobody else is expected");
+      cutOff.messages().publish("n", "lost");
+
+      first.close();
+      assertThat(lines.list).isEmpty();
+      cutOff.close();
+
+      assertThat(lines.list).singleElement().asString().contains("have reached none of them");
+    } finally {
+      logger.detachAppender(lines);
+      logger.setLevel(null);
+    }
   }
 
   @Test

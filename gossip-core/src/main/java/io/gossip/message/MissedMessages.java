@@ -27,7 +27,12 @@ public record MissedMessages(Reason reason, @Nullable NodeId publisher, long cou
     /** This listener was a whole buffer behind. */
     SLOW_LISTENER,
     /** Their publisher is revoked. */
-    REVOKED
+    REVOKED,
+    /**
+     * A member fell silent, and is now forgotten or replaced. It may have gone on behind a cut, and
+     * published there.
+     */
+    MEMBER_LOST
   }
 
   /** Returns what has happened, as a sentence without a full stop. */
@@ -40,6 +45,7 @@ public record MissedMessages(Reason reason, @Nullable NodeId publisher, long cou
       case PUBLISHER_GONE -> what + " did not arrive, and the publisher is gone or unknown";
       case AWAY ->
           "Messages may have been missed while this node was paused, stopped or out of contact";
+      case MEMBER_LOST -> what + " may have been published after that member fell silent";
       case SLOW_LISTENER -> what + " did not fit into the queue of a slow listener";
       case REVOKED -> what + " had to be dropped, because that member is revoked";
     };

@@ -90,6 +90,7 @@ public final class SimNode {
         swim.extend(
             host -> new Tables(host, name -> name == TableName.SETTINGS ? settings : revocations));
     swim.extend(host -> new NumberRounds(host, numbers));
+    world.extensions.forEach(each -> swim.extend(host -> each.apply(spec.id(), host)));
     registry = new SimRegistry(world, this, swim);
     SimDirectory directory = world.directories.get(spec.environment());
     if (directory != null) {

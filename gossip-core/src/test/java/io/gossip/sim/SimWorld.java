@@ -2,9 +2,12 @@ package io.gossip.sim;
 
 import io.gossip.crypto.Keyring;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.NodeId;
 import io.gossip.swim.Seed;
 import io.gossip.swim.Sharing;
 import io.gossip.swim.Signer;
+import io.gossip.swim.extension.Extension;
+import io.gossip.swim.extension.ExtensionHost;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -15,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +51,7 @@ final class SimWorld {
   final MessageLedger ledger = new MessageLedger();
   final WriteLedger writes = new WriteLedger();
   final Environments environments = new Environments();
+  final List<BiFunction<NodeId, ExtensionHost, Extension>> extensions = new ArrayList<>();
   final Map<String, SimDirectory> directories = new LinkedHashMap<>();
   private int fullWatchShare = 1;
   private boolean keepsEvents = true;

@@ -4,11 +4,14 @@ import io.gossip.crypto.Keyring;
 import io.gossip.crypto.PacketCipher;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
+import io.gossip.membership.NodeId;
 import io.gossip.swim.Seed;
 import io.gossip.swim.Signer;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimConfigBuilder;
 import io.gossip.swim.SwimStats;
+import io.gossip.swim.extension.Extension;
+import io.gossip.swim.extension.ExtensionHost;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -17,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -179,6 +183,12 @@ public final class Simulation {
   /** Sets whether each process keeps the events that it publishes, which it does by default. */
   public Simulation keepEvents(boolean keep) {
     world.keepEvents(keep);
+    return this;
+  }
+
+  /** Gives each process that starts from now on a further extension. */
+  public Simulation extending(BiFunction<NodeId, ExtensionHost, Extension> extension) {
+    world.extensions.add(extension);
     return this;
   }
 

@@ -17,6 +17,10 @@ import io.gossip.wire.Protocol;
 record Audience(
     long version, int overStreams, int overJournal, int without, boolean hasDeadWithJournal) {
 
+  boolean isEmpty() {
+    return overStreams + overJournal == 0;
+  }
+
   static Audience of(Membership view) {
     int overStreams = 0;
     int overJournal = 0;

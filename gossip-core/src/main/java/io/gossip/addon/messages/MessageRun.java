@@ -4,9 +4,11 @@ import io.gossip.addon.messages.protocol.stream.Frame;
 import io.gossip.addon.messages.protocol.stream.FrameFormat;
 import io.gossip.addon.messages.protocol.stream.MemberWatch;
 import io.gossip.addon.messages.protocol.stream.MessageStreams;
+import io.gossip.addon.messages.protocol.stream.StreamMember;
 import io.gossip.addon.messages.protocol.stream.StreamView;
 import io.gossip.internal.io.BulkStreams;
 import io.gossip.internal.run.NodeDriver;
+import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
@@ -41,6 +43,10 @@ final class MessageRun implements MemberWatch.Owner {
   private volatile @Nullable NodeDriver node;
   private volatile @Nullable StreamDriver streams;
   private volatile boolean hasPublished;
+
+  /** Whether the last message had no listener when it was published. */
+  private volatile boolean isLastUnheard;
+
   private volatile Audience audience = new Audience(-1, 0, 0, 0, false);
 
   // For the loop of membership only
@@ -75,6 +81,7 @@ final class MessageRun implements MemberWatch.Owner {
     }
     long now = parts.now();
     Audience to = audience();
+    isLastUnheard = to.isEmpty();
     CompletionStage<Void> held = own.add(now, nameBytes, payload);
     StreamDriver running = streams;
     if (running != null) {
@@ -126,6 +133,9 @@ final class MessageRun implements MemberWatch.Owner {
     if (!own.isAllHeld() && audience().overStreams() > 0) {
       log.warn(
           "This node stops before other members have confirmed its last messages or cache evictions, which may be lost. If it has left in good order, check TCP on the gossip port, or raise gossip.shutdown.leave-timeout");
+    } else if (isLastUnheard && audience().isEmpty() && isCutOff()) {
+      log.warn(
+          "This node stops without contact to other members. Its last messages or cache evictions have reached none of them, and are lost");
     }
     own.end();
     journal.end();
@@ -160,8 +170,23 @@ final class MessageRun implements MemberWatch.Owner {
   }
 
   @Override
+  public void lost(NodeId member) {
+    if (listens()) {
+      parts.listeners().missed(new MissedMessages(MissedMessages.Reason.MEMBER_LOST, member, 0));
+    }
+  }
+
+  @Override
   public boolean awaitsListeners() {
     return !own.isAllHeld() && (audience().overStreams() > 0 || view == null || view.isComplete());
+  }
+
+  /** Returns whether listeners may exist that this node does not reach. */
+  private boolean isCutOff() {
+    return view == null
+        || !view.isComplete()
+        || parts.dispatcher().view().departed().stream()
+            .anyMatch(other -> other.status() == MemberStatus.DEAD && StreamMember.listens(other));
   }
 
   private boolean listens() {

@@ -103,7 +103,10 @@ public final class BusReceiver
 
   @Override
   public void onMissed(MissedMessages missed) {
-    waves.catchUp(this::catchUp);
+    // Otherwise each host that fails would refresh all applications, an hour later.
+    if (missed.reason() != MissedMessages.Reason.MEMBER_LOST) {
+      waves.catchUp(this::catchUp);
+    }
   }
 
   private @Nullable RemoteApplicationEvent read(ReceivedMessage message) {

@@ -64,6 +64,7 @@ public final class CacheLifecycle
     subscriptions.add(node.messages().subscribe(receiver));
     if (clearOnFailure) {
       subscriptions.add(node.subscribe(receiver));
+      subscriptions.add(receiver::close);
     }
   }
 

@@ -3,6 +3,7 @@ package io.gossip.spring.cache;
 import io.gossip.MembershipListener;
 import io.gossip.membership.Identity;
 import io.gossip.membership.Member;
+import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
@@ -18,7 +19,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,26 +33,34 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
   private static final String ANY = "*";
   private static final Logger log = LoggerFactory.getLogger(EvictionReceiver.class);
 
-  /** Members that fail within this time may be behind the same cut. */
-  private static final long SAME_CUT_NANOS = TimeUnit.MINUTES.toNanos(1);
+  /** While evictions cannot arrive, the time between clears doubles from the first to the last. */
+  private static final Duration FIRST_PERIOD = Duration.ofSeconds(15);
+
+  private static final Duration LAST_PERIOD = Duration.ofMinutes(5);
 
   /** The time in which the others behind a cut follow the first that returns. */
   private static final Duration RETURN = Duration.ofMillis(1_500);
 
   private static final Duration SECOND_LEVEL_DELAY = Duration.ofSeconds(1);
 
-  private record Lost(Member member, long at) {}
-
   private final SharedCaches caches;
 
   /** The failed members, as long as the node remembers them. */
-  private final Map<NodeId, Lost> lost = new HashMap<>();
+  private final Map<NodeId, Member> lost = new HashMap<>();
+
+  /** Those of them whose end is not proved, so that they may go on behind a cut. */
+  private final Map<NodeId, Member> missing = new HashMap<>();
 
   private final TokenBucket logLines = new TokenBucket(10, 1.0 / 6);
   private final long createdAt;
 
   /** Processes that this node knew before it was last alone. */
   private Set<Identity> known = Set.of();
+
+  private boolean isIsolated;
+
+  /** The number of the present series of clears. The timer of an earlier one does nothing. */
+  private long series;
 
   EvictionReceiver(SharedCaches caches) {
     this.caches = caches;
@@ -111,43 +119,67 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
 
   @Override
   public void onMissed(MissedMessages missed) {
-    clear(ANY, CacheCounts.Clear.MISSED, missed.description());
+    // The events of a lost member clear just the caches that it had.
+    if (missed.reason() != MissedMessages.Reason.MEMBER_LOST) {
+      clear(ANY, CacheCounts.Clear.MISSED, missed.description());
+    }
   }
 
   /**
    * A member that dies between its commit and its message leaves no gap that others could see.
-   * Behind a cut, that may happen long after it was declared dead, so the end of a cut clears, too,
-   * unless the same processes are back.
+   * Behind a cut, that may happen long after it was declared dead. So its caches are cleared now
+   * and then, until the same process is back, or it is given up.
    */
   @Override
   public synchronized void onEvent(MembershipEvent event, Membership view) {
-    Member member = event.member();
-    if (event instanceof MembershipEvent.Failed) {
-      lost.put(member.id(), new Lost(member, now()));
-      clearOf(member, "has failed");
-    } else if (event instanceof MembershipEvent.Joined) {
-      Lost before = lost.remove(member.id());
-      if (before != null) {
-        returned(before, member);
+    switch (event) {
+      case MembershipEvent.Failed failed -> failed(failed);
+      case MembershipEvent.Joined joined -> joined(joined.member());
+      case MembershipEvent.Restarted restarted ->
+          clearOf(restarted.previous(), "has restarted without leaving");
+      case MembershipEvent.Forgotten(Member member) -> {
+        lost.remove(member.id());
+        if (missing.remove(member.id()) != null) {
+          clearOf(member, "is given up");
+        }
       }
-    } else if (event instanceof MembershipEvent.Forgotten) {
-      lost.remove(member.id());
-    } else if (event instanceof MembershipEvent.Restarted restarted) {
-      clearOf(restarted.previous(), "has restarted without leaving");
-    } else if (event instanceof MembershipEvent.Isolated) {
-      known =
-          view.members().stream()
-              .filter(other -> !other.id().equals(member.id()))
-              .map(Member::identity)
-              .collect(Collectors.toSet());
-    } else if (event instanceof MembershipEvent.Connected && !isBackWithAll(view)) {
-      clear(ANY, CacheCounts.Clear.MISSED, "This node was alone, and has got contact");
+      case MembershipEvent.Isolated(Member self) -> {
+        known =
+            view.members().stream()
+                .filter(other -> !other.id().equals(self.id()))
+                .map(Member::identity)
+                .collect(Collectors.toSet());
+        isIsolated = true;
+        beginSeries(FIRST_PERIOD);
+      }
+      case MembershipEvent.Connected _ -> {
+        isIsolated = false;
+        if (!isBackWithAll(view)) {
+          clear(ANY, CacheCounts.Clear.MISSED, "This node was alone, and has got contact");
+        }
+      }
+      default -> {}
     }
+  }
+
+  /** Ends the clears that wait. */
+  synchronized void close() {
+    series++;
   }
 
   @Override
   public synchronized void onResync(Membership view, int dropped) {
     lost.clear();
+    missing.clear();
+    for (Member departed : view.departed()) {
+      if (departed.status() == MemberStatus.DEAD) {
+        lost.put(departed.id(), departed);
+        missing.put(departed.id(), departed);
+      }
+    }
+    if (!missing.isEmpty()) {
+      beginSeries(FIRST_PERIOD);
+    }
     known = Set.of();
     if (dropped > 0) {
       clear(
@@ -157,24 +189,58 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
     }
   }
 
-  private void returned(Lost before, Member member) {
-    if (before.member.generation() != member.generation()) {
-      clearOf(before.member, "is back as a new process");
-      return;
-    }
-    known = Set.of(member.identity());
-    if (!lost.isEmpty()) {
-      caches.timer.accept(() -> clearOfMissing(before.at), RETURN);
+  private void failed(MembershipEvent.Failed failed) {
+    lost.put(failed.member().id(), failed.member());
+    clearOf(failed.member(), "has failed");
+    if (failed.accusations().stream().noneMatch(each -> each.evidence().showsCrash())) {
+      missing.put(failed.member().id(), failed.member());
+      if (failed.member().state().containsKey(STATE_KEY)) {
+        beginSeries(FIRST_PERIOD);
+      }
     }
   }
 
-  private synchronized void clearOfMissing(long cutAt) {
-    for (Lost each : List.copyOf(lost.values())) {
-      if (Math.abs(each.at - cutAt) < SAME_CUT_NANOS) {
-        lost.remove(each.member.id());
-        clearOf(each.member, "has not returned with the others");
-      }
+  private void joined(Member member) {
+    Member before = lost.remove(member.id());
+    boolean seemedEnded = missing.remove(member.id()) == null;
+    if (before == null) {
+      return;
     }
+    if (before.generation() != member.generation()) {
+      clearOf(before, "is back as a new process");
+      return;
+    }
+    known = Set.of(member.identity());
+    if (seemedEnded) { // so it was a firewall that refused, perhaps for the others too
+      missing.putAll(lost);
+    }
+    if (!missing.isEmpty()) {
+      beginSeries(RETURN);
+    }
+  }
+
+  private void beginSeries(Duration delay) {
+    long number = ++series;
+    caches.timer.accept(() -> clearAgain(number, FIRST_PERIOD.multipliedBy(2)), delay);
+  }
+
+  private synchronized void clearAgain(long number, Duration period) {
+    if (number != series || (!isIsolated && missing.isEmpty())) {
+      return;
+    }
+    if (isIsolated) {
+      clear(ANY, CacheCounts.Clear.FAILURE, "This node hears no other member, and so no evictions");
+    } else {
+      clear(
+          missing.values().stream()
+              .map(EvictionReceiver::cachesOf)
+              .collect(Collectors.joining(",")),
+          CacheCounts.Clear.FAILURE,
+          "Members are still missing, and may evict behind a cut");
+    }
+    Duration doubled = period.multipliedBy(2);
+    Duration next = doubled.compareTo(LAST_PERIOD) < 0 ? doubled : LAST_PERIOD;
+    caches.timer.accept(() -> clearAgain(number, next), period);
   }
 
   private long now() {
@@ -184,13 +250,13 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
   private boolean isBackWithAll(Membership view) {
     Set<Identity> present =
         view.members().stream().map(Member::identity).collect(Collectors.toSet());
-    return lost.values().stream().allMatch(each -> present.contains(each.member.identity()))
+    return lost.values().stream().allMatch(each -> present.contains(each.identity()))
         && (!lost.isEmpty() || !Collections.disjoint(known, present));
   }
 
   private void clearOf(Member member, String what) {
     clear(
-        member.state().getOrDefault(STATE_KEY, ""),
+        cachesOf(member),
         CacheCounts.Clear.FAILURE,
         member.id() + " " + what + ", and its last evictions may be lost");
   }
@@ -198,7 +264,7 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
   private synchronized void clear(String announced, CacheCounts.Clear reason, String why) {
     List<String> names =
         caches.inUse().stream()
-            .filter(name -> announced.equals(ANY) || announced.contains(hash(name)))
+            .filter(name -> announced.contains(ANY) || announced.contains(hash(name)))
             .sorted()
             .toList();
     for (String name : names) {
@@ -213,6 +279,10 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
               ? "of " + SharedCaches.PROPERTY
               : OneLine.of(names.toString()));
     }
+  }
+
+  private static String cachesOf(Member member) {
+    return member.state().getOrDefault(STATE_KEY, "");
   }
 
   private static String hash(String name) {

@@ -29,7 +29,9 @@ public final class MessagesMissedEvent extends ApplicationEvent {
     /** Too many messages waited for the listeners. */
     SLOW_LISTENER,
     /** A message has arrived, but does not fit this application's record. */
-    UNREADABLE
+    UNREADABLE,
+    /** A member fell silent and has not come back. It may have published behind a cut. */
+    MEMBER_LOST
   }
 
   private final Reason reason;
@@ -46,6 +48,7 @@ public final class MessagesMissedEvent extends ApplicationEvent {
           case PUBLISHER_GONE -> Reason.PUBLISHER_GONE;
           case AWAY -> Reason.AWAY;
           case REVOKED -> Reason.REVOKED;
+          case MEMBER_LOST -> Reason.MEMBER_LOST;
           case SLOW_LISTENER -> Reason.SLOW_LISTENER;
         };
     this.publisher = missed.publisher();

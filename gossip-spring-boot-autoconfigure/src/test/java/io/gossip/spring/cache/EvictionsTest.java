@@ -5,6 +5,8 @@ import static io.gossip.spring.cache.CachePair.keys;
 import static io.gossip.spring.cache.CachePair.prices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.Accusation;
+import io.gossip.membership.Evidence;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
@@ -225,6 +227,51 @@ class EvictionsTest {
   }
 
   @Test
+  void aSilentMemberClearsNowAndThenAndOnceWhenItIsGivenUp() {
+    Member other = member("other");
+    Membership view = new Membership(1, 0, other, List.of(), List.of(other));
+    pair.receiver.onEvent(failed(other, Evidence.SILENT), view);
+
+    for (int round = 0; round < 3; round++) {
+      there.put("written behind the cut", 1);
+      pair.passSecond();
+      assertThat(keys(there)).isEmpty();
+    }
+    there.put("written last", 1);
+    pair.receiver.onEvent(new MembershipEvent.Forgotten(other), view);
+    assertThat(keys(there)).isEmpty();
+
+    there.put("stays", 1);
+    pair.passSecond();
+    assertThat(keys(there)).containsExactly("stays");
+  }
+
+  @Test
+  void aMemberWhoseEndIsProvedClearsOnce() {
+    Member other = member("other");
+    Membership view = new Membership(1, 0, other, List.of(), List.of(other));
+    pair.receiver.onEvent(failed(other, Evidence.REFUSED), view);
+
+    there.put("stays", 1);
+    pair.passSecond();
+    pair.receiver.onEvent(new MembershipEvent.Forgotten(other), view);
+
+    assertThat(keys(there)).containsExactly("stays");
+  }
+
+  @Test
+  void aNodeThatNeverJoinsClearsNowAndThen() {
+    Member self = member("self");
+    pair.receiver.onEvent(
+        new MembershipEvent.Isolated(self), new Membership(1, 0, self, List.of(self), List.of()));
+
+    there.put("changed by others", 1);
+    pair.passSecond();
+
+    assertThat(keys(there)).isEmpty();
+  }
+
+  @Test
   void aShutdownWaitsUntilTheLastEvictionsAreAccepted() {
     pair.refusals.add(MessageRefusedException.Reason.TOO_MANY);
     here.evict("a");
@@ -251,6 +298,11 @@ class EvictionsTest {
     pair.tooOld = 2;
     IntStream.range(0, 20).forEach(here::evict);
     assertThat(output.getAll()).containsOnlyOnce("do not reach 2 of the members");
+  }
+
+  private static MembershipEvent failed(Member member, Evidence evidence) {
+    return new MembershipEvent.Failed(
+        member, List.of(new Accusation("self", evidence)), Duration.ZERO);
   }
 
   private static Member member(String id) {

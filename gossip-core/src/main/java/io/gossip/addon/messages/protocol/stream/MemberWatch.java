@@ -9,10 +9,12 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.Protocol;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The part of message streams that runs in the engine. It passes the members on, and notices those
@@ -44,6 +46,9 @@ public final class MemberWatch implements Extension {
     /** Handles a member that has ended while this node had no contact with it. */
     void departedUnheard(NodeId member);
 
+    /** Handles a member that is given up, although nothing has proved the end of its process. */
+    void lost(NodeId member);
+
     /** Returns whether a listener still has to confirm messages of this node. */
     boolean awaitsListeners();
   }
@@ -52,6 +57,10 @@ public final class MemberWatch implements Extension {
   private final MembershipList list;
   private final Owner owner;
   private Map<Long, StreamMember> others = new LinkedHashMap<>();
+
+  /** The members that were declared dead for their silence, and may go on behind a cut. */
+  private Set<Long> silent = Set.of();
+
   private long version = -1;
   private int refused;
   private boolean wasComplete;
@@ -105,10 +114,15 @@ public final class MemberWatch implements Extension {
     refused = host.tombstones().filtered().size();
     wasComplete = isComplete;
     Map<Long, StreamMember> before = others;
+    Set<Long> silentBefore = silent;
     others = new LinkedHashMap<>();
+    silent = new HashSet<>();
     for (Peer peer : list.kept(0)) {
       if (peer != list.self()) {
         others.put(peer.handle, memberOf(peer));
+      }
+      if (isDeadOfSilence(peer)) {
+        silent.add(peer.handle);
       }
     }
     owner.viewChanged(
@@ -120,6 +134,8 @@ public final class MemberWatch implements Extension {
     for (StreamMember former : before.values()) {
       if (hasDepartedUnheard(now, former)) {
         owner.departedUnheard(former.member().id());
+      } else if (silentBefore.contains(former.handle()) && !others.containsKey(former.handle())) {
+        owner.lost(former.member().id());
       }
     }
     if (list.size() > MANY_MEMBERS) {
@@ -138,6 +154,12 @@ public final class MemberWatch implements Extension {
     MemberStatus was = former.member().status();
     return (was.isActive() && now < catchesUpUntil)
         || (hasLeft && (was == MemberStatus.SUSPECT || was == MemberStatus.DEAD));
+  }
+
+  private static boolean isDeadOfSilence(Peer peer) {
+    return peer.status() == MemberStatus.DEAD
+        && Protocol.hasMessageStreams(peer.member.protocol())
+        && peer.charges().stream().noneMatch(charge -> charge.evidence().showsCrash());
   }
 
   private static StreamMember memberOf(Peer peer) {
