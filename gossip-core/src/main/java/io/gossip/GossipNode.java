@@ -1,7 +1,6 @@
 package io.gossip;
 
 import io.gossip.crypto.Key;
-import java.net.InetAddress;
 import io.gossip.crypto.Keyring;
 import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.internal.delivery.Mailbox;
@@ -23,6 +22,7 @@ import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.wire.Protocol;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -78,7 +78,10 @@ public final class GossipNodeBuilder {
     return this;
   }
 
-  /** Sets the address to listen on. Default: all addresses of the machine, or loopback if the node has no key. */
+  /**
+   * Sets the address to listen on. Default: all addresses of the machine, or loopback if the node
+   * has no key.
+   */
   public GossipNodeBuilder bindHost(@Nullable InetAddress host) {
     this.bindHost = host;
     return this;

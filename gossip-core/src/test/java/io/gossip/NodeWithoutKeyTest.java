@@ -53,7 +53,13 @@ class NodeWithoutKeyTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"10.0.0.1", "shop-0.internal", "localhost.example", "127.0.0.1.example", "0.0.0.0"})
+      strings = {
+        "10.0.0.1",
+        "shop-0.internal",
+        "localhost.example",
+        "127.0.0.1.example",
+        "0.0.0.0"
+      })
   void seedThatMayBeOnAnotherMachineIsRefused(String seed) {
     assertRefused(GossipNode.builder().seeds("localhost", seed), "the seed " + seed + ":7946");
   }

@@ -1,6 +1,5 @@
 package io.gossip.bench;
 
-import java.util.SplittableRandom;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.gossip.GossipNode;
@@ -21,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -93,7 +93,9 @@ final class ChildNode implements AutoCloseable {
 
   /** Returns the keys, the same in all processes; {@code null} if packets are not encrypted. */
   static @Nullable Encryption encryption() {
-    return Boolean.getBoolean(ENCRYPTED) ? Encryption.with(Keyring.of(Key.random(new SplittableRandom(1)))) : null;
+    return Boolean.getBoolean(ENCRYPTED)
+        ? Encryption.with(Keyring.of(Key.random(new SplittableRandom(1))))
+        : null;
   }
 
   /**

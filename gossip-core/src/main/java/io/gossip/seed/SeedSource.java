@@ -39,6 +39,15 @@ public interface SeedSource {
    */
   default void deregister(SeedEntry self) throws Exception {}
 
+  /**
+   * Returns whether each process is in {@link #list} as soon as its {@link #register} has returned.
+   * The node then admits a process that has found it here only if it finds that process here too.
+   * So a copy of the directory cannot lead another environment into this cluster.
+   */
+  default boolean isMutual() {
+    return false;
+  }
+
   /** Returns the name of this source in the log. */
   default String name() {
     return getClass().getName();

@@ -43,7 +43,7 @@ public final class SimDirectory {
                     later(() -> read(node, Objects.requireNonNull(contact.get())));
                   }
                 }),
-            false));
+            SourceContact.Kind.MUTUAL));
   }
 
   private void later(Runnable action) {

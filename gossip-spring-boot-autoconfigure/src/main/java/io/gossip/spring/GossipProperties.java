@@ -133,8 +133,8 @@ public record GossipProperties(
    * Encryption of packets and TCP connections.
    *
    * @param keys Comma-separated list of at most four keys in Base64, of 16, 24 or 32 bytes each.
-   *     The node encrypts packets and TCP connections with the first key and accepts all. Without
-   *     a key, the node stays on its machine.
+   *     The node encrypts packets and TCP connections with the first key and accepts all. Without a
+   *     key, the node stays on its machine.
    * @param verifyIncoming Whether to refuse packets and connections without encryption. False only
    *     while a running cluster changes to encryption.
    * @param verifyOutgoing Whether to encrypt own packets and connections. False only while a
@@ -214,7 +214,9 @@ public record GossipProperties(
    *     packets and connections. All unless set.
    */
   public record Security(
-      @DefaultValue("false") boolean require, @DefaultValue("false") boolean insecure, @DefaultValue List<String> allowedNetworks) {}
+      @DefaultValue("false") boolean require,
+      @DefaultValue("false") boolean insecure,
+      @DefaultValue List<String> allowedNetworks) {}
 
   /**
    * How the node joins the cluster.

@@ -27,7 +27,7 @@ final class Applications {
           "--server.address=127.0.0.1",
           "--gossip.bind.host=127.0.0.1",
           "--gossip.bind.port=0",
-          "--gossip.encryption.keys=" + "A".repeat(43) + "=",
+          "--gossip.encryption.keys=q8Zk3T0bN5uWm1Xe7RcYv2LhA9sJd4GfP6oKiUtBwCE=",
           "--gossip.shutdown.drain-delay=0s",
           "--management.endpoints.web.exposure.include=*",
           "--management.endpoint.gossipkeys.access=unrestricted",

@@ -24,7 +24,8 @@ enum DeliberateBreak {
   SETTINGS_NEED_FILE("A setting is refused while no member stores settings in a file."),
   LASTING_STATUS("A member with a fixed id stays out of service when it restarts."),
   GENERATED_SUBJECT("A generated node id cannot be revoked."),
-  FIRST_REVOCATIONS("An instance is not ready before its first revocation list.");
+  FIRST_REVOCATIONS("An instance is not ready before its first revocation list."),
+  OWN_ROW("A process joins through the table of seeds only with a row of its own.");
 
   private final String title;
 

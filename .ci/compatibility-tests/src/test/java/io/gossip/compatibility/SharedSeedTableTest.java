@@ -50,15 +50,11 @@ class SharedSeedTableTest {
     try (Connection database = DriverManager.getConnection("jdbc:h2:mem:" + name, "owner", "");
         Statement sql = database.createStatement()) {
       sql.execute(Files.readString(stored.file("seeds.sql")));
-      // Without a row of its own, only the second member can find the other one.
-      sql.execute("CREATE USER reader PASSWORD ''; GRANT SELECT ON gossip_seeds TO reader");
       String url = "jdbc:h2:tcp://127.0.0.1:%d/mem:%s".formatted(server.getPort(), name);
 
-      try (ShopProcess one = start("one", first, url, "owner");
-          ShopProcess other = start("other", second, url, "reader")) {
+      try (ShopProcess one = start("one", first, url);
+          ShopProcess other = start("other", second, url)) {
         other.awaitInstances("shop", one.id(), other.id());
-
-        sql.execute("GRANT INSERT, UPDATE, DELETE ON gossip_seeds TO reader");
 
         await()
             .untilAsserted(() ->
@@ -68,13 +64,13 @@ class SharedSeedTableTest {
     }
   }
 
-  private static ShopProcess start(String name, Version version, String url, String user) {
+  private static ShopProcess start(String name, Version version, String url) {
     return ShopProcess.start(
         name,
         version,
         "--gossip.seed-table.enabled=true",
         "--gossip.seed-table.url=" + url,
-        "--gossip.seed-table.username=" + user);
+        "--gossip.seed-table.username=owner");
   }
 
   private static List<String> currentAddresses(Statement sql) throws SQLException {

@@ -11,6 +11,7 @@ import io.gossip.swim.SwimConfig;
 import io.gossip.swim.engine.Swim;
 import io.gossip.swim.join.ListedProcess;
 import io.gossip.swim.join.SourceContact;
+import io.gossip.swim.join.SourceContact.Kind;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -60,7 +61,9 @@ public final class SourceCalls implements AddOn {
 
   @Override
   public void extend(Swim engine) {
-    contact = engine.addSeedSource(name, this::ask, replacesConfigured);
+    Kind own = source.isMutual() ? Kind.MUTUAL : Kind.ADDS;
+    contact =
+        engine.addSeedSource(name, this::ask, replacesConfigured ? Kind.REPLACES_CONFIGURED : own);
   }
 
   @Override

@@ -25,11 +25,7 @@ final class ProblemMonitor {
   private final ProblemLog log = new ProblemLog();
   private volatile List<Problem> current = List.of();
 
-  ProblemMonitor(
-      Swim swim,
-      NodeParts parts,
-      SocketShortage shortage,
-      @Nullable Failure failure) {
+  ProblemMonitor(Swim swim, NodeParts parts, SocketShortage shortage, @Nullable Failure failure) {
     this.swim = swim;
     this.parts = parts;
     this.shortage = shortage;

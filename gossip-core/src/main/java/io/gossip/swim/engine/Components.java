@@ -16,6 +16,7 @@ import io.gossip.swim.diagnosis.PathProblems;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.join.Admission;
+import io.gossip.swim.join.EntryCheck;
 import io.gossip.swim.join.FormerMembers;
 import io.gossip.swim.join.Introductions;
 import io.gossip.swim.join.JoinRules;
@@ -138,6 +139,7 @@ public final class Components {
   final SeedSearch seedSearch;
   final FormerMembers formerMembers;
   final Admission admission;
+  final EntryCheck entries;
   final WatchLinks links;
   final IncomingWatchLinks incomingLinks;
   final StreamProxy proxy;
@@ -314,6 +316,7 @@ public final class Components {
     broadcasts = new Broadcasts(context, selector, roundTrips, outbox);
     urgentNews = new UrgentNews(context, broadcasts);
     Newcomers newcomers = new Newcomers(context, storm, broadcasts, urgentNews);
+    entries = joins.entries;
     admission =
         new Admission(
             context,
@@ -321,6 +324,7 @@ public final class Components {
             this.seeds,
             tombstones,
             new JoinRules(context, self, departedCleanup, signatures, records, joins.proofs),
+            entries,
             signatures,
             records,
             reconciler,

@@ -1,6 +1,7 @@
 package io.gossip.swim.engine;
 
 import io.gossip.swim.Seed;
+import io.gossip.swim.join.EntryCheck;
 import io.gossip.swim.join.IntroductionAnswers;
 import io.gossip.swim.join.Introductions;
 import io.gossip.swim.join.Joining;
@@ -24,6 +25,7 @@ final class JoinParts {
   final Joining joining;
   final Strangers strangers;
   final Proofs proofs;
+  final EntryCheck entries;
   final Introductions introductions;
   final IntroductionAnswers introductionAnswers;
   final SeedList seeds;
@@ -45,7 +47,9 @@ final class JoinParts {
     proofs = new Proofs(context, tombstones, addresses, strangers);
     introductions =
         new Introductions(context, addresses, proofs, strangers, joining, streams, outbox);
-    introductionAnswers = new IntroductionAnswers(context, addresses, proofs, strangers, outbox);
+    entries = new EntryCheck(context, addresses, proofs);
+    introductionAnswers =
+        new IntroductionAnswers(context, addresses, proofs, strangers, entries, outbox);
     seeds = new SeedList(context, addresses, self, joining, introductions);
     seedSearch = new SeedSearch(context, self, addresses, seeds, joining);
   }

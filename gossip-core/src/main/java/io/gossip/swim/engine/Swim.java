@@ -93,17 +93,14 @@ public final class Swim {
     return extension;
   }
 
-  /**
-   * Adds a source of seeds before the start. Its answers come through {@link #input}.
-   *
-   * @param replacesConfigured whether its lists take the place of the configured seeds
-   */
+  /** Adds a source of seeds before the start. Its answers come through {@link #input}. */
   public SourceContact addSeedSource(
-      String name, SourceContact.Requests requests, boolean replacesConfigured) {
+      String name, SourceContact.Requests requests, SourceContact.Kind kind) {
     if (started) {
       throw new IllegalStateException("sources must be added before the start");
     }
-    return components.seeds.addSource(name, requests, replacesConfigured, components.streamPings);
+    return components.seeds.addSource(
+        name, requests, kind, components.streamPings, components.entries);
   }
 
   // Inputs

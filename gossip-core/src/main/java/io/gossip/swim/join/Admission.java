@@ -51,6 +51,11 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
           + " cluster. If they do, upgrade your node, or add a running member of your cluster to"
           + " gossip.seeds of this seed";
 
+  private static final String UNLISTED =
+      "this member finds no entry of your node in its own table of seeds. If your database is a copy"
+          + " of another environment's, that is right, and the copied rows expire in two minutes."
+          + " Otherwise let both nodes use the same table, and write to it";
+
   /** Gets the members that have joined through this node. */
   public interface Listener {
     /**
@@ -103,6 +108,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   private final MembershipList list;
   private final Tombstones tombstones;
   private final JoinRules rules;
+  private final EntryCheck entries;
   private final Signatures signatures;
   private final MemberRecords records;
   private final Reconciler reconciler;
@@ -123,6 +129,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       SeedList seeds,
       Tombstones tombstones,
       JoinRules rules,
+      EntryCheck entries,
       Signatures signatures,
       MemberRecords records,
       Reconciler reconciler,
@@ -134,6 +141,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     this.list = context.list();
     this.tombstones = tombstones;
     this.rules = rules;
+    this.entries = entries;
     this.signatures = signatures;
     this.records = records;
     this.reconciler = reconciler;
@@ -155,7 +163,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       outbox.frame(now, stream, List.of(new JoinAccepted(join.nonce(), list.activeCount())));
       return;
     }
-    if (joiners.containsKey(stream)) {
+    if (owns(stream)) {
       stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
@@ -164,16 +172,35 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       refuse(now, stream, new JoinRefused(join.nonce(), RefusalReason.STRANGER, 0, STRANGER));
       return;
     }
+    Joiner joiner = new Joiner(join, record, state, random.nextLong());
+    joiner.isInDoubt = verdict == Proofs.Verdict.ASSUMED;
+    if (entries.lacksEntry(now, join, record.handle())) {
+      entries.await(
+          now,
+          stream,
+          record.handle(),
+          (then, isListed) -> {
+            if (isListed) {
+              serve(then, stream, joiner);
+            } else {
+              refuse(
+                  then, stream, new JoinRefused(join.nonce(), RefusalReason.STRANGER, 0, UNLISTED));
+            }
+          });
+    } else {
+      serve(now, stream, joiner);
+    }
+  }
+
+  private void serve(long now, long stream, Joiner joiner) {
     if (joiners.size() >= config.maxJoins()
         || !signatures.budget().allowsCheck()
         || !pages.hasRoom(now)
-        || isSentOn(now, stream, record)) {
-      outbox.frame(now, stream, List.of(new Busy(join.nonce(), alternatives())));
+        || isSentOn(now, stream, joiner.record)) {
+      outbox.frame(now, stream, List.of(new Busy(joiner.request.nonce(), alternatives())));
       stats.add(Counter.JOINERS_REFUSED);
       return;
     }
-    Joiner joiner = new Joiner(join, record, state, random.nextLong());
-    joiner.isInDoubt = verdict == Proofs.Verdict.ASSUMED;
     joiners.put(stream, joiner);
     pings.add(joiner.checkNonce, this);
     if (refuseAtOnce(now, stream, joiner)) {
@@ -350,6 +377,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     // Not earlier: a node that is alone may take an address of the joiner's family meanwhile.
     JoinRules.Refusal refusal = rules.checkFamily(stream, joiner.request, joiner.record);
     if (refusal != null) {
+      entries.exempt(now, joiner.record.handle()); // it asks again, at the other address
       refuse(now, stream, refusal.reason(), 0, refusal.detail());
       return;
     }
@@ -448,7 +476,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
 
   /** Returns whether a joiner uses this stream. */
   public boolean owns(long stream) {
-    return joiners.containsKey(stream);
+    return joiners.containsKey(stream) || entries.owns(stream);
   }
 
   /** Returns the number of joiners that are being served. */
@@ -459,10 +487,12 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   /** Ends the join on this stream if it is that of this process, and returns whether it was. */
   public boolean withdraw(long stream, long handle) {
     Joiner joiner = joiners.get(stream);
-    return joiner != null && joiner.record.handle() == handle && remove(stream) != null;
+    return entries.withdraw(stream, handle)
+        || (joiner != null && joiner.record.handle() == handle && remove(stream) != null);
   }
 
   public void closed(long stream) {
+    entries.closed(stream);
     remove(stream);
   }
 

@@ -18,6 +18,7 @@ public final class IntroductionAnswers {
   private final SeedAddresses seeds;
   private final Proofs proofs;
   private final Strangers strangers;
+  private final EntryCheck entries;
   private final Outbox outbox;
   private final SwimStats stats;
 
@@ -29,10 +30,12 @@ public final class IntroductionAnswers {
       SeedAddresses seeds,
       Proofs proofs,
       Strangers strangers,
+      EntryCheck entries,
       Outbox outbox) {
     this.seeds = seeds;
     this.proofs = proofs;
     this.strangers = strangers;
+    this.entries = entries;
     this.outbox = outbox;
     this.stats = context.stats();
   }
@@ -51,6 +54,8 @@ public final class IntroductionAnswers {
     Proof proof = proofs.find(now, introduction);
     if (proof == Proof.NONE) {
       strangers.staysApart(now, sender, introduction.address());
+    } else {
+      entries.exempt(now, sender);
     }
     outbox.frame(now, stream, List.of(new IntroductionAnswer(introduction.nonce(), proof)));
   }

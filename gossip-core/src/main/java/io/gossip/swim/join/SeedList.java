@@ -86,16 +86,15 @@ public final class SeedList {
     this.contacts = seeds.contacts();
   }
 
-  /**
-   * Adds a source before the start.
-   *
-   * @param replacesConfigured whether its lists take the place of the configured seeds
-   */
+  /** Adds a source before the start. */
   public SourceContact addSource(
-      String name, SourceContact.Requests requests, boolean replacesConfigured, StreamPings pings) {
+      String name,
+      SourceContact.Requests requests,
+      SourceContact.Kind kind,
+      StreamPings pings,
+      EntryCheck entries) {
     ProcessSearch search = new ProcessSearch(context, pings, joining);
-    SourceContact source =
-        new SourceContact(context, this, search, name, requests, replacesConfigured);
+    SourceContact source = new SourceContact(context, this, search, entries, name, requests, kind);
     seeds.sources().add(source);
     return source;
   }

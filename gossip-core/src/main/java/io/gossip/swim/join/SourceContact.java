@@ -6,10 +6,22 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One source of seeds: when it is asked, and what it has answered. */
 public final class SourceContact {
+
+  /** What the lists of a source mean. */
+  public enum Kind {
+    /** They add to the configured seeds. */
+    ADDS,
+    /** They add to them, and a process that finds this node there must be listed itself. */
+    MUTUAL,
+    /** They take the place of the configured seeds. */
+    REPLACES_CONFIGURED
+  }
 
   /** The environment's side of a source. */
   public interface Requests {
@@ -30,7 +42,15 @@ public final class SourceContact {
   /** No setting changes it, because entries expire. */
   private static final long MEMBER_PAUSE_NANOS = 30_000_000_000L;
 
+  /** The least time between two reads for joiners. */
+  private static final long READ_PAUSE_NANOS = 250_000_000L;
+
   final ProcessSearch search;
+
+  /** Whether a process that finds this node in the source must be in it itself. */
+  final boolean isMutual;
+
+  private final EntryCheck entries;
   private final EngineContext context;
   private final SeedList seeds;
   private final String name;
@@ -38,22 +58,27 @@ public final class SourceContact {
   private final boolean replacesConfigured;
   private long pause;
   private long nextAt = Peer.NEVER;
-  private boolean listsThisNode;
+  private long readAt = -READ_PAUSE_NANOS;
+  private boolean isReadDue;
+  private Set<Long> listed = Set.of();
   private @Nullable String problem = "has not answered yet";
 
   SourceContact(
       EngineContext context,
       SeedList seeds,
       ProcessSearch search,
+      EntryCheck entries,
       String name,
       Requests requests,
-      boolean replacesConfigured) {
+      Kind kind) {
+    this.entries = entries;
+    this.isMutual = kind == Kind.MUTUAL;
     this.context = context;
     this.seeds = seeds;
     this.search = search;
     this.name = name;
     this.requests = requests;
-    this.replacesConfigured = replacesConfigured;
+    this.replacesConfigured = kind == Kind.REPLACES_CONFIGURED;
   }
 
   /** Asks now, and then with growing pauses. */
@@ -77,6 +102,22 @@ public final class SourceContact {
     }
   }
 
+  /** Reads the list once more, for a joiner that waits. */
+  void readSoon(long now) {
+    if (!isReadDue) {
+      isReadDue = true;
+      readAt = Math.max(now, readAt + READ_PAUSE_NANOS);
+      context
+          .timers()
+          .whileStaying(
+              readAt,
+              _ -> {
+                isReadDue = false;
+                requests.ask(context.list().self().member, true);
+              });
+    }
+  }
+
   /**
    * Handles the list of the source.
    *
@@ -84,10 +125,13 @@ public final class SourceContact {
    */
   public void listed(long now, List<Seed> addresses, List<ListedProcess> processes) {
     problem = null;
-    listsThisNode =
-        processes.stream().anyMatch(each -> each.handle() == context.list().self().handle);
+    listed = processes.stream().map(ListedProcess::handle).collect(Collectors.toSet());
     seeds.replace(now, replacesConfigured ? null : this, addresses);
-    search.search(now, processes);
+    search.search(
+        now, processes.stream().filter(each -> !entries.isWaiting(each.handle())).toList());
+    if (isMutual) {
+      entries.listed(now, this);
+    }
   }
 
   /** Handles a source that has given no list. Its addresses may go to another cluster meanwhile. */
@@ -102,7 +146,12 @@ public final class SourceContact {
   }
 
   boolean listsThisNode() {
-    return listsThisNode;
+    return listed.contains(context.list().self().handle);
+  }
+
+  /** Returns whether this source may rightly have led a process to this node. */
+  boolean vouchesFor(long handle) {
+    return isMutual ? listed.contains(handle) : listsThisNode();
   }
 
   /**

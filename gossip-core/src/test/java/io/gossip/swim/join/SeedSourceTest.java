@@ -120,6 +120,41 @@ class SeedSourceTest {
   }
 
   @Test
+  void aCopyOfTheSourceLeadsNoOtherEnvironmentIntoTheCluster() {
+    Seeds.each(
+        5,
+        seed -> {
+          World world = new World(seed);
+          List<SimNode> production = world.start(3);
+          world.assertOneClusterWithin(Duration.ofSeconds(5));
+          new SimDirectory(world.sim, "staging").entries.addAll(world.directory.entries);
+
+          List<SimNode> staging =
+              Stream.of(3, 4)
+                  .map(index -> world.sim.spec(index).withSeeds(List.of()).inEnvironment("staging"))
+                  .map(world.sim::start)
+                  .toList();
+          world.sim.run(Duration.ofMinutes(1));
+
+          assertThat(production).allMatch(node -> node.view().members().size() == 3);
+          assertThat(staging).allMatch(node -> node.view().members().size() == 2);
+        });
+  }
+
+  @Test
+  void aNodeThatIsRefusedForItsMissingEntrySaysWhy() {
+    World world = new World(1);
+    world.start();
+    world.sim.run(Duration.ofSeconds(5));
+    new SimDirectory(world.sim, "staging").entries.addAll(world.directory.entries);
+
+    SimNode copy = world.sim.start(world.sim.spec(1).withSeeds(List.of()).inEnvironment("staging"));
+    world.sim.run(Duration.ofSeconds(30));
+
+    assertThat(copy.problems()).singleElement().asString().contains("no entry of your node");
+  }
+
+  @Test
   void nodesNameASourceThatIsAwayAndJoinSoonAfterItsReturn() {
     World world = new World(1);
     world.directory.isAway = true;

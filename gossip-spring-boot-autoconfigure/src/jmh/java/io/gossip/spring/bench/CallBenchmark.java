@@ -1,9 +1,8 @@
 package io.gossip.spring.bench;
 
-import io.gossip.spring.addressee.Addressee;
 import io.gossip.membership.Member;
-import java.util.Arrays;
 import io.gossip.membership.Membership;
+import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipDiscoveryClientAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipLoadBalancerAutoConfiguration;
@@ -12,6 +11,7 @@ import io.gossip.spring.service.Members;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

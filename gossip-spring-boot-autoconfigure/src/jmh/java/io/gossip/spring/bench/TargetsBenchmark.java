@@ -1,10 +1,8 @@
 package io.gossip.spring.bench;
 
-import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.actuate.endpoint.Sanitizer;
-import io.gossip.spring.actuate.ShownValues;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.fleet.prometheus.GossipTargetsEndpoint;
 import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipServices;
@@ -27,6 +25,8 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -60,7 +60,8 @@ public class TargetsBenchmark {
             new GossipServices(() -> view, true),
             () -> false,
             Duration.ZERO,
-            FirstWait.usual(() -> Instant.ofEpochSecond(seconds.get())), user -> new ShownValues(false, new Sanitizer()));
+            FirstWait.usual(() -> Instant.ofEpochSecond(seconds.get())),
+            user -> new ShownValues(false, new Sanitizer()));
     endpoint.onResync(view, 0);
     seconds.set(60);
     if (endpoint.targets(null, SecurityContext.NONE).getStatus() != 200) {
@@ -71,6 +72,7 @@ public class TargetsBenchmark {
   /** Builds and writes one answer. */
   @Benchmark
   public byte[] answer() {
-    return JsonMapper.shared().writeValueAsBytes(endpoint.targets(null, SecurityContext.NONE).getBody());
+    return JsonMapper.shared()
+        .writeValueAsBytes(endpoint.targets(null, SecurityContext.NONE).getBody());
   }
 }

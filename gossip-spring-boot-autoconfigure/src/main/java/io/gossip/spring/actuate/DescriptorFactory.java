@@ -67,7 +67,7 @@ final class DescriptorFactory {
       Protection protection,
       @Nullable Instant certificateNotAfter,
       Explanations explanations,
- ShownValues values) {
+      ShownValues values) {
     this.values = values;
     this.now = now;
     this.reportedAt = reportedAt;

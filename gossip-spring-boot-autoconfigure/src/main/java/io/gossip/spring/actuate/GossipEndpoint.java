@@ -1,7 +1,5 @@
 package io.gossip.spring.actuate;
 
-import org.springframework.boot.actuate.endpoint.SecurityContext;
-import java.util.function.Function;
 import io.gossip.GossipNode;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.TrailEntry;
@@ -11,9 +9,11 @@ import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.GossipServices;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -81,7 +81,8 @@ public final class GossipEndpoint {
       @Nullable String zone,
       @Nullable String state,
       @Nullable String member,
-      @Nullable String limit, SecurityContext security) {
+      @Nullable String limit,
+      SecurityContext security) {
     MemberQuery query;
     try {
       query = MemberQuery.of(zone, MemberQuery.state(state), member, MemberQuery.limit(limit));
@@ -106,12 +107,14 @@ public final class GossipEndpoint {
         account.at(),
         node.protection(),
         certificate == null ? null : certificate.notAfter(),
-        explanations, shownTo.apply(security));
+        explanations,
+        shownTo.apply(security));
   }
 
   /** Returns one member; 404 if it is not known. */
   @ReadOperation
-  public GossipDescriptor.@Nullable Member member(@Selector String nodeId, SecurityContext security) {
+  public GossipDescriptor.@Nullable Member member(
+      @Selector String nodeId, SecurityContext security) {
     Reports.Account account = reports.current();
     return account == null
         ? null

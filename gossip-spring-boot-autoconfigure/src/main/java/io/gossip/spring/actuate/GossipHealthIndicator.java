@@ -63,11 +63,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
     Membership view = node.members();
     SwimReport swim = report.swim();
     HealthDetails.add(
-        builder,
-        report,
-        view,
-        node,
-        certificate == null ? null : certificate.notAfter());
+        builder, report, view, node, certificate == null ? null : certificate.notAfter());
     addOns.forEach(each -> builder.withDetails(each.healthDetails()));
     boolean isIsolated = isIsolated(swim, view);
     Status status = isIsolated ? isolatedStatus.get() : status(swim);

@@ -1,6 +1,5 @@
 package io.gossip.spring.actuate;
 
-import java.util.function.Function;
 import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.spring.actuate.status.StatusChanges;
@@ -14,6 +13,7 @@ import java.security.Principal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -40,7 +40,8 @@ public final class GossipInstancesEndpoint {
   private final Function<SecurityContext, ShownValues> shownTo;
 
   /** Reads these services, and writes through this node. */
-  public GossipInstancesEndpoint(GossipNode node, GossipServices services, Function<SecurityContext, ShownValues> shownTo) {
+  public GossipInstancesEndpoint(
+      GossipNode node, GossipServices services, Function<SecurityContext, ShownValues> shownTo) {
     this.shownTo = shownTo;
     this.services = services;
     this.changes = new StatusChanges(node);

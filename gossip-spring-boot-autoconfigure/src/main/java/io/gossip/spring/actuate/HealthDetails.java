@@ -1,8 +1,8 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.crypto.Keyring;
 import io.gossip.GossipNode;
 import io.gossip.NodeReport;
+import io.gossip.crypto.Keyring;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.netty.Protection;

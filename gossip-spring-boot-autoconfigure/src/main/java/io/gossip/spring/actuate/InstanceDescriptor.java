@@ -27,7 +27,10 @@ public record InstanceDescriptor(
 
   static InstanceDescriptor of(GossipInstance instance, ShownValues shown) {
     return of(
-        instance.service(), instance.member().id().value(), StatusCause.of(instance.member()), shown);
+        instance.service(),
+        instance.member().id().value(),
+        StatusCause.of(instance.member()),
+        shown);
   }
 
   static InstanceDescriptor of(OutsideInstance instance, ShownValues shown) {

@@ -69,8 +69,7 @@ public record ShownValues(boolean showsAll, Sanitizer sanitizer) {
    * @param isPlain whether values of this kind are never secret
    */
   public String value(String key, String value, boolean isPlain) {
-    Object shown =
-        sanitizer.sanitize(new SanitizableData(null, key, value), showsAll || isPlain);
+    Object shown = sanitizer.sanitize(new SanitizableData(null, key, value), showsAll || isPlain);
     return shown == null ? SanitizableData.SANITIZED_VALUE : shown.toString();
   }
 }

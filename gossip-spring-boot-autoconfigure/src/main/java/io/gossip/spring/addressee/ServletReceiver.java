@@ -1,6 +1,5 @@
 package io.gossip.spring.addressee;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import io.gossip.spring.discovery.WebAddress;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
@@ -18,6 +17,7 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;

@@ -1,7 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.loadbalancer.clients.GatewayAddressees;
 import io.gossip.spring.loadbalancer.clients.FeignCalls;
+import io.gossip.spring.loadbalancer.clients.GatewayAddressees;
 import io.gossip.spring.loadbalancer.clients.GatewayAnswers;
 import io.gossip.spring.loadbalancer.clients.GatewayCalls;
 import io.gossip.spring.loadbalancer.clients.GatewayConnection;
@@ -76,8 +76,7 @@ class ClientsConfiguration {
   static class FeignConfiguration {
 
     @Bean
-    static FeignCalls gossipFeignCalls(
-        ConfigurableListableBeanFactory beans) {
+    static FeignCalls gossipFeignCalls(ConfigurableListableBeanFactory beans) {
       return new FeignCalls(beans, /* watchesCalls= */ true);
     }
   }
@@ -135,8 +134,7 @@ class ClientsConfiguration {
   static class MvcGatewayConfiguration {
 
     @Bean
-    static MvcGatewayCalls gossipMvcGatewayCalls(
-        ConfigurableListableBeanFactory beans) {
+    static MvcGatewayCalls gossipMvcGatewayCalls(ConfigurableListableBeanFactory beans) {
       return new MvcGatewayCalls(new Declarations(beans));
     }
   }

@@ -46,7 +46,8 @@ public final class GossipDnsAutoConfiguration {
 
   /** Null if an application that was built ahead of time has no port when it runs. */
   @Bean
-  @Nullable DnsServer gossipDnsServer(GossipDnsProperties properties, ListedServices services, GossipNode node) {
+  @Nullable DnsServer gossipDnsServer(
+      GossipDnsProperties properties, ListedServices services, GossipNode node) {
     Integer port = properties.port();
     if (port == null) {
       return null;

@@ -1,7 +1,5 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.actuate.ShownValues;
-import org.springframework.context.ApplicationContext;
 import io.gossip.GossipNode;
 import io.gossip.spring.actuate.Explanations;
 import io.gossip.spring.actuate.GossipEndpoint;
@@ -10,6 +8,7 @@ import io.gossip.spring.actuate.GossipInstancesEndpoint;
 import io.gossip.spring.actuate.GossipKeysEndpoint;
 import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.actuate.Reports;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.gossip.spring.actuate.explain.CallReasons;
 import io.gossip.spring.history.EventHistory;
@@ -30,6 +29,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /**
@@ -55,7 +55,8 @@ public final class GossipEndpointAutoConfiguration {
       ObjectProvider<FlapScores> scores,
       ObjectProvider<OwnCertificate> certificate,
       ObjectProvider<MessageCounts.Source> messages,
-      ObjectProvider<CallTable> calls, ApplicationContext context) {
+      ObjectProvider<CallTable> calls,
+      ApplicationContext context) {
 
     CallTable table = calls.getIfAvailable();
 
@@ -71,7 +72,8 @@ public final class GossipEndpointAutoConfiguration {
             scores.getIfAvailable(),
             messages.getIfAvailable(() -> MessageCounts.Source.NONE)::counts,
             table == null ? List::of : table::called),
-        certificate.getIfAvailable(), ShownValues.at("gossip", context));
+        certificate.getIfAvailable(),
+        ShownValues.at("gossip", context));
   }
 
   @Bean
@@ -93,7 +95,8 @@ public final class GossipEndpointAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   @ConditionalOnAvailableEndpoint
-  GossipInstancesEndpoint gossipInstancesEndpoint(GossipNode node, GossipServices services, ApplicationContext context) {
+  GossipInstancesEndpoint gossipInstancesEndpoint(
+      GossipNode node, GossipServices services, ApplicationContext context) {
     return new GossipInstancesEndpoint(node, services, ShownValues.at("gossipinstances", context));
   }
 

@@ -1,7 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.fleet.eureka.ClusterInstances;
@@ -73,10 +72,7 @@ public final class GossipEurekaPortAutoConfiguration {
           "needs tools.jackson.core:jackson-core, so do not exclude it from the starter");
     }
     return new EurekaPort(
-        properties,
-        bundles.getIfAvailable(DefaultSslBundleRegistry::new),
-        instances,
-        node);
+        properties, bundles.getIfAvailable(DefaultSslBundleRegistry::new), instances, node);
   }
 
   /** For applications with meters. */

@@ -1,19 +1,17 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.loadbalancer.grpc.GrpcReceiver;
-import io.gossip.spring.addressee.AddresseeCheck;
-import org.springframework.core.annotation.Order;
-import org.springframework.grpc.server.ServerBuilderCustomizer;
-import io.grpc.ServerBuilder;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.addressee.AddresseeCheck;
 import io.gossip.spring.lifecycle.AfterLastBean;
 import io.gossip.spring.loadbalancer.grpc.DiscoveryScheme;
+import io.gossip.spring.loadbalancer.grpc.GrpcReceiver;
 import io.gossip.spring.loadbalancer.grpc.GrpcServers;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.ViewWatch;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
+import io.grpc.ServerBuilder;
 import java.time.InstantSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -21,9 +19,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
 import org.springframework.grpc.client.GrpcChannelBuilderCustomizer;
+import org.springframework.grpc.server.ServerBuilderCustomizer;
 
-/** Lets the channels of Spring gRPC call {@code discovery:///name}, and its servers check addressees. */
+/**
+ * Lets the channels of Spring gRPC call {@code discovery:///name}, and its servers check
+ * addressees.
+ */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass({NameResolver.Args.Key.class, GrpcChannelBuilderCustomizer.class})
 @ConditionalOnBean(GossipNode.class)
@@ -45,7 +48,7 @@ public final class GossipGrpcAutoConfiguration {
           new DiscoveryScheme(
               new GrpcServers(
                   services::getObject,
-() -> node.getObject().cluster(),
+                  () -> node.getObject().cluster(),
                   avoidsSuspects,
                   InstantSource.system(),
                   task -> new ViewWatch(node.getObject(), task)));

@@ -1,14 +1,14 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.revocation.GeneratedIds;
-import io.gossip.spring.node.GeneratedIdentity;
 import io.gossip.GossipNode;
 import io.gossip.crypto.Authority;
 import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.node.AuthorityFactory;
+import io.gossip.spring.node.GeneratedIdentity;
 import io.gossip.spring.revocation.ClusterRevocations;
+import io.gossip.spring.revocation.GeneratedIds;
 import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.revocation.GossipRevocationsEndpoint;
 import io.gossip.spring.revocation.RevocationHealthIndicator;
@@ -87,7 +87,10 @@ public final class GossipRevocationAutoConfiguration {
 
     @Bean
     @Nullable RevocationMonitor gossipRevocationMonitor(
-        GossipNode node, GossipRevocationProperties properties, GeneratedIdentity identity, ApplicationContext context) {
+        GossipNode node,
+        GossipRevocationProperties properties,
+        GeneratedIdentity identity,
+        ApplicationContext context) {
       RevocationMonitor monitor = RevocationFactory.monitor(node, properties, context);
       if (monitor != null && node.id().equals(identity.id())) {
         GeneratedIds.announce(node);

@@ -1,8 +1,5 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.registry.RegistryEndpointWrites;
-import org.springframework.boot.actuate.endpoint.OperationFilter;
-import org.springframework.context.annotation.Configuration;
 import io.gossip.GossipNode;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.registry.GossipAutoServiceRegistration;
@@ -11,7 +8,9 @@ import io.gossip.spring.registry.GossipServiceRegistry;
 import io.gossip.spring.registry.NoAutoServiceRegistration;
 import io.gossip.spring.registry.RegistrationEvents;
 import io.gossip.spring.registry.RegistrationFollower;
+import io.gossip.spring.registry.RegistryEndpointWrites;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.OperationFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -23,6 +22,7 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Import;
 

@@ -1,9 +1,9 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.actuate.ShownValues;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.DefinitionPlaceholders;
@@ -84,8 +84,7 @@ public final class GossipSettingsAutoConfiguration {
     PropertyRules.notNegative("gossip.settings.startup-timeout", properties.startupTimeout());
     PropertyRules.notNegative("gossip.settings.wave-interval", properties.waveInterval());
     String path = properties.path();
-    if (path == null
-        || context.getBeanNamesForType(GossipNode.class, false, false).length == 0) {
+    if (path == null || context.getBeanNamesForType(GossipNode.class, false, false).length == 0) {
       return new SettingsStart(context, properties, null, inspection);
     }
     String cluster = binder.bindOrCreate("gossip", GossipProperties.class).clusterName();
@@ -159,7 +158,8 @@ public final class GossipSettingsAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint
-    GossipSettingsEndpoint gossipSettingsEndpoint(SettingsService service, ApplicationContext context) {
+    GossipSettingsEndpoint gossipSettingsEndpoint(
+        SettingsService service, ApplicationContext context) {
       return new GossipSettingsEndpoint(service, ShownValues.at("gossipsettings", context));
     }
 

@@ -1,8 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.actuate.ShownValues;
-import org.springframework.context.ApplicationContext;
 import io.gossip.GossipNode;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.fleet.prometheus.GossipTargetsEndpoint;
 import io.gossip.spring.fleet.prometheus.GossipTargetsProperties;
@@ -17,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
@@ -38,7 +38,8 @@ public final class GossipTargetsAutoConfiguration {
       PhaseForOutsiders phase,
       FirstWait wait,
       GossipServices services,
-      GossipTargetsProperties properties, ApplicationContext context) {
+      GossipTargetsProperties properties,
+      ApplicationContext context) {
     PropertyRules.notNegative("gossip.targets.keep-failed", properties.keepFailed());
     return new GossipTargetsEndpoint(
         node::members,
@@ -47,6 +48,7 @@ public final class GossipTargetsAutoConfiguration {
         services,
         node.leases()::isAwaited,
         properties.keepFailed(),
-        wait, ShownValues.at("gossiptargets", context));
+        wait,
+        ShownValues.at("gossiptargets", context));
   }
 }

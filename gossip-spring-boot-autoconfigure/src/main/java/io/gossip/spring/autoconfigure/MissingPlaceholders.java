@@ -1,8 +1,8 @@
 package io.gossip.spring.autoconfigure;
 
-import io.gossip.spring.support.isolation.TrainingRun;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.support.isolation.Isolation;
+import io.gossip.spring.support.isolation.TrainingRun;
 import java.util.List;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -12,9 +12,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
-import org.springframework.core.SpringProperties;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.core.env.PropertySourcesPropertyResolver;
 import org.springframework.util.PlaceholderResolutionException;

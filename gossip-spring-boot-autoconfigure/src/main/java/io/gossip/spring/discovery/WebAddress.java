@@ -1,12 +1,12 @@
 package io.gossip.spring.discovery;
 
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
 import io.gossip.spring.service.ServiceRecord;
 import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -80,8 +80,8 @@ public final class GossipKeys implements SmartLifecycle {
    * Changes the keys to these. The first one becomes the primary key; other keys are removed in the
    * end.
    *
-   * @throws IllegalArgumentException if there are none or more than four, if two of them have
-   *     the same id, or if one can be guessed and the node is not on loopback
+   * @throws IllegalArgumentException if there are none or more than four, if two of them have the
+   *     same id, or if one can be guessed and the node is not on loopback
    */
   public synchronized void change(List<Key> keys) {
     Keyring wanted = Keyring.of(keys);

@@ -1,7 +1,5 @@
 package io.gossip.spring.lifecycle;
 
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import io.gossip.GossipNode;
 import io.gossip.Subscription;
 import io.gossip.membership.Membership;
@@ -10,6 +8,8 @@ import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.join.SourceContact;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +17,8 @@ import org.springframework.beans.factory.DisposableBean;
 
 /**
  * Starts the node: when {@link GossipLifecycle} says so, or earlier if a bean looks a service up
- * while it is created. Look-ups wait briefly until the node knows the cluster, also after a long pause of the process. Thread-safe.
+ * while it is created. Look-ups wait briefly until the node knows the cluster, also after a long
+ * pause of the process. Thread-safe.
  */
 public final class NodeStart implements DisposableBean {
 

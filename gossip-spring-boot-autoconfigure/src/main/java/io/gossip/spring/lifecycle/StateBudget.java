@@ -19,7 +19,8 @@ final class StateBudget {
   private static final String METADATA = "gossip.instance.metadata";
 
   /** Entries that the node adds itself. They count only where they are used. */
-  private static final List<String> OF_THE_NODE = List.of("gossip.numbers", "gossip.certificate", "gossip.addressee");
+  private static final List<String> OF_THE_NODE =
+      List.of("gossip.numbers", "gossip.certificate", "gossip.addressee");
 
   private static final int SPARE_ENTRIES = 4;
   private static final int SPARE_BYTES_EACH = 256;

@@ -1,6 +1,5 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.calls.Callee;
@@ -11,6 +10,7 @@ import io.gossip.spring.loadbalancer.clients.AttemptRules;
 import io.gossip.spring.loadbalancer.clients.Attempts;
 import io.gossip.spring.loadbalancer.clients.Requests;
 import io.gossip.spring.loadbalancer.clients.RoutedCall;
+import io.gossip.spring.service.GossipInstance;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -42,7 +42,11 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
    * @param isClosed tries whether an instance accepts no connection
    */
   CallTracker(
-      String service, Addressee.Cluster cluster, InstanceChoice choice, AttemptRules rules, Predicate<Callee> isClosed) {
+      String service,
+      Addressee.Cluster cluster,
+      InstanceChoice choice,
+      AttemptRules rules,
+      Predicate<Callee> isClosed) {
     this.service = service;
     this.cluster = cluster;
     this.calls = choice.calls();
@@ -68,7 +72,9 @@ final class CallTracker implements LoadBalancerLifecycle<Object, Object, Service
     }
     Callee callee = instances.identities().callee(instance);
     Call call = calls.begin(callee, request, isOfSession(request, instance));
-    Attempt attempt = new Attempt(calls, call, addresseeOf(instance, callee), rules, thrown -> bodyFailed(call, thrown));
+    Attempt attempt =
+        new Attempt(
+            calls, call, addresseeOf(instance, callee), rules, thrown -> bodyFailed(call, thrown));
     Map<String, Object> attributes = Requests.attributes(request);
     Attempts attempts = Attempts.of(attributes);
     if (attempts != null) {

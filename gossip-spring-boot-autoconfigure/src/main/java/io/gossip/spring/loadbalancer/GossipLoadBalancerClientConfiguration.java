@@ -1,8 +1,8 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.loadbalancer.clients.AttemptRules;
 import io.gossip.spring.loadbalancer.portcheck.PortProbe;
 import io.gossip.spring.support.beans.Declarations;
@@ -138,7 +138,12 @@ public final class GossipLoadBalancerClientConfiguration {
   CallTracker gossipCallTracker(
       Environment environment, GossipNode node, InstanceChoices choices, AttemptRules rules) {
     String service = environment.getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME);
-    return new CallTracker(service, new Addressee.Cluster(node.cluster()), choices.of(service), rules, PortProbe::isClosed);
+    return new CallTracker(
+        service,
+        new Addressee.Cluster(node.cluster()),
+        choices.of(service),
+        rules,
+        PortProbe::isClosed);
   }
 
   @Bean

@@ -1,6 +1,5 @@
 package io.gossip.spring.loadbalancer;
 
-import org.jspecify.annotations.Nullable;
 import io.gossip.membership.Identity;
 import io.gossip.spring.discovery.GossipServiceInstance;
 import io.gossip.spring.discovery.WebAddress;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
@@ -63,8 +63,7 @@ final class InstanceIdentities {
         ServiceRecord offer = each.service();
         members.put(new WebAddress(offer.uriHost(), offer.port()), each);
         if (offer.registeredHost() != null) {
-          members.put(
-              new WebAddress(offer.registeredHost(), offer.port()), each);
+          members.put(new WebAddress(offer.registeredHost(), offer.port()), each);
         }
       }
       known = new Addresses(now, members);

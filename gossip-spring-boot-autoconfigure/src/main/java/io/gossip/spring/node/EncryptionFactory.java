@@ -1,17 +1,15 @@
 package io.gossip.spring.node;
 
-import io.gossip.spring.support.isolation.TrainingRun;
-import java.security.SecureRandom;
 import io.gossip.crypto.Key;
 import io.gossip.crypto.Keyring;
 import io.gossip.netty.Encryption;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.support.isolation.TrainingRun;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
-import org.springframework.core.env.Environment;
 
 /**
  * Reads the settings of encryption from the properties. No message of its exceptions contains a

@@ -1,6 +1,5 @@
 package io.gossip.spring.override;
 
-import io.gossip.spring.service.StatusCause;
 import io.gossip.GossipNode;
 import io.gossip.Settings;
 import io.gossip.Subscription;
@@ -11,6 +10,7 @@ import io.gossip.spring.lifecycle.GossipLeaveLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
+import io.gossip.spring.service.StatusCause;
 import io.gossip.wire.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -178,6 +178,7 @@ public final class LastingOverride extends BackgroundLifecycle {
   private String key() {
     ServiceRecord own = service.record();
     String name = own.serviceId().toLowerCase(Locale.ROOT) + "/" + own.instanceId();
-    return PREFIX + HexFormat.of().formatHex(Sha256.of(name.getBytes(StandardCharsets.UTF_8)), 0, 16);
+    return PREFIX
+        + HexFormat.of().formatHex(Sha256.of(name.getBytes(StandardCharsets.UTF_8)), 0, 16);
   }
 }

@@ -1,6 +1,5 @@
 package io.gossip.spring.revocation;
 
-import java.util.Objects;
 import io.gossip.Revocations;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;
@@ -8,6 +7,7 @@ import io.gossip.setting.SettingRefusedException;
 import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.service.TableHolders;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -63,10 +63,11 @@ public final class ClusterRevocations {
    *     source, the subject is a generated id, the end is in the past, or the list is full
    */
   public CompletionStage<Receipt> revoke(Revocation revocation) {
-    CompletionStage<Receipt> receipt = write(list -> {
-      GeneratedIds.refuse(revocation, Objects.requireNonNull(monitor).node().members());
-      return list.revoke(revocation);
-    });
+    CompletionStage<Receipt> receipt =
+        write(list -> {
+          GeneratedIds.refuse(revocation, Objects.requireNonNull(monitor).node().members());
+          return list.revoke(revocation);
+        });
     // It is no refusal, or a member could prevent its revocation by claiming a wrong time.
     clockWarning(revocation).ifPresent(log::warn);
     return receipt;

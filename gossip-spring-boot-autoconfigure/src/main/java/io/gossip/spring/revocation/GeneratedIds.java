@@ -23,7 +23,8 @@ public final class GeneratedIds {
     String id = revocation.subject();
     if (revocation.kind() == Revocation.Kind.MEMBER
         && Stream.concat(view.members().stream(), view.departed().stream())
-            .anyMatch(each -> each.id().value().equals(id) && each.state().containsKey(STATE_KEY))) {
+            .anyMatch(
+                each -> each.id().value().equals(id) && each.state().containsKey(STATE_KEY))) {
       throw new SettingRefusedException(
           SettingRefusedException.Reason.INVALID,
           "the id "

@@ -16,7 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sourceTimeout Time after which a call of a RevocationSource bean counts as failed.
  * @param staleAfter Time without a confirmation or an answer after which the list is stale.
  * @param startupTimeout Longest time that the start waits for the list.
- * @param whenStale Whether this instance serves or refuses traffic while its list is stale. Only serve-without-list serves before the first list.
+ * @param whenStale Whether this instance serves or refuses traffic while its list is stale. Only
+ *     serve-without-list serves before the first list.
  */
 @ConfigurationProperties("gossip.revocation")
 public record GossipRevocationProperties(

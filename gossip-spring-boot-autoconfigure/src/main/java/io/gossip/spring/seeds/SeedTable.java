@@ -88,6 +88,11 @@ public final class SeedTable implements SeedSource {
   }
 
   @Override
+  public boolean isMutual() {
+    return true;
+  }
+
+  @Override
   public void register(SeedEntry self) throws SQLException, IOException {
     isWritable = false;
     try (Connection connection = access.connect();

@@ -2,6 +2,8 @@ package io.gossip.spring.seeds;
 
 import io.gossip.seed.SeedEntry;
 import io.gossip.seed.SeedSource;
+import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -10,8 +12,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.util.StringUtils;
 
 /**
- * The table of seeds for a node that runs briefly while the application has no beans. It only
- * reads, and finds the database by properties.
+ * The table of seeds for a node that runs briefly while the application has no beans. It finds the
+ * database by properties.
  */
 public final class TableWithoutBeans implements SeedSource {
 
@@ -22,7 +24,20 @@ public final class TableWithoutBeans implements SeedSource {
     this.properties = properties;
     this.table =
         new SeedTable(
-            () -> ApplicationDatabase.connectByUrl(properties), properties.name(), cluster);
+            new SeedTable.Access() {
+              @Override
+              public Connection connect() throws SQLException {
+                return ApplicationDatabase.connectByUrl(properties);
+              }
+
+              /** The application's migrations have not run yet. */
+              @Override
+              public SeedTable.Creation creation() {
+                return SeedTable.Creation.NEVER;
+              }
+            },
+            properties.name(),
+            cluster);
   }
 
   /** Returns {@code null} if the URL of the database is not known yet. */
@@ -52,6 +67,21 @@ public final class TableWithoutBeans implements SeedSource {
   @Override
   public List<SeedEntry> list() throws SQLException {
     return table.list();
+  }
+
+  @Override
+  public boolean isMutual() {
+    return table.isMutual();
+  }
+
+  @Override
+  public void register(SeedEntry self) throws SQLException, IOException {
+    table.register(self);
+  }
+
+  @Override
+  public void deregister(SeedEntry self) throws SQLException {
+    table.deregister(self);
   }
 
   @Override

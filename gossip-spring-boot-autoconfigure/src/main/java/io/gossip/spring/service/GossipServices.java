@@ -1,7 +1,5 @@
 package io.gossip.spring.service;
 
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
 import io.gossip.membership.Membership;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
@@ -11,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;

@@ -1,15 +1,15 @@
 package io.gossip.spring.service;
 
-import java.util.function.BinaryOperator;
-import java.util.Comparator;
 import io.gossip.registry.Lease;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**

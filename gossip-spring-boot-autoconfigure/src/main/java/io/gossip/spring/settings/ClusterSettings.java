@@ -58,7 +58,8 @@ public interface ClusterSettings {
    * @param changes new values by key; {@code null} deletes the key
    * @return completes within ten seconds, and never with an exception
    * @throws io.gossip.setting.SettingRefusedException if a key is not in {@code
-   *     gossip.settings.keys}, a value cannot be bound, this member may not write, or no member has a file
+   *     gossip.settings.keys}, a value cannot be bound, this member may not write, or no member has
+   *     a file
    */
   CompletionStage<Receipt> update(Map<String, @Nullable String> changes);
 

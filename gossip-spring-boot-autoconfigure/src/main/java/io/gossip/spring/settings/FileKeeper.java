@@ -1,6 +1,5 @@
 package io.gossip.spring.settings;
 
-import java.util.function.Consumer;
 import io.gossip.setting.Setting;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.settings.store.FileSync;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,10 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.settings.binding.LogLevels;
-import io.gossip.spring.actuate.ShownValues;
-import org.springframework.boot.actuate.endpoint.SecurityContext;
-import java.util.function.Function;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingUse;
+import io.gossip.spring.actuate.ShownValues;
+import io.gossip.spring.settings.binding.LogLevels;
 import io.gossip.spring.settings.binding.SettingKeys;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -53,7 +53,8 @@ public final class GossipSettingsEndpoint {
   private final Function<SecurityContext, ShownValues> shownTo;
 
   /** Creates the endpoint. */
-  public GossipSettingsEndpoint(SettingsService service, Function<SecurityContext, ShownValues> shownTo) {
+  public GossipSettingsEndpoint(
+      SettingsService service, Function<SecurityContext, ShownValues> shownTo) {
     this.shownTo = shownTo;
     this.service = service;
   }
@@ -71,7 +72,10 @@ public final class GossipSettingsEndpoint {
         service.conflicts.stream()
             .map(each ->
                 new SettingsDescriptor.Conflict(
-                    each.lost().key(), describe(each.lost(), shown), describe(each.won(), shown), each.isOwn()))
+                    each.lost().key(),
+                    describe(each.lost(), shown),
+                    describe(each.won(), shown),
+                    each.isOwn()))
             .toList(),
         keeper == null
             ? null
@@ -91,7 +95,8 @@ public final class GossipSettingsEndpoint {
       @Selector(match = Selector.Match.ALL_REMAINING) String[] key,
       @Nullable String value,
       @Nullable String service,
-      @Nullable Duration timeout, SecurityContext security) {
+      @Nullable Duration timeout,
+      SecurityContext security) {
     ShownValues shown = shownTo.apply(security);
     OutcomeQuery query = new OutcomeQuery(this.service, keyOf(key), service);
     if (timeout == null) {
@@ -104,7 +109,8 @@ public final class GossipSettingsEndpoint {
     SettingOutcome outcome = query.await(value, timeout);
     int failure = outcome.refused().isEmpty() ? TIMED_OUT : CONFLICT;
     return new WebEndpointResponse<>(
-        asShown(outcome, value, shown), outcome.complete() ? WebEndpointResponse.STATUS_OK : failure);
+        asShown(outcome, value, shown),
+        outcome.complete() ? WebEndpointResponse.STATUS_OK : failure);
   }
 
   /** Sets a key. The status is 202 if only the memory of this process has the write. */
@@ -140,7 +146,8 @@ public final class GossipSettingsEndpoint {
             .orElse(key);
   }
 
-  private WebEndpointResponse<?> write(String key, @Nullable String value, SecurityContext security) {
+  private WebEndpointResponse<?> write(
+      String key, @Nullable String value, SecurityContext security) {
     try {
       OutcomeQuery query = new OutcomeQuery(service, key, null);
       Setting before = query.lastWrite();
@@ -161,7 +168,10 @@ public final class GossipSettingsEndpoint {
 
       ClusterSettings.Receipt receipt = kept.toCompletableFuture().join();
       return new WebEndpointResponse<>(
-          new Written(receipt.heldByOthers(), receipt.stored(), asShown(outcome, value, shownTo.apply(security))),
+          new Written(
+              receipt.heldByOthers(),
+              receipt.stored(),
+              asShown(outcome, value, shownTo.apply(security))),
           receipt.heldByOthers() || receipt.stored() ? WebEndpointResponse.STATUS_OK : ACCEPTED);
     } catch (SettingRefusedException e) {
       int status =
@@ -251,6 +261,8 @@ public final class GossipSettingsEndpoint {
   private static String asShown(String key, String value, ShownValues shown) {
     ConfigurationPropertyName name = SettingKeys.parse(key);
     return shown.value(
-        key, value, ConfiguredValues.FLAGS.isAncestorOf(name) || LogLevels.LEVELS.isAncestorOf(name));
+        key,
+        value,
+        ConfiguredValues.FLAGS.isAncestorOf(name) || LogLevels.LEVELS.isAncestorOf(name));
   }
 }

@@ -11,7 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param keys Comma-separated list of properties that may be set from outside, as shop.limit or
  *     feature.*. Never those of gossip, spring and management.
- * @param file File that keeps the settings while all members are stopped. A write needs a member that has one, unless this is none.
+ * @param file File that keeps the settings while all members are stopped. A write needs a member
+ *     that has one, unless this is none.
  * @param authority Name of the SSL bundle whose Ed25519 keys sign settings. Only members with a
  *     private key can write.
  * @param startupTimeout Time that the start waits for a member to send its settings.

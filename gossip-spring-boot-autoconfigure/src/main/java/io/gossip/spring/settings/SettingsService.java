@@ -1,14 +1,12 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.settings.binding.SettingKeys;
-import io.gossip.setting.SettingRefusedException;
-import java.util.Objects;
 import io.gossip.GossipNode;
 import io.gossip.Settings;
 import io.gossip.Subscription;
 import io.gossip.membership.OneLine;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingConflict;
+import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingUse;
 import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.Background;
@@ -17,12 +15,14 @@ import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.service.TableHolders;
 import io.gossip.spring.service.Waves;
+import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.store.FileSync;
 import io.gossip.spring.support.beans.FirstUse;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -95,7 +95,9 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     this.keeper =
         start.file == null
             ? null
-            : new FileKeeper(new FileSync(start.file, table, writer()::write, writer()::fill), stores -> FileHolders.announce(Objects.requireNonNull(node), stores));
+            : new FileKeeper(
+                new FileSync(start.file, table, writer()::write, writer()::fill),
+                stores -> FileHolders.announce(Objects.requireNonNull(node), stores));
     this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
     if (subscription != null) {
       firstUse.note();
@@ -218,7 +220,10 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     boolean needsFile = node != null && !start.mayEndWithProcess() && keeper == null;
     return table
         .whyReadOnly()
-        .orElse(needsFile && !FileHolders.areKnownTo(Objects.requireNonNull(node)) ? FileHolders.NONE : null);
+        .orElse(
+            needsFile && !FileHolders.areKnownTo(Objects.requireNonNull(node))
+                ? FileHolders.NONE
+                : null);
   }
 
   private CompletionStage<ClusterSettings.Receipt> write(Map<String, @Nullable String> values) {

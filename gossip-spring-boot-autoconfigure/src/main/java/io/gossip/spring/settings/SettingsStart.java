@@ -1,9 +1,9 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.support.isolation.Isolation;
 import io.gossip.spring.settings.binding.Inspection;
 import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.store.SettingsFile;
+import io.gossip.spring.support.isolation.Isolation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

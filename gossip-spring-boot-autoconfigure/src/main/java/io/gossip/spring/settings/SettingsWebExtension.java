@@ -1,9 +1,9 @@
 package io.gossip.spring.settings;
 
-import org.springframework.boot.actuate.endpoint.SecurityContext;
 import io.gossip.setting.SettingRefusedException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
@@ -25,7 +25,8 @@ public final class SettingsWebExtension {
       @Nullable String key,
       @Nullable String value,
       @Nullable String service,
-      @Nullable Duration timeout, SecurityContext security) {
+      @Nullable Duration timeout,
+      SecurityContext security) {
     if (key != null) {
       return endpoint.outcome(new String[] {key}, value, service, timeout, security);
     }

@@ -1,6 +1,5 @@
 package io.gossip.spring.actuate;
 
-import org.springframework.boot.actuate.endpoint.Sanitizer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -129,7 +129,8 @@ class DescriptorFactoryTest {
         NOW,
         none,
         null,
-        new Explanations(List::of, reasons, scores, MessageCounts.Source.NONE::counts, List::of), new ShownValues(true, new Sanitizer()));
+        new Explanations(List::of, reasons, scores, MessageCounts.Source.NONE::counts, List::of),
+        new ShownValues(true, new Sanitizer()));
   }
 
   /**

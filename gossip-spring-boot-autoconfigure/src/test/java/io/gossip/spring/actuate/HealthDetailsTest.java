@@ -1,11 +1,10 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.GossipNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.GossipNode;
 import io.gossip.NodeReport;
 import io.gossip.membership.Membership;
-import io.gossip.netty.Protection;
 import io.gossip.spring.service.Members;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.Convergence;

@@ -20,7 +20,8 @@ import org.springframework.context.annotation.Bean;
 /** What an application gives away with {@code management.endpoints.web.exposure.include=*}. */
 class ExposedByStarTest {
 
-  private static final List<String> METADATA = List.of("gossip", "gossipinstances", "gossiptargets");
+  private static final List<String> METADATA =
+      List.of("gossip", "gossipinstances", "gossiptargets");
 
   @AutoClose private final Cluster cluster = new Cluster();
 

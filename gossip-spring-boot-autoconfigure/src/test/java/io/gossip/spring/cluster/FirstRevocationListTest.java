@@ -1,6 +1,5 @@
 package io.gossip.spring.cluster;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.revocation.ClusterRevocations;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

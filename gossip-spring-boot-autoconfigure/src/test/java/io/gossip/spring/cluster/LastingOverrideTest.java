@@ -1,11 +1,11 @@
 package io.gossip.spring.cluster;
 
-import io.gossip.GossipNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.http.HttpMethod.GET;
 import static org.springframework.http.HttpMethod.POST;
 
+import io.gossip.GossipNode;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.override.LastingOverride;

@@ -1,14 +1,14 @@
 package io.gossip.spring.cluster;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.spring.Cluster;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpMethod;
@@ -25,7 +25,10 @@ class SettingsEndpointTest {
       ConfigurableApplicationContext first =
           cluster.web(
               "shop",
-              Actuator.open(KEYS, "management.endpoint.gossipsettings.access=unrestricted", "management.endpoint.gossipsettings.show-values=always"));
+              Actuator.open(
+                  KEYS,
+                  "management.endpoint.gossipsettings.access=unrestricted",
+                  "management.endpoint.gossipsettings.show-values=always"));
       Actuator open = new Actuator(first);
       assertThat(post(open, "shop.limit", "5")).as("no other member has it").isEqualTo(202);
       assertThat(post(open, "spring.a", "5")).isEqualTo(403);

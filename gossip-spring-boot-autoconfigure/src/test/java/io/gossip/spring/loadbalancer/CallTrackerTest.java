@@ -1,9 +1,9 @@
 package io.gossip.spring.loadbalancer;
 
-import io.gossip.spring.addressee.Addressee;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Member;
+import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.calls.CalledInstance;
 import io.gossip.spring.loadbalancer.clients.AttemptRules;
@@ -42,7 +42,11 @@ class CallTrackerTest {
   private boolean isPortClosed;
   private final CallTracker tracker =
       new CallTracker(
-          "stock", new Addressee.Cluster("production"), stock.choices.of("stock"), new AttemptRules(true, null), callee -> isPortClosed);
+          "stock",
+          new Addressee.Cluster("production"),
+          stock.choices.of("stock"),
+          new AttemptRules(true, null),
+          callee -> isPortClosed);
 
   @Test
   void aWaitingCallIsShownUntilABlockingClientIsInterrupted() {

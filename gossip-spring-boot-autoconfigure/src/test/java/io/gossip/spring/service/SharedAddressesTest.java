@@ -1,17 +1,17 @@
 package io.gossip.spring.service;
 
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
-import java.util.TreeMap;
-import io.gossip.membership.Membership;
-import io.gossip.membership.Member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.Member;
+import io.gossip.membership.Membership;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class SharedAddressesTest {
@@ -89,8 +89,7 @@ class SharedAddressesTest {
   }
 
   private static List<Integer> ports(ServiceDirectory members, Lease... leases) {
-    return new OutsideReader(
-            () -> List.of(leases), () -> members, () -> RevocationList.UNKNOWN)
+    return new OutsideReader(() -> List.of(leases), () -> members, () -> RevocationList.UNKNOWN)
         .current().instances("old").stream().map(each -> each.service().port()).toList();
   }
 }

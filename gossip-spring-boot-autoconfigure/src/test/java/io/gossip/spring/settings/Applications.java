@@ -1,12 +1,12 @@
 package io.gossip.spring.settings;
 
-import org.springframework.boot.actuate.endpoint.Sanitizer;
 import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipFlagsAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipSettingsAutoConfiguration;
 import io.gossip.spring.settings.inspection.ConditionReads;
 import java.util.Map;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -69,7 +69,8 @@ final class Applications {
 
   /** Returns an endpoint that shows all values. */
   static GossipSettingsEndpoint endpoint(ApplicationContext context) {
-    return new GossipSettingsEndpoint(context.getBean(SettingsService.class), user -> new ShownValues(true, new Sanitizer()));
+    return new GossipSettingsEndpoint(
+        context.getBean(SettingsService.class), user -> new ShownValues(true, new Sanitizer()));
   }
 
   /** Sets a key, and returns its outcome after the wave. */

@@ -1,6 +1,5 @@
 package io.gossip.spring.settings;
 
-import org.springframework.boot.actuate.endpoint.SecurityContext;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
@@ -135,8 +135,7 @@ class ListFormsTest {
           settings(context)
               .update(
                   Map.of("shop.sizes[0]", "1", "shop.sizes[1]", "2", "shop.any.mail.host", "away"));
-          GossipSettingsEndpoint endpoint =
-              Applications.endpoint(context);
+          GossipSettingsEndpoint endpoint = Applications.endpoint(context);
 
           endpoint.removeByParameter("shop.sizes", SecurityContext.NONE);
           settings(context).set("shop.any[404]", "missing");

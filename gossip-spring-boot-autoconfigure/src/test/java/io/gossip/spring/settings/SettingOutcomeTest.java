@@ -1,6 +1,5 @@
 package io.gossip.spring.settings;
 
-import org.springframework.boot.actuate.endpoint.SecurityContext;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.member;
@@ -30,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -366,8 +366,7 @@ class SettingOutcomeTest {
     member("admin")
         .run(admin -> {
           ClusterSettings writer = settings(admin);
-          GossipSettingsEndpoint endpoint =
-              Applications.endpoint(admin);
+          GossipSettingsEndpoint endpoint = Applications.endpoint(admin);
           assertThat(endpoint.settings(SecurityContext.NONE).fetched()).isFalse();
           ApplicationContextRunner shops =
               member("shop", Shop.bean())

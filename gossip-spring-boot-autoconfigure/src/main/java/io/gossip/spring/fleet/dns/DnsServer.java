@@ -1,6 +1,5 @@
 package io.gossip.spring.fleet.dns;
 
-import java.util.function.BooleanSupplier;
 import io.gossip.membership.AddressText;
 import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
@@ -16,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,8 +48,9 @@ public final class DnsServer implements SmartLifecycle, AddOnHealth {
    * @param isCatchingUp returns whether the view may be old, after a pause of this process
    * @throws InvalidGossipPropertyException if the domain is not valid
    */
-  public DnsServer(GossipDnsProperties properties, ListedServices services, BooleanSupplier isCatchingUp) {
- this.isCatchingUp = isCatchingUp;
+  public DnsServer(
+      GossipDnsProperties properties, ListedServices services, BooleanSupplier isCatchingUp) {
+    this.isCatchingUp = isCatchingUp;
     this.host = properties.host().strip();
     this.port = Objects.requireNonNull(properties.port());
     this.domain =
@@ -87,8 +88,7 @@ public final class DnsServer implements SmartLifecycle, AddOnHealth {
             domain, services, new HostAddresses(InetAddress::getByName, lookUps), isCatchingUp);
     QueryHandler handler = new QueryHandler(names, counts, System::nanoTime);
     try {
-      run =
-          new Run(new DnsSockets(address, handler, services::followRegistrations), lookUps);
+      run = new Run(new DnsSockets(address, handler, services::followRegistrations), lookUps);
     } catch (IOException e) {
       throw new InvalidGossipPropertyException(
           "gossip.dns.port",

@@ -45,8 +45,7 @@ final class DnsSockets implements AutoCloseable {
    *
    * @param task runs once a second on the thread of the server
    */
-  DnsSockets(InetSocketAddress address, QueryHandler handler, Runnable task)
-      throws IOException {
+  DnsSockets(InetSocketAddress address, QueryHandler handler, Runnable task) throws IOException {
     this.handler = handler;
     port = address.getPort();
     server =

@@ -1,6 +1,5 @@
 package io.gossip.spring.fleet.dns;
 
-import java.util.function.BooleanSupplier;
 import io.gossip.spring.service.ServiceRecord;
 import io.netty.handler.codec.dns.DnsQuestion;
 import io.netty.handler.codec.dns.DnsRecord;
@@ -16,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,7 +45,8 @@ final class ServiceDomain {
    *
    * @param domain in lower case, with a dot at the end
    */
-  ServiceDomain(String domain, ListedServices services, HostAddresses hosts, BooleanSupplier isCatchingUp) {
+  ServiceDomain(
+      String domain, ListedServices services, HostAddresses hosts, BooleanSupplier isCatchingUp) {
     this.domain = domain;
     this.services = services;
     this.hosts = hosts;

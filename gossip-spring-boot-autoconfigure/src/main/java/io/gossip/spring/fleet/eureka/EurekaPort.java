@@ -56,7 +56,9 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
     this.keeper = new LeaseKeeper(node);
     this.problems = new RegistryProblems(node, keeper);
     this.routes =
-        new Routes(new ReadRoutes(cluster, () -> node.catchingUp() != null), new WriteRoutes(cluster, keeper, node));
+        new Routes(
+            new ReadRoutes(cluster, () -> node.catchingUp() != null),
+            new WriteRoutes(cluster, keeper, node));
     boolean isProtected = password != null || (tls != null && tls.checksClients());
     if (!isProtected && !isOnLoopback) {
       throw new InvalidGossipPropertyException(

@@ -1,7 +1,7 @@
 package io.gossip.spring.fleet.eureka;
 
-import java.util.function.BooleanSupplier;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Answers the requests that read. Not thread-safe. */

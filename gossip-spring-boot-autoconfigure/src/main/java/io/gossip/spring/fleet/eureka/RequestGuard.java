@@ -32,8 +32,7 @@ final class RequestGuard {
     this.isReadingOpen = isReadingOpen;
     this.nanoTime = nanoTime;
     this.limits =
-        new ConcurrentLruCache<>(
-            MAX_ADDRESSES, client -> new Limits(nanoTime.getAsLong()));
+        new ConcurrentLruCache<>(MAX_ADDRESSES, client -> new Limits(nanoTime.getAsLong()));
   }
 
   /** Returns {@code null} if the request may be answered. */

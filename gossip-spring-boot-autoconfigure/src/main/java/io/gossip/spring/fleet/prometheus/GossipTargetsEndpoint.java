@@ -1,15 +1,12 @@
 package io.gossip.spring.fleet.prometheus;
 
-import java.util.HashMap;
-import io.gossip.spring.actuate.ShownValues;
-import org.springframework.boot.actuate.endpoint.SecurityContext;
-import java.util.function.Function;
 import io.gossip.MembershipListener;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.revocation.RevocationList;
 import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.actuate.PlainText;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.service.FirstView;
 import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.GossipInstance;
@@ -21,6 +18,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,10 +28,12 @@ import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
@@ -64,7 +64,8 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
   /**
    * Labels take most of the time of an answer. An entry lasts as long as its instance is in use.
    */
-  private final Map<ShownValues, Map<GossipInstance, Map<String, Object>>> knownGroups = new HashMap<>();
+  private final Map<ShownValues, Map<GossipInstance, Map<String, Object>>> knownGroups =
+      new HashMap<>();
 
   /** Lists the instances that a node with this view and phase knows. */
   public GossipTargetsEndpoint(
@@ -74,7 +75,8 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
       GossipServices services,
       BooleanSupplier awaitsOutside,
       Duration keepFailed,
-      FirstWait wait, Function<SecurityContext, ShownValues> shownTo) {
+      FirstWait wait,
+      Function<SecurityContext, ShownValues> shownTo) {
     this.shownTo = shownTo;
     this.view = view;
     this.phase = phase;
@@ -130,7 +132,8 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
       if (url != null
           && (wanted.isEmpty() || wanted.contains(each.service().serviceId()))
           && takePlace(url, members, outside)) {
-        groups.add(Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(each, url, shown)));
+        groups.add(
+            Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(each, url, shown)));
       }
     }
     members.forEach((url, instance) -> {
@@ -156,10 +159,18 @@ public final class GossipTargetsEndpoint implements MembershipListener, AddOnHea
     return !members.containsKey(url) && outside.add(url);
   }
 
-  private synchronized Map<String, Object> group(GossipInstance instance, MetricsUrl url, ShownValues shown) {
-    return knownGroups.computeIfAbsent(shown, any -> new WeakHashMap<>()).computeIfAbsent(
-        instance,
-        any -> Map.of("targets", List.of(url.address()), "labels", TargetLabels.of(instance, url, shown)));
+  private synchronized Map<String, Object> group(
+      GossipInstance instance, MetricsUrl url, ShownValues shown) {
+    return knownGroups
+        .computeIfAbsent(shown, any -> new WeakHashMap<>())
+        .computeIfAbsent(
+            instance,
+            any ->
+                Map.of(
+                    "targets",
+                    List.of(url.address()),
+                    "labels",
+                    TargetLabels.of(instance, url, shown)));
   }
 
   private synchronized Map<MetricsUrl, GossipInstance> instances() {

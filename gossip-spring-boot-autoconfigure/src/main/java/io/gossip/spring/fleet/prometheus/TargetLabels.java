@@ -35,7 +35,8 @@ final class TargetLabels {
     return labels;
   }
 
-  private static Map<String, String> of(ServiceRecord service, String zone, MetricsUrl url, ShownValues shown) {
+  private static Map<String, String> of(
+      ServiceRecord service, String zone, MetricsUrl url, ShownValues shown) {
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("__scheme__", url.scheme());
     labels.put("__metrics_path__", url.path());
@@ -46,7 +47,8 @@ final class TargetLabels {
     labels.put(META + "version", Objects.requireNonNullElse(service.version(), ""));
     labels.put(META + "status", service.status().name());
     service.ports().forEach((name, port) -> add(labels, "port_" + name, port.toString()));
-    shown.metadata(service.metadata())
+    shown
+        .metadata(service.metadata())
         .forEach((key, value) -> add(labels, "metadata_" + key, value));
     return labels;
   }

@@ -36,14 +36,10 @@ public final class ServerThread {
    *
    * @param part what the log calls the server
    */
-  public static LastingLoop start(String name, String part, Opening opening)
-      throws IOException {
+  public static LastingLoop start(String name, String part, Opening opening) throws IOException {
     LastingLoop server =
         new LastingLoop(
-            name,
-            part,
-            Background::countFailure,
-            run -> opening.open(new ServerThread(run)));
+            name, part, Background::countFailure, run -> opening.open(new ServerThread(run)));
     server.open();
     return server;
   }

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param bodyFailures gets what reading the answer's body throws, which the load balancer misses
  */
 public record Attempt(
-    ServiceCalls service, Call call, @Nullable Addressee addressee, AttemptRules rules, Consumer<Throwable> bodyFailures) {
+    ServiceCalls service,
+    Call call,
+    @Nullable Addressee addressee,
+    AttemptRules rules,
+    Consumer<Throwable> bodyFailures) {
 
   /** Returns whether there is a reason to watch the body of the answer. */
   boolean watchesBody() {

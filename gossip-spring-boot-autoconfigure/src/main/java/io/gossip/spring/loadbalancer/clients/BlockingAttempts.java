@@ -1,7 +1,7 @@
 package io.gossip.spring.loadbalancer.clients;
 
-import java.io.Closeable;
 import io.gossip.spring.loadbalancer.portcheck.Wait;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -1,20 +1,20 @@
 package io.gossip.spring.loadbalancer.clients;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Collection;
-import java.util.TreeMap;
-import java.util.Map;
-import java.net.URI;
-import io.gossip.spring.addressee.Addressee;
 import feign.Client;
 import feign.Request;
 import feign.Response;
+import io.gossip.spring.addressee.Addressee;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalancedRetryFactory;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;

@@ -1,18 +1,17 @@
 package io.gossip.spring.loadbalancer.clients;
 
-import org.springframework.http.server.reactive.ServerHttpRequest;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_LOADBALANCER_RESPONSE_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_REQUEST_URL_ATTR;
 import static org.springframework.cloud.gateway.support.ServerWebExchangeUtils.GATEWAY_SCHEME_PREFIX_ATTR;
 
 import java.net.URI;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.cloud.gateway.filter.GatewayFilterChain;
 import org.springframework.cloud.gateway.filter.GlobalFilter;
 import org.springframework.cloud.gateway.filter.ReactiveLoadBalancerClientFilter;
 import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.core.Ordered;
 import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
@@ -53,7 +52,9 @@ public final class GatewayCalls implements GlobalFilter, Ordered {
             exchange.getAttributes().remove(GATEWAY_LOADBALANCER_RESPONSE_ATTR);
             exchange.getAttributes().put(GATEWAY_REQUEST_URL_ATTR, url);
           }
-          return chain.filter(watched).then(Mono.defer(() -> repeatIfRefused(exchange, request, attempts)));
+          return chain
+              .filter(watched)
+              .then(Mono.defer(() -> repeatIfRefused(exchange, request, attempts)));
         });
     return attempts
         .send(call, failure -> !request.wasRead && !exchange.getResponse().isCommitted())

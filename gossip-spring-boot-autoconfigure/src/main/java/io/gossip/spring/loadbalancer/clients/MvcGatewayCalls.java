@@ -1,11 +1,10 @@
 package io.gossip.spring.loadbalancer.clients;
 
-import org.springframework.http.client.ClientHttpResponse;
-import java.util.Objects;
 import io.gossip.spring.addressee.Addressee;
 import io.gossip.spring.diagnostics.InstanceLostException;
 import io.gossip.spring.support.beans.Declarations;
 import java.io.InputStream;
+import java.util.Objects;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -17,6 +16,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
 import org.springframework.cloud.gateway.server.mvc.common.MvcUtils;
 import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;

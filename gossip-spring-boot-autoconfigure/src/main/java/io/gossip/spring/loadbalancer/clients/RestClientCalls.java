@@ -1,7 +1,5 @@
 package io.gossip.spring.loadbalancer.clients;
 
-import io.gossip.spring.addressee.Addressee;
-import java.net.URI;
 import io.gossip.spring.loadbalancer.calls.Call;
 import io.gossip.spring.loadbalancer.clients.BlockingAttempts.Delivery;
 import io.gossip.spring.support.beans.Declarations;
@@ -84,7 +82,8 @@ public final class RestClientCalls extends SpringCloudProxies {
                     request.getHeaders().clear(); // later interceptors add theirs again
                     request.getHeaders().addAll(headers);
                   }
-                  return balancing.intercept(request, body, new AddressedExecution(execution, attempts));
+                  return balancing.intercept(
+                      request, body, new AddressedExecution(execution, attempts));
                 },
                 () ->
                     Requests.isIdempotent(request.getMethod().name())

@@ -73,8 +73,14 @@ public final class WebClientCalls extends SpringCloudProxies {
     return attempts
         .send(
             Mono.defer(() -> balancing.filter(marked, ending))
-   .flatMap(response -> attempts.wasMisdirected() && written.isValue() && attempts.repeats()
-       ? response.releaseBody().onErrorComplete().then(Mono.error(ReactiveAttempts::grantedAfterRefusal)) : Mono.just(response)), failure -> written.canBeSentAgain())
+                .flatMap(response ->
+                    attempts.wasMisdirected() && written.isValue() && attempts.repeats()
+                        ? response
+                            .releaseBody()
+                            .onErrorComplete()
+                            .then(Mono.error(ReactiveAttempts::grantedAfterRefusal))
+                        : Mono.just(response)),
+            failure -> written.canBeSentAgain())
         .onErrorMap(NoRetry.class, hidden -> hidden.failure)
         .map(response -> watchBody(response, attempts.last()));
   }

@@ -32,7 +32,10 @@ public final class DiscoveryScheme implements InitializingBean {
     this.servers = servers;
   }
 
-  /** Lets a channel use the node of this context, and name the addressee of its calls. A channel with another scheme sends what it did before. */
+  /**
+   * Lets a channel use the node of this context, and name the addressee of its calls. A channel
+   * with another scheme sends what it did before.
+   */
   public void assign(ManagedChannelBuilder<?> channel) {
     try {
       ChannelAddressees addressees = new ChannelAddressees();
@@ -87,7 +90,10 @@ public final class DiscoveryScheme implements InitializingBean {
                 + "'");
       }
       return new ServiceResolver(
-          service, Objects.requireNonNullElse(args.getArg(SERVERS), servers), Objects.requireNonNullElseGet(args.getArg(ADDRESSEES), ChannelAddressees::new), args);
+          service,
+          Objects.requireNonNullElse(args.getArg(SERVERS), servers),
+          Objects.requireNonNullElseGet(args.getArg(ADDRESSEES), ChannelAddressees::new),
+          args);
     }
   }
 }

@@ -1,10 +1,7 @@
 package io.gossip.spring.loadbalancer.grpc;
 
-import io.gossip.spring.addressee.Addressee.Server;
 import io.gossip.spring.addressee.Addressee;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Map;
+import io.gossip.spring.addressee.Addressee.Server;
 import io.gossip.spring.service.GossipInstance;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
@@ -13,14 +10,15 @@ import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.Suspects;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -33,7 +31,10 @@ public final class GrpcServers {
    * @param addressees those of the servers that understand them
    * @param endSoon whether the addresses end soon although no listener is told
    */
-  record Found(Set<InetSocketAddress> addresses, Map<InetSocketAddress, Addressee> addressees, boolean endSoon) {}
+  record Found(
+      Set<InetSocketAddress> addresses,
+      Map<InetSocketAddress, Addressee> addressees,
+      boolean endSoon) {}
 
   private final SingletonSupplier<GossipServices> services;
   private final SingletonSupplier<LastOutsideInstances> registered;
@@ -91,7 +92,8 @@ public final class GrpcServers {
       }
     }
     outside.forEach(each -> addresses.add(address(each.service())));
-    return new Found(addresses, addressees, !outside.equals(services.obtain().outside().instances(service)));
+    return new Found(
+        addresses, addressees, !outside.equals(services.obtain().outside().instances(service)));
   }
 
   private void changed() {

@@ -1,6 +1,5 @@
 package io.gossip.spring.loadbalancer.grpc;
 
-import java.util.Map;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -11,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ final class ServiceResolver extends NameResolver {
   private boolean readsAgain;
 
   ServiceResolver(String service, GrpcServers servers, ChannelAddressees addressees, Args args) {
- this.addressees = addressees;
+    this.addressees = addressees;
     this.service = service;
     this.servers = servers;
     this.channel = args.getSynchronizationContext();

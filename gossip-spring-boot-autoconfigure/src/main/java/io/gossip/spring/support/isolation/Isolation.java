@@ -75,7 +75,8 @@ public final class Isolation extends EnumerablePropertySource<Isolation.Own> {
     values.put("gossip.join.fail-fast", "false");
     values.put("gossip.join.min-members", "1");
     values.put("gossip.revocation.file", "");
-    values.put("gossip.revocation.when-stale", "serve-without-list"); // no authority can reach the test
+    values.put(
+        "gossip.revocation.when-stale", "serve-without-list"); // no authority can reach the test
     values.put("gossip.settings.file", "");
     values.put("gossip.settings.startup-timeout", "0s");
     values.put("gossip.shutdown.drain-delay", "0s");

@@ -54,8 +54,7 @@ class DnsAnswersTest {
               throw new UnknownHostException(name);
             },
             Runnable::run);
-    ServiceDomain domain =
-        new ServiceDomain("gossip.internal.", served.listed, none, () -> false);
+    ServiceDomain domain = new ServiceDomain("gossip.internal.", served.listed, none, () -> false);
 
     Answer answer = domain.answer(new DefaultDnsQuestion(BOOKS, DnsRecordType.SRV), 0);
 

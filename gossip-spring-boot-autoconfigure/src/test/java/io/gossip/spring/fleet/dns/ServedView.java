@@ -35,7 +35,8 @@ final class ServedView implements AutoCloseable {
       new ListedServices(
           () -> view, () -> phase, services, services::whyNotListed, FirstWait.usual(() -> now));
   final DnsServer server =
-      new DnsServer(new GossipDnsProperties(0, "127.0.0.1", "Gossip.Internal."), listed, () -> false);
+      new DnsServer(
+          new GossipDnsProperties(0, "127.0.0.1", "Gossip.Internal."), listed, () -> false);
 
   ServedView() {
     server.start();

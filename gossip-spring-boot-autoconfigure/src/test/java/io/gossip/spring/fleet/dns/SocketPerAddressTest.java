@@ -26,7 +26,8 @@ class SocketPerAddressTest {
     try (ServedView served = new ServedView();
         DatagramSocket client = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       DnsServer server =
-          new DnsServer(new GossipDnsProperties(0, "0.0.0.0", "gossip.internal"), served.listed, () -> false);
+          new DnsServer(
+              new GossipDnsProperties(0, "0.0.0.0", "gossip.internal"), served.listed, () -> false);
       server.start();
       try {
         client.setSoTimeout(20_000);

@@ -80,7 +80,8 @@ class EurekaAccessTest {
 
   @Test
   void shortPasswordOutsideLoopbackFailsTheStart() {
-    Map<String, String> settings = Map.of("host", "0.0.0.0", "username", "a", "password", "1234567");
+    Map<String, String> settings =
+        Map.of("host", "0.0.0.0", "username", "a", "password", "1234567");
 
     assertThatThrownBy(() -> new AnsweringMember(settings).close())
         .hasMessageContainingAll("gossip.eureka.password", "at least 8 characters")

@@ -1,8 +1,5 @@
 package io.gossip.spring.fleet.prometheus;
 
-import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.actuate.endpoint.Sanitizer;
-import io.gossip.spring.actuate.ShownValues;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.Member;
@@ -11,6 +8,7 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
+import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.service.FirstWait;
 import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.GossipServices;
@@ -26,6 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.endpoint.Sanitizer;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.util.ObjectUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -58,7 +58,8 @@ class GossipTargetsEndpointTest {
               () -> leases),
           () -> awaitsOutside,
           KEEP,
-          FirstWait.usual(() -> now), user -> new ShownValues(true, new Sanitizer()));
+          FirstWait.usual(() -> now),
+          user -> new ShownValues(true, new Sanitizer()));
 
   @Test
   void outsideInstanceIsMarkedAndReplacesAFailedMemberAtItsAddress() {
@@ -315,7 +316,8 @@ class GossipTargetsEndpointTest {
 
   private JsonNode groups(String... services) {
     assertThat(status()).isEqualTo(200);
-    return JsonMapper.shared().valueToTree(endpoint.targets(services, SecurityContext.NONE).getBody());
+    return JsonMapper.shared()
+        .valueToTree(endpoint.targets(services, SecurityContext.NONE).getBody());
   }
 
   private String label(String name) {

@@ -26,7 +26,8 @@ class ReactiveWaitTest {
           new Attempt(
               stock,
               stock.begin(VanishedHost.at(81), this),
-              null, new AttemptRules(true, host.lost),
+              null,
+              new AttemptRules(true, host.lost),
               failure -> {}));
 
   @Test

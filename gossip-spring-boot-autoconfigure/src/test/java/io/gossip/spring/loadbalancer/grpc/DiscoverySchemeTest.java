@@ -1,23 +1,17 @@
 package io.gossip.spring.loadbalancer.grpc;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.gossip.spring.addressee.AddresseeCheck;
-import io.gossip.spring.addressee.Addressee;
-import java.util.function.Consumer;
-import io.grpc.ServerBuilder;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerInterceptor;
-import io.gossip.GossipNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.GossipNode;
 import io.gossip.membership.Member;
 import io.gossip.membership.Membership;
 import io.gossip.registry.Lease;
 import io.gossip.revocation.RevocationList;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.addressee.Addressee;
+import io.gossip.spring.addressee.AddresseeCheck;
 import io.gossip.spring.service.FixedLease;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.LastOutsideInstances;
@@ -26,9 +20,13 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
+import io.grpc.ServerBuilder;
+import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyServerBuilder;
@@ -50,11 +48,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real channels to real servers, for a view that the test makes up. */
@@ -242,7 +242,7 @@ class DiscoverySchemeTest {
         new DiscoveryScheme(
             new GrpcServers(
                 () -> services,
-() -> "production",
+                () -> "production",
                 true,
                 () -> now,
                 task -> {
@@ -274,7 +274,8 @@ class DiscoverySchemeTest {
           answer.onNext(name);
           answer.onCompleted();
         });
-    NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(NetUtil.LOCALHOST4, 0))
+    NettyServerBuilder builder =
+        NettyServerBuilder.forAddress(new InetSocketAddress(NetUtil.LOCALHOST4, 0))
             .addService(ServerServiceDefinition.builder("Server").addMethod(NAME, handler).build());
     setUp.accept(builder);
     Server server = builder.build().start();

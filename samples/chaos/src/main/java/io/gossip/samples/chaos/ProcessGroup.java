@@ -80,7 +80,7 @@ final class ProcessGroup implements AutoCloseable {
                   "--gossip.bind.host=" + host,
                   "--gossip.bind.port=" + ports.get(i),
                   "--gossip.seeds=" + seeds,
-"--gossip.security.insecure=true",
+                  "--gossip.security.insecure=true",
                   "--gossip.node-id=" + name)));
     }
     for (int i = 0; i < options.customers; i++) {
@@ -94,7 +94,7 @@ final class ProcessGroup implements AutoCloseable {
                   "--gossip.bind.host=" + near,
                   "--gossip.bind.port=" + ports.get(options.instances + i),
                   "--gossip.seeds=" + seeds,
-"--gossip.security.insecure=true",
+                  "--gossip.security.insecure=true",
                   "--gossip.node-id=customer-" + (i + 1),
                   balancer.argument(),
                   "--rate=" + options.rate / options.customers,

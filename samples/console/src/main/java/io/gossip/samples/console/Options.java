@@ -1,10 +1,10 @@
 package io.gossip.samples.console;
 
-import io.gossip.crypto.Keyring;
-import io.gossip.crypto.Key;
-import io.gossip.netty.Encryption;
 import io.gossip.GossipNode;
 import io.gossip.GossipNodeBuilder;
+import io.gossip.crypto.Key;
+import io.gossip.crypto.Keyring;
+import io.gossip.netty.Encryption;
 import io.gossip.swim.Seed;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
