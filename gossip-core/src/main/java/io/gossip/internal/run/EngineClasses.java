@@ -29,7 +29,7 @@ final class EngineClasses {
       swim.transmit.RepliesToDeparted wire.EntryUse wire.EvidenceCode wire.MalformedPacketException
       wire.MessageReader wire.MessageRules wire.MessageType wire.MessageWriter wire.Notice
       wire.NumberList wire.Payload wire.Proof wire.Protocol wire.RangeStatus wire.RefusalReason
-      wire.TableName wire.Fields
+      wire.TableName wire.Fields swim.join.SourceContact
       """;
 
   /** The names below {@code io.gossip}. */

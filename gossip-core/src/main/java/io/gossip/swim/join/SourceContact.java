@@ -1,5 +1,6 @@
 package io.gossip.swim.join;
 
+import java.util.LinkedHashSet;
 import io.gossip.membership.Member;
 import io.gossip.swim.Seed;
 import io.gossip.swim.members.EngineContext;
@@ -7,7 +8,6 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One source of seeds: when it is asked, and what it has answered. */
@@ -60,7 +60,7 @@ public final class SourceContact {
   private long nextAt = Peer.NEVER;
   private long readAt = -READ_PAUSE_NANOS;
   private boolean isReadDue;
-  private Set<Long> listed = Set.of();
+  private final Set<Long> listed = new LinkedHashSet<>();
   private @Nullable String problem = "has not answered yet";
 
   SourceContact(
@@ -125,7 +125,8 @@ public final class SourceContact {
    */
   public void listed(long now, List<Seed> addresses, List<ListedProcess> processes) {
     problem = null;
-    listed = processes.stream().map(ListedProcess::handle).collect(Collectors.toSet());
+    listed.clear();
+    processes.forEach(each -> listed.add(each.handle()));
     seeds.replace(now, replacesConfigured ? null : this, addresses);
     search.search(
         now, processes.stream().filter(each -> !entries.isWaiting(each.handle())).toList());

@@ -9,7 +9,6 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.Protocol;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +58,7 @@ public final class MemberWatch implements Extension {
   private Map<Long, StreamMember> others = new LinkedHashMap<>();
 
   /** The members that were declared dead for their silence, and may go on behind a cut. */
-  private Set<Long> silent = Set.of();
+  private Set<Long> silent = new LinkedHashSet<>();
 
   private long version = -1;
   private int refused;
@@ -116,7 +115,7 @@ public final class MemberWatch implements Extension {
     Map<Long, StreamMember> before = others;
     Set<Long> silentBefore = silent;
     others = new LinkedHashMap<>();
-    silent = new HashSet<>();
+    silent = new LinkedHashSet<>();
     for (Peer peer : list.kept(0)) {
       if (peer != list.self()) {
         others.put(peer.handle, memberOf(peer));
