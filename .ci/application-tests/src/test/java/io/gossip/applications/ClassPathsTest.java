@@ -126,6 +126,7 @@ class ClassPathsTest {
             route + "predicates[0]=Path=${shop.path:/old}",
             route + "filters[0]=SetPath=/call/partner",
             "--gossip.settings.keys=shop.*",
+            "--gossip.settings.file=none",
             "--gossip.settings.refresh-scope=false", // so that no wave helps
             "--management.endpoints.web.exposure.include=*",
             "--management.endpoint.gossipsettings.access=unrestricted")) {
@@ -258,6 +259,7 @@ class ClassPathsTest {
         shop.start(
             "own-pool",
             "--gossip.settings.keys=shop.*",
+            "--gossip.settings.file=none",
             "--spring.datasource.username=${shop.user:owner}")) {
       assertThat(process.awaitLine("user: ")).endsWith("reader");
       assertThat(process.awaitLine("complete: ")).endsWith("true");
@@ -399,6 +401,7 @@ class ClassPathsTest {
                 pom,
                 name,
                 "--gossip.settings.keys=limit." + name,
+                "--gossip.settings.file=none",
                 "--gossip.cache.names=prices"))
         .contains("setting: 5", "cached: null");
   }

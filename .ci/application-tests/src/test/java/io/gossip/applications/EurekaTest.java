@@ -234,6 +234,7 @@ class EurekaTest {
             mover,
             "flags",
             "--gossip.settings.keys=shop.*",
+            "--gossip.settings.file=none",
             "--management.endpoints.web.exposure.include=gossipsettings",
             "--management.endpoint.gossipsettings.access=unrestricted")) {
       awaitCalls(desk, "flags", flags.awaitStarted());

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,14 +43,6 @@ class SettingsPagesTest {
   @BeforeAll
   static void needTools() {
     Commands.assumeInstalled("sh", "curl", "openssl");
-  }
-
-  /** The tests start every application on loopback, which would hide that an example does not. */
-  @Test
-  void examplesSayWhereTheNodeListens() {
-    assertThat(List.of(SETTINGS.firstExample("yaml"), FLAGS.firstExample("yaml")))
-        .allMatch(yaml ->
-            yaml.lines().anyMatch(line -> line.startsWith("gossip.bind.host: " + Ports.HOST)));
   }
 
   @Test

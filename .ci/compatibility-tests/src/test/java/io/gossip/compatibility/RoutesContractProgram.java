@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +50,12 @@ final class RoutesContractProgram {
 
   public static void main(String[] args) throws IOException {
     Awaitility.setDefaultTimeout(Duration.ofMinutes(2)); // a new cluster lists after a minute
-    new RoutesContractProgram().run();
+    new RoutesContractProgram().run(Path.of(args[0]));
     System.exit(0);
   }
 
-  private void run() throws IOException {
-    ConfigurableApplicationContext answering = startMembers();
+  private void run(Path folder) throws IOException {
+    ConfigurableApplicationContext answering = startMembers(folder);
     addEureka("POST /eureka/apps/COVERS", Http.JSON, Registrations.json("covers", 3000));
     addEureka("POST /eureka/apps/INK", Http.XML, Registrations.xml("ink", 3443));
     await().until(() -> eureka.status("GET /eureka/apps") == 200 && web.status(TARGETS) == 200);
@@ -86,7 +87,7 @@ final class RoutesContractProgram {
     contract.print();
   }
 
-  private ConfigurableApplicationContext startMembers() {
+  private ConfigurableApplicationContext startMembers(Path folder) {
     ConfigurableApplicationContext answering =
         Applications.start(
             Application.class,
@@ -101,6 +102,7 @@ final class RoutesContractProgram {
                 "--gossip.dns.port=" + dnsPort,
                 "--gossip.instance.register=false",
                 "--gossip.settings.keys=shop.*",
+                "--gossip.settings.file=" + folder.resolve("settings.json"),
                 "--management.endpoint.gossipsettings.access=unrestricted"));
     Applications.start(
         Application.class,

@@ -1,11 +1,11 @@
 package io.gossip.swim.join;
 
-import java.util.LinkedHashSet;
 import io.gossip.membership.Member;
 import io.gossip.swim.Seed;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

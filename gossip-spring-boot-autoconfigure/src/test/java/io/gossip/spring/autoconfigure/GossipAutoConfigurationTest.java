@@ -298,7 +298,7 @@ class GossipAutoConfigurationTest {
   @Test
   void connectionDetailsReplaceTheSeeds() {
     application
-        .withPropertyValues("gossip.seeds=127.0.0.1:1")
+        .withPropertyValues("gossip.seeds=127.0.0.1:1", "gossip.security.insecure=true")
         .withBean(GossipConnectionDetails.class, () -> () -> List.of("127.0.0.1:2"))
         .run(context ->
             assertThat(

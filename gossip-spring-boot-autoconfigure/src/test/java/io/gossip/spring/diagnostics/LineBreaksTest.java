@@ -104,6 +104,7 @@ class LineBreaksTest {
   @Test
   void settingThatIsNoLogLevelIsRefused() {
     application("gossip.settings.keys", "logging.level.*")
+        .withPropertyValues("gossip.settings.file=none")
         .withBean(LoggingRebinder.class)
         .run(context -> {
           ClusterSettings settings = context.getBean(ClusterSettings.class);
@@ -118,6 +119,7 @@ class LineBreaksTest {
   @Test
   void valueInTheExceptionOfAListenerStaysOnItsLine(CapturedOutput log) {
     application("gossip.settings.keys", "shop.*")
+        .withPropertyValues("gossip.settings.file=none")
         .withBean(ParsesLimit.class)
         .run(context -> context.getBean(ClusterSettings.class).update(Map.of("shop.limit", TEXT)));
     assertThat(log).contains("NumberFormatException", SHOWN, "ParsesLimit.on");

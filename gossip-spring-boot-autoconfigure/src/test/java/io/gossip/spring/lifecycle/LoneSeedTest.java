@@ -62,7 +62,7 @@ class LoneSeedTest {
     AddressPreference outside =
         new AddressPreference(
             "192.0.2.1", null, List.of(), List.of(), AddressPreference.Family.AUTO);
-    seed = node().address(outside).build();
+    seed = node().address(outside).insecure().build();
     seed.start();
 
     assertThat(waitOf(true).mayBeFound(seed, System.nanoTime())).isTrue();

@@ -45,7 +45,10 @@ class SeedSourceBeansTest {
                   GossipSeedTableAutoConfiguration.class,
                   GossipSeedRegistryAutoConfiguration.class))
           .withPropertyValues(
-              "gossip.bind.host=127.0.0.1", "gossip.bind.port=0", "gossip.shutdown.drain-delay=0s");
+              "gossip.security.insecure=true",
+              "gossip.bind.host=127.0.0.1",
+              "gossip.bind.port=0",
+              "gossip.shutdown.drain-delay=0s");
   private final ApplicationContextRunner withTable =
       runner.withPropertyValues("gossip.seed-table.enabled=true");
 
@@ -98,6 +101,7 @@ class SeedSourceBeansTest {
               EmptyRegistry.class,
               "edge",
               "gossip.seed-registry.enabled=true",
+              "gossip.security.insecure=true",
               "management.endpoints.web.exposure.include=gossiptargets");
       await().atMost(Cluster.PATIENCE).until(() -> Cluster.node(alone).phase() == Phase.ALONE);
       assertThatThrownBy(() ->

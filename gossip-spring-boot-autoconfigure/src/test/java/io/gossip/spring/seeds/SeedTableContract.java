@@ -156,6 +156,7 @@ abstract class SeedTableContract {
                     .cluster(name)
                     .bindHost(InetAddress.getLoopbackAddress())
                     .bindPort(0)
+                    .insecure()
                     .seedSources(List.of(new SeedTable(together, name, "shop")))
                     .build())
             .toList();

@@ -119,6 +119,7 @@ class ClusterSettingsTest {
             "spring.cloud.refresh.on-restart.enabled=false", // needs a SpringApplication
             "gossip.bind.host=127.0.0.1",
             "gossip.bind.port=0",
+            "gossip.settings.file=none",
             "gossip.shutdown.drain-delay=0s");
   }
 

@@ -196,6 +196,7 @@ class RefusedValuesTest {
                 .withConfiguration(AutoConfigurations.of(GossipSeedTableAutoConfiguration.class))
                 .withPropertyValues(
                     "gossip.seed-table.enabled=" + byTable,
+                    "gossip.security.insecure=true",
                     "gossip.seed-table.url=jdbc:h2:mem:"
                         + folder.getFileName()
                         + ";DB_CLOSE_DELAY=-1");
