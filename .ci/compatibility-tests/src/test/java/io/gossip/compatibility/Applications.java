@@ -31,6 +31,10 @@ final class Applications {
           "--gossip.shutdown.drain-delay=0s",
           "--management.endpoints.web.exposure.include=*",
           "--management.endpoint.gossipkeys.access=unrestricted",
+          "--management.endpoint.gossip.show-values=always",
+          "--management.endpoint.gossipinstances.show-values=always",
+          "--management.endpoint.gossipsettings.show-values=always",
+          "--management.endpoint.gossiptargets.show-values=always",
           "--management.endpoint.health.show-details=always",
           "--management.info.gossip.enabled=true");
 

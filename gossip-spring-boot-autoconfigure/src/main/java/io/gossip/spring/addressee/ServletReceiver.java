@@ -53,12 +53,12 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
         throws IOException, ServletException {
-      if (!(request instanceof HttpServletRequest http
-          && http.getHeader(Addressee.HEADER) instanceof String header)) {
+      if (!(request instanceof HttpServletRequest http)
+          || http.getHeader(Addressee.HEADER) == null) {
         chain.doFilter(request, response);
         return;
       }
-      Addressee addressee = new Addressee(header);
+      Addressee addressee = new Addressee(http.getHeader(Addressee.HEADER));
       if (http.getDispatcherType() == DispatcherType.REQUEST
           && check.obtain().refuses(addressee, () -> socketOf(http))) {
         refuse(addressee, http, (HttpServletResponse) response);
@@ -78,7 +78,8 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
       throws IOException {
     response.setHeader(
         Addressee.REFUSED, addressee.mark(request.getMethod(), request.getRequestURI()));
-    if (request.getContentType() instanceof String type && type.startsWith("application/grpc")) {
+    String type = request.getContentType();
+    if (type != null && type.startsWith("application/grpc")) {
       response.setContentType(type);
       response.setHeader("grpc-status", UNAVAILABLE);
       response.setHeader("grpc-message", AddresseeCheck.REFUSAL);

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -106,11 +107,9 @@ public final class LastingOverride extends BackgroundLifecycle {
   private void restore() {
     synchronized (service) {
       Setting kept = isDecided ? null : find(key());
-      if (kept != null
-          && kept.value() instanceof String value
-          && value.split(" ", 2) instanceof String[] parts
-          && parts.length == 2
-          && (parts[0].equals("OUT_OF_SERVICE") || parts[0].equals("DOWN"))) {
+      String value = kept == null ? null : kept.value();
+      String[] parts = Objects.requireNonNullElse(value, "").split(" ", 2);
+      if (parts.length == 2 && (parts[0].equals("OUT_OF_SERVICE") || parts[0].equals("DOWN"))) {
         log.warn(
             "This instance gets no calls, because an operator has set {} for it before this start."
                 + " To end that, post the status CANCEL_OVERRIDE to the endpoint gossipinstances",

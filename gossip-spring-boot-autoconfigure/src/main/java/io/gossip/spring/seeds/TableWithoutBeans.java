@@ -30,7 +30,7 @@ public final class TableWithoutBeans implements SeedSource {
                 return ApplicationDatabase.connectByUrl(properties);
               }
 
-              /** The application's migrations have not run yet. */
+              // The migrations of the application have not run yet.
               @Override
               public SeedTable.Creation creation() {
                 return SeedTable.Creation.NEVER;

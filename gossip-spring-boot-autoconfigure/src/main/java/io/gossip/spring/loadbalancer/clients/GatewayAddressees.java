@@ -28,10 +28,14 @@ public final class GatewayAddressees implements GlobalFilter, Ordered {
 
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, GatewayFilterChain chain) {
-    if (!(exchange.getAttribute(Attempts.ATTRIBUTE) instanceof Attempts attempts
-        && attempts.last() instanceof Attempt attempt
-        && exchange.getAttribute(GATEWAY_REQUEST_URL_ATTR) instanceof URI url
-        && attempt.headerFor(url) instanceof String header)) {
+    Attempts attempts = exchange.getAttribute(Attempts.ATTRIBUTE);
+    Attempt attempt = attempts == null ? null : attempts.last();
+    URI url = exchange.getAttribute(GATEWAY_REQUEST_URL_ATTR);
+    if (attempt == null || url == null) {
+      return chain.filter(exchange);
+    }
+    String header = attempt.headerFor(url);
+    if (header == null) {
       return chain.filter(exchange);
     }
     return chain

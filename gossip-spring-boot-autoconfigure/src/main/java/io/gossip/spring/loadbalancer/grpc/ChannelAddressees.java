@@ -11,6 +11,7 @@ import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.Map;
 
 /**
@@ -40,8 +41,9 @@ final class ChannelAddressees extends ClientStreamTracer.Factory implements Clie
     return new ClientStreamTracer() {
       @Override
       public void streamCreated(Attributes transport, Metadata headers) {
-        if (transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress server
-            && byAddress.get(server) instanceof Addressee addressee) {
+        SocketAddress server = transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        Addressee addressee = server == null ? null : byAddress.get(server);
+        if (addressee != null) {
           headers.discardAll(HEADER);
           headers.put(HEADER, addressee.text());
         }
