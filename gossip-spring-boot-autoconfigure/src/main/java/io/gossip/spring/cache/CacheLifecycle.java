@@ -4,6 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.Subscription;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.support.beans.SendsMessages;
+import io.gossip.swim.SwimReport.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class CacheLifecycle
   private final SharedCaches caches;
   private final GossipNode node;
   private final ListableBeanFactory beans;
+  private final EvictionReceiver receiver;
   private final String service;
   private final boolean clearOnFailure;
   private final List<Subscription> subscriptions = new ArrayList<>();
@@ -47,6 +49,7 @@ public final class CacheLifecycle
     this.caches = caches;
     this.node = node;
     this.beans = beans;
+    this.receiver = new EvictionReceiver(caches, () -> isCutOff(node));
     this.clearOnFailure = clearOnFailure;
   }
 
@@ -60,11 +63,9 @@ public final class CacheLifecycle
     caches.keyVersions = new KeyVersions(service, cache -> methods.keyFormsOf(cache, caches));
     markResolvers(methods);
     node.put(EvictionReceiver.STATE_KEY, EvictionReceiver.announcement(caches.names()));
-    EvictionReceiver receiver = new EvictionReceiver(caches);
     subscriptions.add(node.messages().subscribe(receiver));
     if (clearOnFailure) {
       subscriptions.add(node.subscribe(receiver));
-      subscriptions.add(receiver::close);
     }
   }
 
@@ -74,6 +75,9 @@ public final class CacheLifecycle
     // No eviction has reached the values that were stored until now.
     caches.inUse().forEach(name -> caches.apply(Eviction.clear(name)));
     caches.sender().start(node.messages());
+    if (clearOnFailure && !caches.names().isEmpty()) {
+      receiver.started();
+    }
     running = true;
   }
 
@@ -96,6 +100,13 @@ public final class CacheLifecycle
   @Override
   public int getPhase() {
     return GossipLifecycle.PHASE + 1;
+  }
+
+  /** A node whose members are all dead is isolated too, but the receiver knows which may go on. */
+  private static boolean isCutOff(GossipNode node) {
+    Phase phase = node.phase();
+    return phase == Phase.JOINING
+        || (phase == Phase.ISOLATED && node.members().members().size() > 1);
   }
 
   private void markResolvers(CachedMethods methods) {

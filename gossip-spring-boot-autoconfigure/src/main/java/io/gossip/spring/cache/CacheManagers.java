@@ -9,34 +9,35 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 
 /** Gives each cache manager a proxy of its own class, which wraps the listed caches. */
-public final class CacheManagers extends ProxyingPostProcessor {
+public final class CacheManagers extends ProxyingPostProcessor implements DisposableBean {
 
   private static final String OF_LOAD_BALANCER =
       "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
   private static final Logger log = LoggerFactory.getLogger(CacheManagers.class);
 
+  private final Background timer = new Background("gossip-evictions");
   private final SharedCaches caches;
 
   /** Creates the post-processor for the caches with these names. */
   public CacheManagers(List<String> names) {
-    this(new SharedCaches(names, System::nanoTime, timer()::after, EvictionQueue.threads()));
-  }
-
-  /** Needs no stop: it has a thread only while an eviction waits. */
-  private static Background timer() {
-    Background timer = new Background("gossip-evictions");
+    this.caches = new SharedCaches(names, System::nanoTime, timer::after, EvictionQueue.threads());
     timer.start();
-    return timer;
   }
 
   CacheManagers(SharedCaches caches) {
     this.caches = caches;
+  }
+
+  @Override
+  public void destroy() {
+    timer.stop();
   }
 
   /** Returns the listed caches. */

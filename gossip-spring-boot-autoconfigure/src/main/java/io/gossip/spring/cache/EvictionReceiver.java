@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,7 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
   private static final Duration SECOND_LEVEL_DELAY = Duration.ofSeconds(1);
 
   private final SharedCaches caches;
+  private final BooleanSupplier isCutOff;
 
   /** The failed members, as long as the node remembers them. */
   private final Map<NodeId, Member> lost = new HashMap<>();
@@ -57,12 +59,16 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
   /** Processes that this node knew before it was last alone. */
   private Set<Identity> known = Set.of();
 
-  private boolean isIsolated;
-
   /** The number of the present series of clears. The timer of an earlier one does nothing. */
   private long series;
 
-  EvictionReceiver(SharedCaches caches) {
+  /**
+   * Creates the receiver.
+   *
+   * @param isCutOff tells whether the node has not joined yet, or hears none of its members
+   */
+  EvictionReceiver(SharedCaches caches, BooleanSupplier isCutOff) {
+    this.isCutOff = isCutOff;
     this.caches = caches;
     this.createdAt = caches.clock.getAsLong();
   }
@@ -149,11 +155,9 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
                 .filter(other -> !other.id().equals(self.id()))
                 .map(Member::identity)
                 .collect(Collectors.toSet());
-        isIsolated = true;
         beginSeries(FIRST_PERIOD);
       }
       case MembershipEvent.Connected _ -> {
-        isIsolated = false;
         if (!isBackWithAll(view)) {
           clear(ANY, CacheCounts.Clear.MISSED, "This node was alone, and has got contact");
         }
@@ -162,9 +166,9 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
     }
   }
 
-  /** Ends the clears that wait. */
-  synchronized void close() {
-    series++;
+  /** Notes the start of the node, which gets no event if it never joins. */
+  synchronized void started() {
+    beginSeries(FIRST_PERIOD);
   }
 
   @Override
@@ -225,11 +229,13 @@ final class EvictionReceiver implements MessageListener, MembershipListener {
   }
 
   private synchronized void clearAgain(long number, Duration period) {
-    if (number != series || (!isIsolated && missing.isEmpty())) {
+    if (number != series) {
       return;
     }
-    if (isIsolated) {
+    if (isCutOff.getAsBoolean()) {
       clear(ANY, CacheCounts.Clear.FAILURE, "This node hears no other member, and so no evictions");
+    } else if (missing.isEmpty()) {
+      return;
     } else {
       clear(
           missing.values().stream()

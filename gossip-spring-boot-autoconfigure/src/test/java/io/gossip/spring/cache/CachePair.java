@@ -38,6 +38,7 @@ final class CachePair implements Messages {
   final Queue<MessageRefusedException.Reason> refusals = new ArrayDeque<>();
 
   int tooOld;
+  boolean isCutOff;
   private final List<Runnable> timers = new ArrayList<>();
   private long now;
 
@@ -48,7 +49,7 @@ final class CachePair implements Messages {
     there =
         new SharedCaches(
             List.of(names), () -> now, (task, delay) -> timers.add(task), Runnable::run);
-    receiver = new EvictionReceiver(there);
+    receiver = new EvictionReceiver(there, () -> isCutOff);
   }
 
   static CachePair started(String... names) {

@@ -260,15 +260,18 @@ class EvictionsTest {
   }
 
   @Test
-  void aNodeThatNeverJoinsClearsNowAndThen() {
-    Member self = member("self");
-    pair.receiver.onEvent(
-        new MembershipEvent.Isolated(self), new Membership(1, 0, self, List.of(self), List.of()));
-
+  void aNodeThatHasNotJoinedClearsNowAndThenUntilThatEnds() {
+    pair.isCutOff = true;
+    pair.receiver.started();
     there.put("changed by others", 1);
     pair.passSecond();
-
     assertThat(keys(there)).isEmpty();
+
+    pair.isCutOff = false;
+    there.put("stays", 1);
+    pair.passSecond();
+
+    assertThat(keys(there)).containsExactly("stays");
   }
 
   @Test
