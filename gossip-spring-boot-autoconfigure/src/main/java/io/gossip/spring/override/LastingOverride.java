@@ -128,7 +128,7 @@ public final class LastingOverride extends BackgroundLifecycle {
   }
 
   private void overridden(@Nullable ServiceStatus status, String through, boolean isLasting) {
-    if (status == null || status == ServiceStatus.UP) {
+    if (status == null || (status == ServiceStatus.UP && isLasting)) {
       isDecided = true;
       if (entry != null || find(key()) != null) {
         entry = null;

@@ -83,6 +83,19 @@ class LastingOverrideTest {
     assertThat(statusOf(stock(FIXED))).isEqualTo(ServiceStatus.UP);
   }
 
+  @Test
+  void upThatAHookSetsLeavesTheOperatorsStatusForTheNextProcess() {
+    ConfigurableApplicationContext stock = stock(FIXED);
+    set(stock, "OUT_OF_SERVICE");
+
+    stock
+        .getBean(GossipServiceRegistry.class)
+        .setStatus(stock.getBean(GossipRegistration.class), "UP");
+    stock.close();
+
+    assertThat(statusOf(stock(FIXED))).isEqualTo(ServiceStatus.OUT_OF_SERVICE);
+  }
+
   private ConfigurableApplicationContext stock(String id) {
     return cluster.plain("stock", id, "gossip.instance.port=81");
   }
