@@ -56,7 +56,7 @@ final class CalledService {
     server.mode = mode;
     servers.add(server);
     if (source == Source.MEMBERS) {
-      nodes.add(member(server.id, server.port, zone));
+      nodes.add(member(server.id, server.port, zone, Map.of()));
     } else {
       entries.add(server.id + " " + server.port + " " + zone);
     }
@@ -70,10 +70,9 @@ final class CalledService {
 
   /** Adds a member that understands addressees, and announces the port of another application. */
   void addAtAddressOf(ApplicationProcess other, String zone) {
-    GossipNode node = member(name + "-gone", other.ports().http(), zone);
-    node.put("gossip.addressee", "web");
-    nodes.add(node);
-    awaitState(node);
+    nodes.add(
+        member(name + "-gone", other.ports().http(), zone, Map.of("gossip.addressee", "web")));
+    awaitMembers(nodes.size());
   }
 
   /** Lets each member announce that it understands addressees. */
@@ -150,7 +149,7 @@ final class CalledService {
     nodes.forEach(GossipNode::close);
   }
 
-  private GossipNode member(String id, int port, String zone) {
+  private GossipNode member(String id, int port, String zone, Map<String, String> moreState) {
     GossipNode node =
         GossipNode.builder()
             .id(id)
@@ -168,6 +167,7 @@ final class CalledService {
                     "meta.zone",
                     zone))
             .build();
+    moreState.forEach(node::put);
     node.start();
     return node;
   }
