@@ -3,6 +3,7 @@ package io.gossip.spring.addressee;
 import io.gossip.membership.Member;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ public record Addressee(String text) {
 
   /** The key of a member's state that lists its {@link Server}s, separated by commas. */
   public static final String STATE_KEY = "gossip.addressee";
+
+  private static final String IN_LOWER_CASE = HEADER.toLowerCase(Locale.ROOT);
 
   /** The kinds of servers that understand the header. */
   public enum Server {
@@ -81,6 +84,14 @@ public record Addressee(String text) {
     return Integer.toHexString(text.hashCode())
         + "-"
         + Integer.toHexString((method + " " + path).hashCode());
+  }
+
+  /**
+   * Returns whether the value of another header names this one, as a signature does with what it
+   * covers. The header must then stay, or the application could not verify the request.
+   */
+  static boolean isNamedIn(String value) {
+    return value.contains(IN_LOWER_CASE) || value.contains(HEADER);
   }
 
   /** Returns the address as {@code host:port}; empty if the text has none. */

@@ -37,9 +37,18 @@ public final class ReactiveReceiver implements HttpHandlerDecoratorFactory, Orde
       Addressee addressee = new Addressee(header);
       return check.refuses(addressee, () -> WebAddress.ofSocket(request.getLocalAddress()))
           ? refuse(addressee, request, response)
-          : application.handle(
-              request.mutate().headers(all -> all.remove(Addressee.HEADER)).build(), response);
+          : application.handle(withoutHeader(request), response);
     };
+  }
+
+  private static ServerHttpRequest withoutHeader(ServerHttpRequest request) {
+    boolean isSigned =
+        request.getHeaders().headerSet().stream()
+            .flatMap(header -> header.getValue().stream())
+            .anyMatch(Addressee::isNamedIn);
+    return isSigned
+        ? request
+        : request.mutate().headers(all -> all.remove(Addressee.HEADER)).build();
   }
 
   private static Mono<Void> refuse(

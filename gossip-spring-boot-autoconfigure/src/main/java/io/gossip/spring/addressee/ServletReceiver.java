@@ -98,21 +98,26 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
 
     @Override
     public @Nullable String getHeader(String name) {
-      return Addressee.HEADER.equalsIgnoreCase(name) ? null : super.getHeader(name);
+      return hides(name) ? null : super.getHeader(name);
     }
 
     @Override
     public Enumeration<String> getHeaders(String name) {
-      return Addressee.HEADER.equalsIgnoreCase(name)
-          ? Collections.emptyEnumeration()
-          : super.getHeaders(name);
+      return hides(name) ? Collections.emptyEnumeration() : super.getHeaders(name);
     }
 
     @Override
     public Enumeration<String> getHeaderNames() {
       List<String> names = Collections.list(super.getHeaderNames());
-      names.removeIf(Addressee.HEADER::equalsIgnoreCase);
+      names.removeIf(this::hides);
       return Collections.enumeration(names);
+    }
+
+    private boolean hides(String name) {
+      return Addressee.HEADER.equalsIgnoreCase(name)
+          && Collections.list(super.getHeaderNames()).stream()
+              .flatMap(other -> Collections.list(super.getHeaders(other)).stream())
+              .noneMatch(Addressee::isNamedIn);
     }
   }
 }

@@ -87,6 +87,21 @@ class AddresseeTest {
         .noneMatch("Gossip-Addressee"::equalsIgnoreCase);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"SERVLET", "REACTIVE"})
+  void headerThatASignatureCoversStays(WebApplicationType type) throws Exception {
+    ConfigurableApplicationContext stock = production.start(type, Stock.class, "stock", "who=it");
+
+    http.send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + Cluster.webPort(stock) + "/who"))
+            .header("Gossip-Addressee", "default/stock@10.0.0.1:80")
+            .header("Signature-Input", "own=(\"host\" \"gossip-addressee\")")
+            .build(),
+        HttpResponse.BodyHandlers.discarding());
+
+    assertThat(stock.getBean(Stock.class).seen).anyMatch("Gossip-Addressee"::equalsIgnoreCase);
+  }
+
   @Test
   void callToAnAliasOfAServicePasses() {
     ConfigurableApplicationContext depot = production.web(Stock.class, "depot", "who=depot");
