@@ -76,6 +76,7 @@ final class HostMain {
         .swim(LoopbackNodes.QUICK.toBuilder().cluster("loopback-test").build())
         .cluster("loopback-test")
         .bindHost(InetAddress.getLoopbackAddress())
+        .insecure() // some seeds are names
         .transport(transport);
   }
 

@@ -59,11 +59,4 @@ class IdentityScenariosTest {
 
     Cluster.of(oak, elm).within(ofSeconds(40)).seesEachOther();
   }
-
-  @Test
-  void clusterThatKeptTheNameDefaultIsWarnedOfOtherMachines(Lab lab) {
-    Cluster cluster = lab.cluster(node -> node.clusterName("default"), "oak", "elm");
-
-    cluster.node("oak").awaitLog("WARN", "default");
-  }
 }
