@@ -125,7 +125,8 @@ public interface Settings {
 
   /**
    * Sets what this node answers to {@link #ask}. The function is called like a listener. Without
-   * one, a node with listeners answers {@code APPLIED}, and any other {@code UNUSED}.
+   * one, a node whose listeners apply settings answers {@code APPLIED}, and any other {@code
+   * UNUSED}.
    */
   default void answerWith(Function<Setting, SettingUse> answers) {}
 

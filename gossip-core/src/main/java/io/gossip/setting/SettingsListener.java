@@ -9,4 +9,9 @@ public interface SettingsListener {
 
   /** Handles a value that was in force here, and has lost against a write that did not know it. */
   default void onConflict(SettingConflict conflict) {}
+
+  /** Returns whether the node counts as one that applies settings, because it has this listener. */
+  default boolean appliesSettings() {
+    return true;
+  }
 }

@@ -89,7 +89,10 @@ public final class SettingStore implements AddOn {
             this::changed);
     tables.add(TableName.SETTINGS, copy, () -> whyClosed().isEmpty());
     copy.questions.answerWith(any ->
-        SettingUse.of(subscribers.isEmpty() ? SettingUse.State.UNUSED : SettingUse.State.APPLIED));
+        SettingUse.of(
+            subscribers.stream().anyMatch(each -> each.listener.appliesSettings())
+                ? SettingUse.State.APPLIED
+                : SettingUse.State.UNUSED));
   }
 
   /** Writes settings, or throws the reason why not. */

@@ -5,6 +5,7 @@ import io.gossip.Settings;
 import io.gossip.Subscription;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
+import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.BackgroundLifecycle;
 import io.gossip.spring.lifecycle.GossipLeaveLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
@@ -78,7 +79,7 @@ public final class LastingOverride extends BackgroundLifecycle {
   @Override
   protected void begin() {
     if (service.isOffered() && table.whyClosed().isEmpty()) {
-      subscription = table.subscribe(this::restore);
+      subscription = table.subscribe(new Restoring());
       await(node.members().members().size() > 1 ? table.fetchFromMember() : table.fetch());
       renew(); // if the context starts again
       restore();
@@ -179,5 +180,18 @@ public final class LastingOverride extends BackgroundLifecycle {
     String name = own.serviceId().toLowerCase(Locale.ROOT) + "/" + own.instanceId();
     return PREFIX
         + HexFormat.of().formatHex(Sha256.of(name.getBytes(StandardCharsets.UTF_8)), 0, 16);
+  }
+
+  private final class Restoring implements SettingsListener {
+
+    @Override
+    public void onChange() {
+      restore();
+    }
+
+    @Override
+    public boolean appliesSettings() {
+      return false;
+    }
   }
 }
