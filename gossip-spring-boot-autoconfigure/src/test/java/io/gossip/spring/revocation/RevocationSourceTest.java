@@ -127,7 +127,9 @@ class RevocationSourceTest {
   @Test
   void staleListStopsAnInstanceOnlyIfThePropertySaysSo() {
     isDown = true;
-    runner.run(context -> assertThat(revocations(context).whyRefusing()).isEmpty());
+    runner
+        .withPropertyValues("gossip.revocation.when-stale=serve-without-list")
+        .run(context -> assertThat(revocations(context).whyRefusing()).isEmpty());
     runner
         .withPropertyValues("gossip.revocation.when-stale=refuse")
         .run(context -> {

@@ -25,6 +25,7 @@ class DashboardEvidenceTest {
           cluster.web(
               "shop",
               "gossip.dashboard.enabled=true",
+              "management.endpoint.gossip.show-values=always",
               "management.endpoints.web.exposure.include=gossip,gossipevents",
               "gossip.instance.zone=a");
       cluster.plain("stock", "gossip.instance.zone=b");
