@@ -294,7 +294,8 @@ class ConsulTest {
 
   private static void awaitOnly(ApplicationProcess instance) {
     desk.awaitThat(() -> assertThat(desk.get("/instances/books-svc")).hasLineCount(1));
-    awaitCalls(desk, "books-svc", instance);
+    // The load balancer's list follows later, and till then each second call meets this instance.
+    desk.awaitThat(() -> awaitCalls(desk, "books-svc", instance));
   }
 
   private static void put(String path) {

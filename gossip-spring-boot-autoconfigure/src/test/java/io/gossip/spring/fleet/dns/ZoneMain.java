@@ -92,6 +92,7 @@ final class ZoneMain {
         .properties(
             "spring.application.name=" + name,
             "gossip.seeds=10.44.0.1",
+            "gossip.security.insecure=true",
             "gossip.bind.port=" + gossipPort++,
             "gossip.instance.zone=" + address);
   }
