@@ -50,6 +50,8 @@ class OperationsTest {
             "stock",
             Actuator.open(
                 "management.endpoint.gossip.access=unrestricted",
+                "management.endpoint.gossip.show-values=always",
+                "management.endpoint.serviceregistry.access=unrestricted",
                 "management.info.gossip.enabled=true",
                 "gossip.instance.zone=eu-1a",
                 "gossip.instance.metadata.tier=gold",
