@@ -293,7 +293,9 @@ class StartUpTest {
     @Override
     public void postProcessBeforeStartRegister(GossipRegistration registration) {
       registration.getMetadata().put("colour", "blue");
-      made.add("before start " + node.state().size() + " keys");
+      long ofService =
+          node.state().keySet().stream().filter(key -> !key.startsWith("gossip.")).count();
+      made.add("before start " + ofService + " keys");
     }
 
     @Override
