@@ -28,6 +28,7 @@ public final class CacheLifecycle
   private final GossipNode node;
   private final ListableBeanFactory beans;
   private final EvictionReceiver receiver;
+  private final LostMembers lostMembers;
   private final String service;
   private final boolean clearOnFailure;
   private final List<Subscription> subscriptions = new ArrayList<>();
@@ -49,7 +50,9 @@ public final class CacheLifecycle
     this.caches = caches;
     this.node = node;
     this.beans = beans;
-    this.receiver = new EvictionReceiver(caches, () -> isCutOff(node));
+    CacheClears clears = new CacheClears(caches);
+    this.receiver = new EvictionReceiver(caches, clears);
+    this.lostMembers = new LostMembers(caches, clears, () -> isCutOff(node));
     this.clearOnFailure = clearOnFailure;
   }
 
@@ -62,10 +65,10 @@ public final class CacheLifecycle
     CacheNames.check(caches.names(), beans, methods);
     caches.keyVersions = new KeyVersions(service, cache -> methods.keyFormsOf(cache, caches));
     markResolvers(methods);
-    node.put(EvictionReceiver.STATE_KEY, EvictionReceiver.announcement(caches.names()));
+    node.put(CacheClears.STATE_KEY, CacheClears.announcement(caches.names()));
     subscriptions.add(node.messages().subscribe(receiver));
     if (clearOnFailure) {
-      subscriptions.add(node.subscribe(receiver));
+      subscriptions.add(node.subscribe(lostMembers));
     }
   }
 
@@ -76,7 +79,7 @@ public final class CacheLifecycle
     caches.inUse().forEach(name -> caches.apply(Eviction.clear(name)));
     caches.sender().start(node.messages());
     if (clearOnFailure && !caches.names().isEmpty()) {
-      receiver.started();
+      lostMembers.started();
     }
     running = true;
   }
@@ -102,7 +105,7 @@ public final class CacheLifecycle
     return GossipLifecycle.PHASE + 1;
   }
 
-  /** A node whose members are all dead is isolated too, but the receiver knows which may go on. */
+  /** A node whose members are all dead is isolated too, but it is known which of them may go on. */
   private static boolean isCutOff(GossipNode node) {
     Phase phase = node.phase();
     return phase == Phase.JOINING

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -35,21 +36,23 @@ final class CachePair implements Messages {
   final SharedCaches here;
   final SharedCaches there;
   final EvictionReceiver receiver;
+  final LostMembers lostMembers;
   final Queue<MessageRefusedException.Reason> refusals = new ArrayDeque<>();
 
   int tooOld;
   boolean isCutOff;
-  private final List<Runnable> timers = new ArrayList<>();
+
+  private record Timer(long dueAt, Runnable task) {}
+
+  private final List<Timer> timers = new ArrayList<>();
   private long now;
 
   CachePair(String... names) {
-    here =
-        new SharedCaches(
-            List.of(names), () -> now, (task, delay) -> timers.add(task), Runnable::run);
-    there =
-        new SharedCaches(
-            List.of(names), () -> now, (task, delay) -> timers.add(task), Runnable::run);
-    receiver = new EvictionReceiver(there, () -> isCutOff);
+    here = new SharedCaches(List.of(names), () -> now, this::schedule, Runnable::run);
+    there = new SharedCaches(List.of(names), () -> now, this::schedule, Runnable::run);
+    CacheClears clears = new CacheClears(there);
+    receiver = new EvictionReceiver(there, clears);
+    lostMembers = new LostMembers(there, clears, () -> isCutOff);
   }
 
   static CachePair started(String... names) {
@@ -101,9 +104,17 @@ final class CachePair implements Messages {
 
   void passSecond() {
     now += 1_000_000_000;
-    List<Runnable> due = List.copyOf(timers);
-    timers.clear();
-    due.forEach(Runnable::run);
+    List<Timer> due = timers.stream().filter(timer -> timer.dueAt <= now).toList();
+    timers.removeAll(due);
+    due.forEach(timer -> timer.task.run());
+  }
+
+  void passSeconds(int seconds) {
+    IntStream.range(0, seconds).forEach(_ -> passSecond());
+  }
+
+  private void schedule(Runnable task, Duration delay) {
+    timers.add(new Timer(now + delay.toNanos(), task));
   }
 
   void deliver(boolean own, String name, byte[] payload) {

@@ -114,7 +114,7 @@ class CachingApplicationsTest {
           .atMost(Cluster.PATIENCE)
           .until(() ->
               Cluster.node(reader).members().members().stream()
-                      .filter(member -> member.state().containsKey(EvictionReceiver.STATE_KEY))
+                      .filter(member -> member.state().containsKey(CacheClears.STATE_KEY))
                       .count()
                   == 2);
       await("the clears at the second contact")

@@ -5,23 +5,13 @@ import static io.gossip.spring.cache.CachePair.keys;
 import static io.gossip.spring.cache.CachePair.prices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.membership.Accusation;
-import io.gossip.membership.Evidence;
-import io.gossip.membership.Member;
-import io.gossip.membership.MemberStatus;
-import io.gossip.membership.Membership;
-import io.gossip.membership.MembershipEvent;
-import io.gossip.membership.NodeId;
 import io.gossip.message.MessageRefusedException;
 import io.gossip.message.MissedMessages;
 import io.gossip.spring.Cluster;
-import io.gossip.wire.Protocol;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -195,86 +185,6 @@ class EvictionsTest {
   }
 
   @Test
-  void memberThatReturnsAsTheSameProcessCausesNoSecondClear(CapturedOutput output) {
-    Member other = member("other");
-    Membership view = new Membership(1, 0, other, List.of(other), List.of());
-    there.put("before", 1);
-    pair.receiver.onEvent(new MembershipEvent.Failed(other, List.of(), Duration.ZERO), view);
-    there.put("after", 1);
-
-    pair.receiver.onEvent(new MembershipEvent.Joined(other, other), view);
-    pair.receiver.onEvent(new MembershipEvent.Connected(other), view);
-
-    assertThat(keys(there)).containsExactly("after");
-    assertThat(output)
-        .contains(
-            "other has failed, and its last evictions may be lost. Cleared the caches [prices]");
-  }
-
-  @Test
-  void memberThatIsStillMissingAtTheEndOfACutClearsAgain() {
-    Member back = member("back");
-    Membership view = new Membership(1, 0, back, List.of(back), List.of());
-    for (Member each : List.of(back, member("killed"))) {
-      pair.receiver.onEvent(new MembershipEvent.Failed(each, List.of(), Duration.ZERO), view);
-    }
-    there.put("stored during the cut", 1);
-
-    pair.receiver.onEvent(new MembershipEvent.Joined(back, back), view);
-    pair.passSecond();
-
-    assertThat(keys(there)).isEmpty();
-  }
-
-  @Test
-  void aSilentMemberClearsNowAndThenAndOnceWhenItIsGivenUp() {
-    Member other = member("other");
-    Membership view = new Membership(1, 0, other, List.of(), List.of(other));
-    pair.receiver.onEvent(failed(other, Evidence.SILENT), view);
-
-    for (int round = 0; round < 3; round++) {
-      there.put("written behind the cut", 1);
-      pair.passSecond();
-      assertThat(keys(there)).isEmpty();
-    }
-    there.put("written last", 1);
-    pair.receiver.onEvent(new MembershipEvent.Forgotten(other), view);
-    assertThat(keys(there)).isEmpty();
-
-    there.put("stays", 1);
-    pair.passSecond();
-    assertThat(keys(there)).containsExactly("stays");
-  }
-
-  @Test
-  void aMemberWhoseEndIsProvedClearsOnce() {
-    Member other = member("other");
-    Membership view = new Membership(1, 0, other, List.of(), List.of(other));
-    pair.receiver.onEvent(failed(other, Evidence.REFUSED), view);
-
-    there.put("stays", 1);
-    pair.passSecond();
-    pair.receiver.onEvent(new MembershipEvent.Forgotten(other), view);
-
-    assertThat(keys(there)).containsExactly("stays");
-  }
-
-  @Test
-  void aNodeThatHasNotJoinedClearsNowAndThenUntilThatEnds() {
-    pair.isCutOff = true;
-    pair.receiver.started();
-    there.put("changed by others", 1);
-    pair.passSecond();
-    assertThat(keys(there)).isEmpty();
-
-    pair.isCutOff = false;
-    there.put("stays", 1);
-    pair.passSecond();
-
-    assertThat(keys(there)).containsExactly("stays");
-  }
-
-  @Test
   void aShutdownWaitsUntilTheLastEvictionsAreAccepted() {
     pair.refusals.add(MessageRefusedException.Reason.TOO_MANY);
     here.evict("a");
@@ -301,23 +211,5 @@ class EvictionsTest {
     pair.tooOld = 2;
     IntStream.range(0, 20).forEach(here::evict);
     assertThat(output.getAll()).containsOnlyOnce("do not reach 2 of the members");
-  }
-
-  private static MembershipEvent failed(Member member, Evidence evidence) {
-    return new MembershipEvent.Failed(
-        member, List.of(new Accusation("self", evidence)), Duration.ZERO);
-  }
-
-  private static Member member(String id) {
-    return new Member(
-        new NodeId(id),
-        1,
-        0,
-        MemberStatus.ALIVE,
-        new InetSocketAddress(7946),
-        "",
-        Protocol.RANGE,
-        1,
-        Map.of(EvictionReceiver.STATE_KEY, "*"));
   }
 }

@@ -24,7 +24,7 @@ class SlowLoaderTest {
             System::nanoTime,
             (task, delay) -> {},
             EvictionQueue.threads());
-    EvictionReceiver receiver = new EvictionReceiver(caches, () -> false);
+    EvictionReceiver receiver = new EvictionReceiver(caches, new CacheClears(caches));
     CompletableFuture<Void> isLoading = new CompletableFuture<>();
     CompletableFuture<String> row = new CompletableFuture<>();
     CaffeineCacheManager manager = new CaffeineCacheManager();
