@@ -52,6 +52,9 @@ public final class LocalService {
   private boolean serving;
   private boolean leaving;
 
+  /** Whether the operator's status is from before this start. */
+  private boolean isOverrideRestored;
+
   /** {@code null} without a web server, and 0 for a container whose port is not known. */
   private @Nullable Integer webPort;
 
@@ -337,6 +340,15 @@ public final class LocalService {
     override(status, through, /* isLasting= */ true);
   }
 
+  /**
+   * Sets the lasting status of the previous process. Only a lasting one replaces it, because a hook
+   * may set UP at each start.
+   */
+  public synchronized void restoreOverride(String status, String through) {
+    overrideLastingly(status, through);
+    isOverrideRestored = true;
+  }
+
   /** Sets who is told of each status that an operator sets. */
   public void onOverride(OverrideListener listener) {
     overrideListener = listener;
@@ -349,6 +361,16 @@ public final class LocalService {
     }
     String name = plain(status);
     ServiceStatus wanted = name.equals(CANCEL_OVERRIDE) ? null : ServiceStatus.valueOf(name);
+    if (isOverrideRestored && !isLasting && wanted != null) {
+      log.warn(
+          "The status {} from {} has no effect, because an operator has set {} before this start."
+              + " To end that, post the status CANCEL_OVERRIDE",
+          wanted,
+          through,
+          override);
+      return;
+    }
+    isOverrideRestored = false;
     change(() -> {
       override = wanted;
       overriddenThrough = through;

@@ -116,7 +116,7 @@ public final class LastingOverride extends BackgroundLifecycle {
                 + " To end that, post the status CANCEL_OVERRIDE to the endpoint gossipinstances",
             parts[0]);
         String through = StatusCause.plain(parts[1].replace(KEPT_SINCE, "") + KEPT_SINCE);
-        service.overrideLastingly(parts[0], through);
+        service.restoreOverride(parts[0], through);
       }
     }
   }

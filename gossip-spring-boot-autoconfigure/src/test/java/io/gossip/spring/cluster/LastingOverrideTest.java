@@ -75,9 +75,7 @@ class LastingOverrideTest {
   @Test
   void statusThatAHookSetsBeforeAStopEndsWithTheProcess() {
     ConfigurableApplicationContext stock = stock(FIXED);
-    stock
-        .getBean(GossipServiceRegistry.class)
-        .setStatus(stock.getBean(GossipRegistration.class), "OUT_OF_SERVICE");
+    setAsHook(stock, "OUT_OF_SERVICE");
     stock.close();
 
     assertThat(statusOf(stock(FIXED))).isEqualTo(ServiceStatus.UP);
@@ -88,12 +86,33 @@ class LastingOverrideTest {
     ConfigurableApplicationContext stock = stock(FIXED);
     set(stock, "OUT_OF_SERVICE");
 
-    stock
-        .getBean(GossipServiceRegistry.class)
-        .setStatus(stock.getBean(GossipRegistration.class), "UP");
+    setAsHook(stock, "UP");
     stock.close();
 
     assertThat(statusOf(stock(FIXED))).isEqualTo(ServiceStatus.OUT_OF_SERVICE);
+  }
+
+  @Test
+  void hooksOfTheNextProcessDoNotEndTheOperatorsStatusUnlessTheyCancelIt() {
+    ConfigurableApplicationContext stock = stock(FIXED);
+    set(stock, "OUT_OF_SERVICE");
+    stock.close();
+    stock = stock(FIXED);
+
+    setAsHook(stock, "DOWN");
+    setAsHook(stock, "UP");
+    assertThat(statusOf(stock)).isEqualTo(ServiceStatus.OUT_OF_SERVICE);
+
+    setAsHook(stock, "CANCEL_OVERRIDE");
+    assertThat(statusOf(stock)).isEqualTo(ServiceStatus.UP);
+    setAsHook(stock, "DOWN");
+    assertThat(statusOf(stock)).isEqualTo(ServiceStatus.DOWN);
+  }
+
+  private static void setAsHook(ApplicationContext stock, String status) {
+    stock
+        .getBean(GossipServiceRegistry.class)
+        .setStatus(stock.getBean(GossipRegistration.class), status);
   }
 
   private ConfigurableApplicationContext stock(String id) {
