@@ -305,8 +305,11 @@ class EurekaTest {
             "--eureka.instance.metadata-map.track=old")) {
       awaitMember(name, "track=old");
 
-      put(name + "/" + name + "/metadata?track=operator&weight=5");
-      awaitMember(name, "track=operator", "weight=5");
+      // In its first seconds, Eureka's client registers again, which replaces the server's entry.
+      desk.awaitThat(() -> {
+        put(name + "/" + name + "/metadata?track=operator&weight=5");
+        assertThat(desk.get("/instances/" + name)).contains(MEMBER, "track=operator", "weight=5");
+      });
       canary.get("/eureka-metadata/track/code");
       awaitMember(name, "track=code"); // the client has replaced the server's entry
       assertThat(desk.get("/instances/" + name)).doesNotContain("weight=");
