@@ -64,6 +64,9 @@ class Soak {
           List.of(
               "--load.seed=" + (seed + i),
               "--load.works=QUICK",
+              // Under a steady load, Tomcat keeps the threads that a burst has made it start.
+              "--server.tomcat.threads.min-spare=32",
+              "--server.tomcat.threads.max=32",
               "--spring.http.clients.connect-timeout=1s",
               "--spring.http.clients.read-timeout=2s",
               "--gossip.instance.zone=" + (i < INSTANCES / 2 ? "a" : "b"),
