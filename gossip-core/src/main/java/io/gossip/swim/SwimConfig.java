@@ -72,8 +72,8 @@ import java.util.Set;
  *     change of its view and a repair; 500 ms (ours)
  * @param reconnectInterval mean time between two attempts of the whole cluster to reach the address
  *     of a departed member, where it or a new process may run; 4 s (Serf has 30 s)
- * @param joinTimeout longest time of one attempt at one seed; 5 s; property {@code
- *     gossip.join.timeout}
+ * @param joinTimeout longest wait for a seed, and for each further page of its members; 5 s;
+ *     property {@code gossip.join.timeout}
  * @param joinRetryInitial first pause after a round of attempts that reached no member; 500 ms;
  *     property {@code gossip.join.retry-initial}
  * @param joinRetryMax longest such pause; pauses double, and each one varies at random; 30 s;

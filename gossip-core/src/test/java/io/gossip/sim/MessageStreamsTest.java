@@ -8,7 +8,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageStreamsTest {
 
@@ -111,6 +114,38 @@ class MessageStreamsTest {
     world.run(1_000);
 
     assertHave(others().stream().filter(each -> each != relay).toList(), 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 60})
+  void largeMessagesCrossASlowLinkThatTheirStreamsShare(int otherListeners) {
+    StreamProcess slow = world.add(true);
+    List<StreamProcess> publishers = Stream.generate(() -> world.add(false)).limit(20).toList();
+    world.start(otherListeners);
+    slow.downlink = new Pipe(250_000, 0);
+
+    for (int bytes : List.of(100, 250_000, 100)) {
+      publishers.forEach(each -> each.publish(bytes));
+      world.run(1_000);
+    }
+    for (int second = 0; second < 25; second++) {
+      world.updateViews(0);
+      world.run(1_000);
+    }
+
+    assertHave(List.of(slow), 60);
+  }
+
+  @Test
+  void frameThatTakesLongerThanTheLifeOfItsMessageIsGivenUpAndReported() {
+    StreamProcess publisher = world.start(2);
+    StreamProcess slow = others().get(0);
+    slow.downlink = new Pipe(2_000, 0);
+
+    publisher.publish(250_000);
+    world.run(75_000);
+
+    assertThat(slow.missed).extracting(MissedMessages::count).containsExactly(1L);
   }
 
   @Test

@@ -44,7 +44,11 @@ final class StreamProcess implements StreamOutput {
   final Set<Sent> received = new LinkedHashSet<>();
   final List<MissedMessages> missed = new ArrayList<>();
   final List<Boolean> held = new ArrayList<>();
-  final Map<Long, StreamWorld.Pipe> streams = new LinkedHashMap<>();
+  final Map<Long, StreamWorld.Direction> streams = new LinkedHashMap<>();
+
+  /** The link through which all its streams arrive; {@code null} if it has no limit. */
+  @Nullable Pipe downlink;
+
   boolean hasCrashed;
   int batchesWritten;
   int framesWritten;
@@ -121,6 +125,10 @@ final class StreamProcess implements StreamOutput {
     input(() -> protocol.closed(stream));
   }
 
+  void receiving(long stream) {
+    protocol.receiving(stream);
+  }
+
   void input(Runnable input) {
     if (isPaused) {
       duringPause.add(input);
@@ -184,29 +192,29 @@ final class StreamProcess implements StreamOutput {
       world.after(1_500 * StreamWorld.MILLI, () -> reset(stream));
       return;
     }
-    streams.put(stream, world.new Pipe(this, other, --other.lastAccepted));
-    other.streams.put(other.lastAccepted, world.new Pipe(other, this, stream));
+    streams.put(stream, world.new Direction(this, other, --other.lastAccepted));
+    other.streams.put(other.lastAccepted, world.new Direction(other, this, stream));
     world.after(2 * StreamWorld.MILLI, () -> write(stream, hello)); // after TCP's handshake
   }
 
   @Override
   public boolean isWritable(long stream) {
-    StreamWorld.Pipe pipe = streams.get(stream);
-    return pipe != null && pipe.isWritable();
+    StreamWorld.Direction direction = streams.get(stream);
+    return direction != null && direction.isWritable();
   }
 
   @Override
   public void write(long stream, Frame frame) {
-    StreamWorld.Pipe pipe = streams.get(stream);
-    if (pipe != null) {
+    StreamWorld.Direction direction = streams.get(stream);
+    if (direction != null) {
       framesWritten++;
       batchesWritten += frame instanceof Frame.Data ? 1 : 0;
       ByteBuffer bytes = MessageStreamFuzz.bytesOf(frame);
-      pipe.send(
+      direction.send(
           bytes.remaining(),
           () -> {
-            if (pipe.to.streams.containsKey(pipe.idThere)) {
-              pipe.to.protocol.received(world.now, pipe.idThere, bytes);
+            if (direction.to.streams.containsKey(direction.idThere)) {
+              direction.to.protocol.received(world.now, direction.idThere, bytes);
             }
           });
     }
@@ -214,9 +222,9 @@ final class StreamProcess implements StreamOutput {
 
   @Override
   public void close(long stream) {
-    StreamWorld.Pipe pipe = streams.remove(stream);
-    if (pipe != null) {
-      pipe.send(0, () -> pipe.to.protocol.closed(pipe.idThere));
+    StreamWorld.Direction direction = streams.remove(stream);
+    if (direction != null) {
+      direction.send(0, () -> direction.to.protocol.closed(direction.idThere));
     }
   }
 

@@ -11,11 +11,13 @@ final class StreamSwarm {
 
   private final StreamWorld world;
   private final SplittableRandom random;
+  private final SplittableRandom links;
   private final boolean isMild;
 
   private StreamSwarm(long seed) {
     world = new StreamWorld(seed);
     random = world.random;
+    links = new SplittableRandom(~seed);
     isMild = random.nextBoolean();
   }
 
@@ -29,6 +31,11 @@ final class StreamSwarm {
     }
     world.add(false);
     world.start(random.nextInt(12) == 0 ? 40 : random.nextInt(1, 8));
+    for (StreamProcess each : world.processes) {
+      if (links.nextInt(8) == 0) {
+        each.downlink = new Pipe(links.nextInt(10_000, 1_000_000), 0);
+      }
+    }
     for (int step = 0; step < 40; step++) {
       step();
       world.run(
@@ -36,6 +43,7 @@ final class StreamSwarm {
               random.nextBoolean() ? 4 : isMild || random.nextInt(20) > 0 ? 1_000 : 90_000));
     }
     world.isCut = (one, other) -> false;
+    world.processes.forEach(each -> each.downlink = null);
     world.run(5_000);
     world.updateViews(100);
     world.run(20_000);

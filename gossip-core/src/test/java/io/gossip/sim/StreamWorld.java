@@ -17,9 +17,12 @@ final class StreamWorld {
   static final long MILLI = 1_000_000;
 
   private static final int WINDOW_BYTES = 128 * 1024;
+  private static final int SEGMENT_BYTES = 4 * 1024;
   private static final long FIRST_RETRY = 200 * MILLI;
 
   private record Event(long at, long order, Runnable action) {}
+
+  private record Written(int bytes, Runnable arrival) {}
 
   final SplittableRandom random;
   final List<StreamProcess> processes = new ArrayList<>();
@@ -82,15 +85,18 @@ final class StreamWorld {
    * One direction of a stream. A packet takes 0.25 to 1 ms, and is repeated ever more rarely while
    * it is lost.
    */
-  final class Pipe {
+  final class Direction {
     final StreamProcess to;
     final long idThere;
 
     private final StreamProcess from;
-    private final ArrayDeque<Runnable> underWay = new ArrayDeque<>();
+    private final ArrayDeque<Written> underWay = new ArrayDeque<>();
     private int unreadBytes;
 
-    Pipe(StreamProcess from, StreamProcess to, long idThere) {
+    /** The bytes of the first frame that have crossed a slow link. */
+    private int crossedBytes;
+
+    Direction(StreamProcess from, StreamProcess to, long idThere) {
       this.from = from;
       this.to = to;
       this.idThere = idThere;
@@ -105,13 +111,7 @@ final class StreamWorld {
       if (underWay.isEmpty()) {
         after(random.nextLong(MILLI / 4, MILLI), () -> transmit(FIRST_RETRY));
       }
-      underWay.add(() -> {
-        if (!isWritable()) {
-          after(MILLI, () -> from.input(() -> {}));
-        }
-        unreadBytes -= bytes;
-        arrival.run();
-      });
+      underWay.add(new Written(bytes, arrival));
     }
 
     private void transmit(long retry) {
@@ -119,11 +119,38 @@ final class StreamWorld {
         underWay.clear();
       } else if (separates(from, to)) {
         after(retry, () -> transmit(2 * retry));
+      } else if (to.downlink == null) {
+        arrive(Integer.MAX_VALUE - crossedBytes);
       } else {
-        List<Runnable> arrived = List.copyOf(underWay);
-        underWay.clear();
-        to.input(() -> arrived.forEach(Runnable::run));
+        // The streams share the link segment by segment. One that is reset needs no more of it.
+        int waiting = underWay.stream().mapToInt(Written::bytes).sum() - crossedBytes;
+        boolean isReset = !to.streams.containsKey(idThere);
+        int bytes = isReset ? waiting : Math.min(waiting, SEGMENT_BYTES);
+        after(isReset ? 0 : to.downlink.stream(now, bytes), () -> arrive(bytes));
       }
+    }
+
+    private void arrive(int bytes) {
+      crossedBytes += bytes;
+      List<Written> whole = new ArrayList<>();
+      while (!underWay.isEmpty() && underWay.element().bytes <= crossedBytes) {
+        crossedBytes -= underWay.element().bytes;
+        whole.add(underWay.remove());
+      }
+      if (underWay.isEmpty()) {
+        crossedBytes = 0;
+      } else {
+        after(0, () -> transmit(FIRST_RETRY));
+      }
+      to.input(whole.isEmpty() ? () -> to.receiving(idThere) : () -> whole.forEach(this::read));
+    }
+
+    private void read(Written frame) {
+      if (!isWritable()) {
+        after(MILLI, () -> from.input(() -> {}));
+      }
+      unreadBytes -= frame.bytes;
+      frame.arrival.run();
     }
   }
 }

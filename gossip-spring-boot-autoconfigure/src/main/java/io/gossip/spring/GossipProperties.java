@@ -221,7 +221,8 @@ public record GossipProperties(
   /**
    * How the node joins the cluster.
    *
-   * @param timeout Longest time of one attempt to join at one seed. 5s unless set.
+   * @param timeout Longest wait for the answer of one seed, and for each further part of its list
+   *     of members. 5s unless set.
    * @param retryInitial First pause after all seeds were tried without success. 500ms unless set.
    * @param retryMax Longest pause between attempts, which never end. 30s unless set.
    * @param failFast Whether the start of the application fails if the cluster is not found within

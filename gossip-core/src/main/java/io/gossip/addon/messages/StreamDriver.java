@@ -96,6 +96,11 @@ final class StreamDriver implements BulkStreams.Input, StreamOutput {
   }
 
   @Override
+  public void receiving(long stream) {
+    protocol.receiving(stream);
+  }
+
+  @Override
   public void closed(long stream) {
     protocol.closed(stream);
   }

@@ -35,6 +35,7 @@ final class BulkStream extends SimpleChannelInboundHandler<ByteBuf> {
   private final Channel channel;
   private final @Nullable ByteBuffer greeting;
   private @Nullable ByteBuf piece;
+  private boolean hasReadFrame;
 
   /** Adds itself to the channel. The greeting is {@code null} if the other end has opened it. */
   BulkStream(
@@ -127,6 +128,7 @@ final class BulkStream extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext ctx, ByteBuf frame) {
+    hasReadFrame = true;
     if (channel.isOpen()) {
       streams.received(id, frame.nioBuffer());
     }
@@ -134,7 +136,12 @@ final class BulkStream extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
-    streams.proceedSoon();
+    if (hasReadFrame) {
+      hasReadFrame = false;
+      streams.proceedSoon();
+    } else {
+      streams.receiving(id);
+    }
   }
 
   @Override

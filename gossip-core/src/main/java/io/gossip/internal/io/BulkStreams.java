@@ -50,6 +50,9 @@ public final class BulkStreams {
      */
     void received(long stream, ByteBuffer frame);
 
+    /** Notes that bytes have arrived, and have completed no frame. */
+    void receiving(long stream);
+
     void closed(long stream);
 
     /** Is called after inputs, and when more can be written. What it writes is sent afterwards. */
@@ -208,6 +211,12 @@ public final class BulkStreams {
       }
     } catch (Throwable e) { // a bug or a full heap, and no fault of the stream
       io.faults().add(e);
+    }
+  }
+
+  void receiving(long id) {
+    if (open.containsKey(id)) {
+      input.receiving(id);
     }
   }
 

@@ -60,6 +60,9 @@ public final class Joining implements Streams.Owner {
    */
   private static final long SLOW_NANOS = 1_000_000_000L;
 
+  /** For so long, each page gives an attempt more time, so that a view crosses a slow link. */
+  private static final long PAGING_NANOS = 60_000_000_000L;
+
   /**
    * The reason to ask at an address.
    *
@@ -80,6 +83,7 @@ public final class Joining implements Streams.Owner {
     final long nonce;
     final long since;
     final MergeCheck merge;
+    long deadline;
     boolean isKnock;
     boolean isReached;
     boolean isConnected;
@@ -270,7 +274,8 @@ public final class Joining implements Streams.Owner {
     Attempt attempt = new Attempt(lead, random.nextLong(), now, new MergeCheck(now, list));
     attempts.put(stream, attempt);
     stats.add(Counter.JOINS_ATTEMPTED);
-    timers.always(now + config.joinTimeout().toNanos(), then -> timedOut(then, stream));
+    attempt.deadline = now + config.joinTimeout().toNanos();
+    timers.always(attempt.deadline, then -> timedOut(then, stream));
     streams.connect(stream, lead.address);
     return attempt;
   }
@@ -359,11 +364,15 @@ public final class Joining implements Streams.Owner {
 
   /** Handles a page whose members have been applied, and asks for the next one. */
   public void page(long now, long stream, Page page) {
-    if (attempts.containsKey(stream)) {
-      pages.applied(now, stream, page);
-    } else {
+    Attempt attempt = attempts.get(stream);
+    if (attempt == null) {
       stats.drop(SwimStats.Drop.UNEXPECTED);
+      return;
     }
+    if (now - attempt.since < PAGING_NANOS) {
+      attempt.deadline = now + config.joinTimeout().toNanos();
+    }
+    pages.applied(now, stream, page);
   }
 
   public void refused(long now, long stream, long by, JoinRefused refusal) {
@@ -512,7 +521,9 @@ public final class Joining implements Streams.Owner {
 
   void timedOut(long now, long stream) {
     Attempt attempt = attempts.get(stream);
-    if (attempt != null) {
+    if (attempt != null && now < attempt.deadline) {
+      timers.always(attempt.deadline, then -> timedOut(then, stream));
+    } else if (attempt != null) {
       end(now, stream);
       reportProblem(attempt, "no answer within " + config.joinTimeout().toMillis() + " ms");
       giveWayIfNoAnswerIsAwaited(now);

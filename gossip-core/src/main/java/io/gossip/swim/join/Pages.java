@@ -47,8 +47,8 @@ final class Pages {
   private static final int BYTES_PER_SECOND = 30_000;
 
   /**
-   * The longest time for which a member that is not a seed sends pages. The joiner waits for five
-   * seconds, and repair brings the rest.
+   * The longest time for which a member that is not a seed sends pages. A joiner of 661aeba6 waits
+   * for five seconds, and repair brings the rest.
    */
   private static final long LONGEST_NANOS = 4_000_000_000L;
 

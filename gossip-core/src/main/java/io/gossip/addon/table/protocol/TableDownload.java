@@ -48,7 +48,7 @@ final class TableDownload implements Streams.Owner {
     attemptsLeft--;
     notBefore = now + PAUSE_NANOS;
     nextHash = hash;
-    context.timers().always(now + TIMEOUT_NANOS, then -> close(stream));
+    awaitPage(now, stream);
     streams.connect(stream, member.address());
   }
 
@@ -67,6 +67,7 @@ final class TableDownload implements Streams.Owner {
       close(open);
     } else {
       nextHash = page.last() + 1;
+      awaitPage(now, open);
       ask(now);
     }
   }
@@ -74,6 +75,19 @@ final class TableDownload implements Streams.Owner {
   @Override
   public void closed(long now, long stream, StreamEnd end) {
     open = 0;
+  }
+
+  private void awaitPage(long now, long stream) {
+    long awaited = nextHash;
+    context
+        .timers()
+        .always(
+            now + TIMEOUT_NANOS,
+            _ -> {
+              if (nextHash == awaited) {
+                close(stream);
+              }
+            });
   }
 
   private void ask(long now) {

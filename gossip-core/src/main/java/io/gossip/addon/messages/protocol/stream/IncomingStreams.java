@@ -61,6 +61,13 @@ final class IncomingStreams {
     return true;
   }
 
+  void receiving(long id) {
+    IncomingStream stream = byId.get(id);
+    if (stream != null) {
+      stream.receiving();
+    }
+  }
+
   void close(long id) {
     output.close(id);
     IncomingStream stream = byId.remove(id);

@@ -80,6 +80,11 @@ public final class MessageStreams {
     }
   }
 
+  /** Notes that bytes have arrived on a stream, and have completed no frame. */
+  public void receiving(long stream) {
+    incoming.receiving(stream);
+  }
+
   public void closed(long stream) {
     if (stream > 0) {
       outgoing.close(stream);

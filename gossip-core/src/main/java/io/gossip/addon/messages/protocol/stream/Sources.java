@@ -127,6 +127,11 @@ final class Sources {
     }
   }
 
+  /** Returns whether the next messages may be in a frame that is arriving slowly. */
+  boolean isArriving() {
+    return followed != null && followed.isInSlowFrame();
+  }
+
   /** Gives up a source that is silent or slow. */
   void tick(long last) {
     long elsewhere = 0;
@@ -138,7 +143,7 @@ final class Sources {
     if (last > lastAtTick || elsewhere <= last) {
       silentTicks = 0;
       patienceTicks = SILENT_TICKS;
-    } else {
+    } else if (!isArriving()) {
       silentTicks++;
     }
     if (last >= goal || elsewhere <= last) {

@@ -51,6 +51,9 @@ final class UnreachableMessages {
       }
     }
     byPublisher.keySet().retainAll(lastHeardOf.keySet());
+    offered.stream()
+        .filter(Sources::isArriving)
+        .forEach(each -> lastHeardOf.remove(each.publisher));
     lastHeardOf.forEach((publisher, last) -> check(publisher, view.others().get(publisher), last));
   }
 
