@@ -174,7 +174,7 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "io\\.gossip\\.((message|setting|number|revocation|registry)\\.|wire\\..*(Journal|Table|Number|Lease|StatusRequest|StatusAnswer)).*");
+              "io\\.gossip\\.((message|setting|number|revocation|registry)\\.|wire\\..*(Table|Number|Lease|StatusRequest|StatusAnswer)).*");
 
   @ArchTest
   static final ArchRule addOnsShareOnlyTablesAndHelpers =

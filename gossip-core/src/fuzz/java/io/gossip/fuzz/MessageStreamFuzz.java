@@ -11,7 +11,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
-import io.gossip.wire.JournalEntry;
+import io.gossip.wire.Limits;
 import io.gossip.wire.Payload;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.Signature;
@@ -142,7 +142,7 @@ public final class MessageStreamFuzz implements StreamOutput {
     Batch.Reader reader = batch.reader();
     for (int i = 0; i < batch.count(); i++) {
       reader.next();
-      FuzzFailure.unless(JournalEntry.isValidName(reader.name()), "an invalid name was delivered");
+      FuzzFailure.unless(Limits.isMessageName(reader.name()), "an invalid name was delivered");
     }
     FuzzFailure.unless(!reader.hasNext(), "a batch has more messages than it counts");
   }

@@ -7,7 +7,6 @@ import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.wire.EntryUse;
 import io.gossip.wire.Fields;
-import io.gossip.wire.JournalEntry;
 import io.gossip.wire.LeaseEntry;
 import io.gossip.wire.LeaseRenewals;
 import io.gossip.wire.LeaseSums;
@@ -15,7 +14,6 @@ import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
 import io.gossip.wire.NumberList;
-import io.gossip.wire.Payload;
 import io.gossip.wire.Proof;
 import io.gossip.wire.RangeStatus;
 import io.gossip.wire.RefusalReason;
@@ -28,7 +26,6 @@ import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,25 +133,6 @@ final class PlausibleMessages {
               nonce(choices), 0, anyHandle(choices), choices.below(3), 100 * choices.below(3));
       case RANGE_ACK ->
           new Message.RangeAck(nonce(choices), choices.of(RangeStatus.values()), choices.next());
-      case JOURNAL_ROOT ->
-          new Message.JournalRoot(
-              Collections.nCopies(
-                  choices.below(2) == 0 ? 1 : Limits.JOURNAL_BUCKETS, choices.nextLong()));
-      case JOURNAL_ENTRY ->
-          new JournalEntry(
-              anyHandle(choices),
-              Math.max(1, version(choices)),
-              age(choices),
-              choices.of(ZONES),
-              Payload.EMPTY,
-              null);
-      case JOURNAL_DIGEST ->
-          new Message.JournalDigest(
-              0,
-              -1,
-              age(choices),
-              choices.below(2) == 0,
-              List.of(new Message.JournalVersion(anyHandle(choices), version(choices))));
       case NUMBER_LIST ->
           new NumberList(
               choices.below(2) == 0,

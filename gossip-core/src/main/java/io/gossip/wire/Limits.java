@@ -50,17 +50,11 @@ public final class Limits {
   /** Smallest budget of a datagram: the largest single message must fit. */
   public static final int MIN_DATAGRAM_BYTES = 1280;
 
-  /** Bytes of a published message: its name in UTF-8 and its payload. */
-  public static final int MESSAGE_BYTES = 1024;
-
   /** The highest count or time in a {@link Message.Range}: three bytes as a varint. */
   public static final int MAX_RANGE_NUMBER = (1 << 21) - 1;
 
-  /** The highest age of a {@link JournalEntry} in milliseconds: 34 years. */
+  /** The highest age or duration on the wire, in milliseconds: 34 years. */
   public static final long MAX_AGE_MILLIS = 1L << 40;
-
-  /** The number of sums in a {@link Message.JournalRoot} that has more than one. */
-  public static final int JOURNAL_BUCKETS = 32;
 
   /** Bytes of UTF-8 in the key of a {@link TableEntry}. */
   public static final int TABLE_KEY_BYTES = 256;
@@ -102,4 +96,9 @@ public final class Limits {
   public static final int ORIGIN_BYTES = 600;
 
   private Limits() {}
+
+  /** Returns whether a published message may have this name. */
+  public static boolean isMessageName(String name) {
+    return !name.isEmpty() && MessageRules.text(name, KEY_BYTES) == null;
+  }
 }

@@ -36,9 +36,6 @@ public sealed interface Message
         Message.IntroductionAnswer,
         Message.Range,
         Message.RangeAck,
-        Message.JournalRoot,
-        JournalEntry,
-        Message.JournalDigest,
         Message.TableRoot,
         TableEntry,
         Message.TableRequest,
@@ -222,28 +219,6 @@ public sealed interface Message
    * @param reached how many members of the range are known to have the news, the sender included
    */
   record RangeAck(long nonce, RangeStatus status, int reached) implements Message {}
-
-  // Journals
-
-  /**
-   * The hash of the sender's journals: one sum over all, or {@value Limits#JOURNAL_BUCKETS} sums by
-   * the first bits of the publishers' handles.
-   */
-  record JournalRoot(List<Long> sums) implements Message {}
-
-  /**
-   * Lists the sender's journals of the publishers from {@code from} to {@code to}, and asks for the
-   * entries that it lacks.
-   *
-   * @param uptimeMillis how long the sender has been running; it needs no older messages
-   * @param invites whether the receiver may answer with a digest of its own
-   */
-  record JournalDigest(
-      long from, long to, long uptimeMillis, boolean invites, List<JournalVersion> versions)
-      implements Message {}
-
-  /** One line of a {@link JournalDigest}: the sender needs no entry up to this version. */
-  record JournalVersion(long publisher, long version) {}
 
   // Tables
 

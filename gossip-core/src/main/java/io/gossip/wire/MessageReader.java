@@ -18,7 +18,6 @@ final class MessageReader {
 
   private static final int LEAST_ADDRESS = 1 + 4 + 2;
   private static final int LEAST_CHARGE = 8 + 1;
-  private static final int LEAST_JOURNAL_VERSION = 8 + 1;
   private static final int LEAST_ENTRY = 2 + 1 + 1;
   private static final int LEAST_DIGEST_ENTRY = 8 + 1 + 1;
 
@@ -108,22 +107,6 @@ final class MessageReader {
           new Message.Range(in.int64(), in.int64(), in.int64(), rangeNumber(in), rangeNumber(in));
       case RANGE_ACK ->
           new Message.RangeAck(in.int64(), RangeStatus.ofCode(in.int8()), rangeNumber(in));
-      case JOURNAL_ROOT -> journalRoot(in);
-      case JOURNAL_ENTRY ->
-          new JournalEntry(
-              in.int64(),
-              version(in),
-              in.varint(Limits.MAX_AGE_MILLIS),
-              in.text(Limits.KEY_BYTES),
-              new Payload(in.bytes((int) in.varint(Limits.MESSAGE_BYTES))),
-              signature(in));
-      case JOURNAL_DIGEST ->
-          new Message.JournalDigest(
-              in.int64(),
-              in.int64(),
-              in.varint(Limits.MAX_AGE_MILLIS),
-              (in.int8() & 1) != 0,
-              journalVersions(in));
       case NUMBER_LIST -> NumberList.read(in);
       case TABLE_ROOT -> ofTable(in, table -> new Message.TableRoot(table, in.int64()));
       case TABLE_ENTRY -> ofTable(in, table -> TableFormat.readEntry(table, in));
@@ -271,25 +254,5 @@ final class MessageReader {
 
   private static int rangeNumber(ByteSource in) throws MalformedPacketException {
     return (int) in.varint(Limits.MAX_RANGE_NUMBER);
-  }
-
-  /** The length of the body tells the number of sums: a count would add a byte to each ping. */
-  private static Message journalRoot(ByteSource in) throws MalformedPacketException {
-    int count = in.remaining() < Limits.JOURNAL_BUCKETS * Long.BYTES ? 1 : Limits.JOURNAL_BUCKETS;
-    List<Long> sums = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      sums.add(in.int64());
-    }
-    return new Message.JournalRoot(Collections.unmodifiableList(sums));
-  }
-
-  private static List<Message.JournalVersion> journalVersions(ByteSource in)
-      throws MalformedPacketException {
-    int count = in.count(Integer.MAX_VALUE, LEAST_JOURNAL_VERSION);
-    List<Message.JournalVersion> versions = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      versions.add(new Message.JournalVersion(in.int64(), version(in)));
-    }
-    return Collections.unmodifiableList(versions);
   }
 }

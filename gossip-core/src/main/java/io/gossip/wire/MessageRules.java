@@ -60,9 +60,6 @@ final class MessageRules {
       case RANGE -> range((Message.Range) message);
       case RANGE_ACK ->
           isRangeNumber(((Message.RangeAck) message).reached()) ? null : "a count out of range";
-      case JOURNAL_ROOT -> JournalRules.violation((Message.JournalRoot) message);
-      case JOURNAL_ENTRY -> JournalRules.violation((JournalEntry) message);
-      case JOURNAL_DIGEST -> JournalRules.violation((Message.JournalDigest) message);
       case LEASE_ENTRY -> ((LeaseEntry) message).violation();
       case LEASE_SUMS -> ((LeaseSums) message).violation();
       case STATUS_REQUEST -> ((StatusRequest) message).violation();

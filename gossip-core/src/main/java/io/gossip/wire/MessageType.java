@@ -33,9 +33,7 @@ public enum MessageType {
   INTRODUCTION_ANSWER(55),
   RANGE(56),
   RANGE_ACK(57),
-  JOURNAL_ROOT(64),
-  JOURNAL_ENTRY(65),
-  JOURNAL_DIGEST(66),
+  // 64 to 66 are reserved. Members of 661aeba6 still send the first, which is skipped.
   NUMBER_LIST(72),
   TABLE_ROOT(80),
   TABLE_ENTRY(81),
@@ -108,9 +106,6 @@ public enum MessageType {
       case Message.IntroductionAnswer _ -> INTRODUCTION_ANSWER;
       case Message.Range _ -> RANGE;
       case Message.RangeAck _ -> RANGE_ACK;
-      case Message.JournalRoot _ -> JOURNAL_ROOT;
-      case JournalEntry _ -> JOURNAL_ENTRY;
-      case Message.JournalDigest _ -> JOURNAL_DIGEST;
       case NumberList _ -> NUMBER_LIST;
       case Message.TableRoot _ -> TABLE_ROOT;
       case TableEntry _ -> TABLE_ENTRY;

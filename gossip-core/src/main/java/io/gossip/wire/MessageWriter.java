@@ -140,9 +140,6 @@ final class MessageWriter {
         to.int8(ack.status().code);
         to.varint(ack.reached());
       }
-      case JOURNAL_ROOT -> ((Message.JournalRoot) message).sums().forEach(to::int64);
-      case JOURNAL_ENTRY -> journalEntry((JournalEntry) message, to);
-      case JOURNAL_DIGEST -> journalDigest((Message.JournalDigest) message, to);
       case LEASE_ENTRY -> ((LeaseEntry) message).write(to);
       case LEASE_SUMS -> ((LeaseSums) message).write(to);
       case LEASE_RENEWALS -> ((LeaseRenewals) message).write(to);
@@ -291,26 +288,5 @@ final class MessageWriter {
     to.int64(range.to());
     to.varint(range.members());
     to.varint(range.waitMillis());
-  }
-
-  private static void journalEntry(JournalEntry entry, ByteSink to) {
-    to.int64(entry.publisher());
-    to.varint(entry.version());
-    to.varint(entry.ageMillis());
-    to.text(entry.name());
-    entry.payload().write(to);
-    signature(entry.signature(), to);
-  }
-
-  private static void journalDigest(Message.JournalDigest digest, ByteSink to) {
-    to.int64(digest.from());
-    to.int64(digest.to());
-    to.varint(digest.uptimeMillis());
-    to.int8(digest.invites() ? 1 : 0);
-    to.varint(digest.versions().size());
-    for (Message.JournalVersion line : digest.versions()) {
-      to.int64(line.publisher());
-      to.varint(line.version());
-    }
   }
 }

@@ -9,15 +9,15 @@ public final class Protocol {
   public static final int VERSION = 1;
 
   /**
-   * The version that has added range broadcasts and journals. It only adds types of messages, so
-   * members announce it in their records, and still write packets in version 1.
+   * The version that has added range broadcasts. It only adds types of messages, so members
+   * announce it in their records, and still write packets in version 1.
    */
   private static final int WITH_BROADCASTS = 2;
 
   /** The version that has added questions about entries, and tables over streams. */
   private static final int WITH_TABLE_QUESTIONS = 3;
 
-  /** The version that has moved messages from journals to streams. */
+  /** The version that has added message streams. */
   private static final int WITH_MESSAGE_STREAMS = 4;
 
   /** The version that has added leases, and requests for a status. */
@@ -29,12 +29,12 @@ public final class Protocol {
   /** The versions that can be read. */
   public static final ProtocolRange RANGE = new ProtocolRange(VERSION, WITH_VIEW_FILTERS);
 
-  /** The versions of a member without broadcasts and journals. */
+  /** The versions of a member without broadcasts. */
   public static final ProtocolRange FIRST = new ProtocolRange(VERSION, VERSION);
 
   private Protocol() {}
 
-  /** Returns whether a member with these versions passes ranges on and keeps journals. */
+  /** Returns whether a member with these versions passes ranges on. */
   public static boolean hasBroadcasts(ProtocolRange versions) {
     return versions.max() >= WITH_BROADCASTS;
   }

@@ -77,19 +77,6 @@ public final class SignedBytes {
         });
   }
 
-  /** Returns the statement of a member that it has published this message. */
-  public static byte[] entry(long cluster, JournalEntry entry) {
-    byte[] hash = entry.contentHash().bytes();
-    return bytes(
-        "gossip-entry-v1",
-        cluster,
-        sink -> {
-          sink.int64(entry.publisher());
-          sink.varint(entry.version());
-          sink.bytes(hash);
-        });
-  }
-
   /**
    * Returns the statement of a member that its messages up to this number end with a batch of this
    * hash.

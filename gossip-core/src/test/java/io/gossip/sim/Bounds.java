@@ -2,7 +2,6 @@ package io.gossip.sim;
 
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimLoad;
-import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.NumberList;
@@ -18,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * budget, and the datagrams of any ten seconds have no more bytes than guaranteed (50,000 a second;
  * scenarios do not check this rate). B2: what a process keeps is in proportion to the number of
  * members. B5: a sender that is not a member gets no answer longer than its question, and a packet
- * of another cluster gets no answer at all. M6: the table entries, numbers and published messages
- * that a process sends in one second are within its bandwidth.
+ * of another cluster gets no answer at all. M6: the table entries and numbers that a process sends
+ * in one second are within its bandwidth.
  */
 final class Bounds {
   private static final int WINDOW_SECONDS = 10;
@@ -76,7 +75,7 @@ final class Bounds {
     }
   }
 
-  /** Checks the published messages in a datagram that the process sends. */
+  /** Checks the table entries and numbers in a datagram that the process sends. */
   void sendsMessages(long now, List<Message> messages) {
     if (messageSecond != now / SECOND) {
       messageSecond = now / SECOND;
@@ -84,15 +83,13 @@ final class Bounds {
     }
     for (Message message : messages) {
       messageBytes +=
-          message instanceof JournalEntry
-                  || message instanceof TableEntry
-                  || message instanceof NumberList
+          message instanceof TableEntry || message instanceof NumberList
               ? PacketWriter.sizeOf(message)
               : 0;
     }
     if (messageBytes > config.bandwidth() * 6L / 5 + config.maxPacketSize()) {
       throw new Violation(
-          "M6: " + self + " sends " + messageBytes + " bytes of messages in a second");
+          "M6: " + self + " sends " + messageBytes + " bytes of tables and numbers in a second");
     }
   }
 

@@ -78,6 +78,14 @@ sealed interface Input {
     }
   }
 
+  /** Work of the message streams, which a real node does beside the state machine. */
+  record OfMessages(Runnable action) implements Input {
+    @Override
+    public void reach(Swim swim, long now) {
+      throw new IllegalStateException("the streams of messages take this input");
+    }
+  }
+
   /** A call by the application. */
   record Call(String what, Action action) implements Input {
     @Override

@@ -104,12 +104,10 @@ final class Liveness {
     // If it reaches only members without tables, it first looks for a successor for two seconds.
     boolean reachesSuccessor =
         running.size() <= FEW
-            || !leaver.messages().isCapable()
+            || !leaver.hasBroadcasts()
             || IntStream.range(0, running.size())
-                .anyMatch(i ->
-                    i % 2 == 1
-                        && running.get(i) != leaver
-                        && running.get(i).messages().isCapable());
+                .anyMatch(
+                    i -> i % 2 == 1 && running.get(i) != leaver && running.get(i).hasBroadcasts());
     leaver.leave();
     sim.runUntil(
         "L2: " + leaver + " has left in all views",

@@ -158,7 +158,10 @@ final class Loop {
     inside = true;
     Input input = next();
     while (input != null) {
-      handle(input);
+      Input ofEngine = node.messages().streams.take(input);
+      if (ofEngine != null) {
+        handle(ofEngine);
+      }
       if (++reads % READS_AT_A_TIME == 0) {
         expire();
       }

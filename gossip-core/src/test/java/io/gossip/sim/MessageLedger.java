@@ -6,13 +6,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that was published in a world, and the rules for messages. M1: no message arrives
  * twice or out of its publisher's order. M2: a process has each message of its lifetime or has
- * reported that it missed some, and reports none without cause. M3: without faults all journals
- * become equal. M4: equal roots mean equal journals. M5 and M6 are in {@link MessageLoad} and
- * {@link Bounds}.
+ * reported that it missed some, and reports none without cause. M3, M5 and M6 are in {@link
+ * MessageLoad} and {@link Bounds}.
  */
 final class MessageLedger {
 
@@ -25,9 +26,9 @@ final class MessageLedger {
     final long generation;
     final List<Sent> messages = new ArrayList<>();
 
-    Series(SimNode publisher) {
+    Series(SimNode publisher, long generation) {
       this.publisher = publisher;
-      this.generation = publisher.self().generation();
+      this.generation = generation;
     }
   }
 
@@ -64,8 +65,12 @@ final class MessageLedger {
     if (sent.index < next) {
       throw new Violation("M1: " + receiver + " gets " + sent + " after message " + next);
     }
-    if (sent.index > next) {
-      checkReported(receiver, sent.series.messages.get(sent.index - 1), now);
+    String lack =
+        sent.index > next
+            ? unreported(receiver, sent.series.messages.get(sent.index - 1), now)
+            : null;
+    if (lack != null) {
+      throw new Violation("M2: " + lack);
     }
     receiver.next.put(sent.series, sent.index + 1);
   }
@@ -74,6 +79,7 @@ final class MessageLedger {
   void checkCause(SimMessages receiver, MissedMessages missed) {
     boolean hasCause =
         missed.reason() == MissedMessages.Reason.AWAY
+            || missed.reason() == MissedMessages.Reason.MEMBER_LOST
             || all.stream()
                 .anyMatch(sent ->
                     sent.index >= receiver.next.getOrDefault(sent.series, 0)
@@ -84,41 +90,31 @@ final class MessageLedger {
     }
   }
 
-  /** Checks that each of these processes has what any of them has, or has said that it has not. */
-  void checkComplete(List<SimMessages> receivers, long now) {
+  /**
+   * Returns a message that one of these processes has, and that a listener among them has neither
+   * got nor reported; {@code null} if there is none.
+   */
+  @Nullable String findLack(List<SimMessages> processes, long now) {
     Map<Series, Integer> newest = new LinkedHashMap<>();
-    receivers.forEach(
+    processes.forEach(
         each -> each.next.forEach((series, next) -> newest.merge(series, next, Math::max)));
-    for (SimMessages receiver : receivers) {
-      newest.forEach((series, next) -> {
-        if (receiver.next.getOrDefault(series, 0) < next) {
-          checkReported(receiver, series.messages.get(next - 1), now);
-        }
-      });
-    }
+    return processes.stream()
+        .filter(SimMessages::listens)
+        .flatMap(listener ->
+            newest.entrySet().stream()
+                .filter(each -> listener.next.getOrDefault(each.getKey(), 0) < each.getValue())
+                .map(each ->
+                    unreported(listener, each.getKey().messages.get(each.getValue() - 1), now)))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
-  private void checkReported(SimMessages receiver, Sent lacking, long now) {
+  private @Nullable String unreported(SimMessages receiver, Sent lacking, long now) {
     long doubt = clocksDrift ? (now - receiver.startedAt) / DRIFT : 0;
-    if (lacking.at > receiver.startedAt + doubt
-        && !receiver.hasReportedSince(lacking.at, lacking.series.publisher.id())) {
-      throw new Violation("M2: " + receiver + " lacks " + lacking + " and has not said so");
-    }
-  }
-
-  /** Returns whether all have the same root, and checks that equal roots mean equal journals. */
-  static boolean agree(List<SimMessages> processes) {
-    Map<Long, SimMessages> byRoot = new LinkedHashMap<>();
-    processes.forEach(each -> byRoot.putIfAbsent(each.root(), each));
-    if (byRoot.size() > 1) {
-      return false;
-    }
-    for (SimMessages each : processes) {
-      if (!each.versions().equals(processes.get(0).versions())) {
-        throw new Violation(
-            "M4: " + each + " has the root of " + processes.get(0) + ", but other journals");
-      }
-    }
-    return true;
+    return lacking.at > receiver.startedAt + doubt
+            && !receiver.hasReportedSince(lacking.at, lacking.series.publisher.id())
+        ? receiver + " lacks " + lacking + " and has not said so"
+        : null;
   }
 }

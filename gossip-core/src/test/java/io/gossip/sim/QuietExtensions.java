@@ -1,7 +1,5 @@
 package io.gossip.sim;
 
-import io.gossip.addon.messages.protocol.journal.MessageOutput;
-import io.gossip.addon.messages.protocol.journal.Messaging;
 import io.gossip.addon.numbers.protocol.NumberOutput;
 import io.gossip.addon.numbers.protocol.NumberRounds;
 import io.gossip.addon.registry.protocol.LeaseOutput;
@@ -12,8 +10,6 @@ import io.gossip.addon.table.protocol.TableOutput;
 import io.gossip.addon.table.protocol.Tables;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
-import io.gossip.message.MissedMessages;
-import io.gossip.message.ReceivedMessage;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Message;
 import io.gossip.wire.NumberList;
@@ -23,15 +19,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The extensions of a real node, for an application that trusts everything and uses nothing. */
-public final class QuietExtensions
-    implements MessageOutput, TableOutput, NumberOutput, LeaseOutput {
+public final class QuietExtensions implements TableOutput, NumberOutput, LeaseOutput {
 
   private QuietExtensions() {}
 
   /** Adds them to an engine that has not started. */
   public static void addTo(Swim engine) {
     QuietExtensions output = new QuietExtensions();
-    engine.extend(host -> new Messaging(host, output));
     engine.extend(host -> new Tables(host, name -> output));
     engine.extend(host -> new NumberRounds(host, output));
     engine.extend(host -> new LeaseProtocol(host, output, new SimTrust()));
@@ -53,9 +47,6 @@ public final class QuietExtensions
   }
 
   @Override
-  public void missed(MissedMessages missed) {}
-
-  @Override
   public boolean trusts(Member sender) {
     return true;
   }
@@ -67,9 +58,6 @@ public final class QuietExtensions
 
   @Override
   public void received(TableEntry entry) {}
-
-  @Override
-  public void received(ReceivedMessage message) {}
 
   @Override
   public void received(Member member, NumberList.Line line, long ageNanos, long lifeNanos) {}

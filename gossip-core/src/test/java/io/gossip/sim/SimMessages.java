@@ -1,15 +1,13 @@
 package io.gossip.sim;
 
-import io.gossip.addon.messages.protocol.journal.MessageOutput;
-import io.gossip.addon.messages.protocol.journal.MessageQuota;
-import io.gossip.addon.messages.protocol.journal.Messaging;
+import io.gossip.addon.messages.protocol.stream.Batch;
+import io.gossip.addon.messages.protocol.stream.MemberWatch;
+import io.gossip.addon.messages.protocol.stream.StreamMember;
+import io.gossip.addon.messages.protocol.stream.StreamView;
 import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
-import io.gossip.message.ReceivedMessage;
-import io.gossip.swim.SwimReport;
+import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.engine.Swim;
-import io.gossip.wire.Message;
-import io.gossip.wire.Protocol;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,65 +16,68 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The application of a simulated process, as far as it publishes and receives messages. */
-public final class SimMessages implements MessageOutput {
+/**
+ * The application of a simulated process, as far as it publishes and receives messages. It listens
+ * if it starts with the state {@link #LISTENING}.
+ */
+public final class SimMessages implements MemberWatch.Owner {
 
-  private static final String NAME = "m";
+  /** The initial state of a listener. */
+  public static final Map<String, String> LISTENING = Map.of(StreamMember.LISTENS, "");
+
+  private static final byte[] NAME = {'m'};
+
+  final SimMessageStreams streams;
+  final long startedAt;
+
+  /** The index of the message that it expects next, by series. Its own messages count too. */
+  final Map<MessageLedger.Series, Integer> next = new LinkedHashMap<>();
 
   private final SimWorld world;
   private final SimNode node;
-  private final Messaging protocol;
-  private final MessageQuota quota;
   private final Map<Integer, Duration> arrivals = new LinkedHashMap<>();
   private final List<MissedMessages> missed = new ArrayList<>();
   private final List<Long> missedAt = new ArrayList<>();
-  private final Map<Long, Boolean> held = new LinkedHashMap<>();
+  private final List<Boolean> held = new ArrayList<>();
   private MessageLedger.@Nullable Series series;
-  private int refused;
-
-  final long startedAt;
-
-  /** The index of the message that it expects next, by series. */
-  final Map<MessageLedger.Series, Integer> next = new LinkedHashMap<>();
+  private int published;
 
   SimMessages(SimWorld world, SimNode node, Swim swim) {
     this.world = world;
     this.node = node;
-    this.protocol = swim.extend(host -> new Messaging(host, this));
-    this.quota = new MessageQuota(node.spec().config());
     this.startedAt = world.now();
+    this.streams = new SimMessageStreams(world, node, this);
+    swim.extend(host -> new MemberWatch(host, this));
   }
 
-  /** Publishes a message of so many bytes, at least 5, unless it is refused. */
+  /** Publishes a message of so many bytes, at least 4, unless the process leaves or is silent. */
   public void publish(int bytes) {
     node.call(
         "publish",
-        (machine, now) -> {
-          if (!isCapable()
-              || node.isLeaving()
-              || node.phase() == SwimReport.Phase.CONFLICT
-              || quota.take(now, bytes, node.view().members().size()) > 0) {
-            refused++;
-            machine.noticePause(now); // as every input does
-
-            return;
-          }
-          if (series == null || series.generation != node.self().generation()) {
-            series = new MessageLedger.Series(node);
-          }
-          int number = world.ledger.add(series, world.now());
-          machine.input(
-              now,
-              then ->
-                  protocol.publish(
-                      then,
-                      number,
-                      NAME,
-                      ByteBuffer.allocate(bytes - NAME.length()).putInt(number).array()));
-        });
+        (machine, now) ->
+            machine.input(
+                now,
+                _ -> {
+                  if (!node.isLeaving() && node.phase() != Phase.CONFLICT) {
+                    published++;
+                    streams.publish(view -> batchOf(bytes, view));
+                  }
+                }));
   }
 
-  /** Returns when it got each message. The messages of a world are numbered from 0. */
+  private Batch batchOf(int bytes, StreamView view) {
+    long generation = view.self().member().generation();
+    if (series == null || series.generation != generation) {
+      series = new MessageLedger.Series(node, generation);
+    }
+    int number = world.ledger.add(series, world.now());
+    arrived(number);
+    Batch.Builder batch = new Batch.Builder();
+    batch.add(NAME, ByteBuffer.allocate(bytes).putInt(number).array());
+    return batch.build();
+  }
+
+  /** Returns when it got or published each message. The messages of a world are numbered from 0. */
   public Map<Integer, Duration> arrivals() {
     return arrivals;
   }
@@ -86,47 +87,42 @@ public final class SimMessages implements MessageOutput {
     return missed;
   }
 
-  /** Returns whether others hold its messages, by number, as far as that is decided. */
-  public Map<Long, Boolean> held() {
+  /** Returns whether others hold its messages, in their order, as far as that is decided. */
+  public List<Boolean> held() {
     return held;
   }
 
-  @Override
-  public void held(long ticket, boolean isHeld) {
-    held.put(ticket, isHeld);
+  boolean listens() {
+    return node.spec().state().containsKey(StreamMember.LISTENS);
   }
 
-  /** Returns how many of its messages were refused. */
-  public int refused() {
-    return refused;
-  }
-
-  boolean isCapable() {
-    return Protocol.hasBroadcasts(node.self().protocol());
-  }
-
-  long root() {
-    return protocol.journals.root();
-  }
-
-  List<Message.JournalVersion> versions() {
-    return protocol.journals.versions(0, -1);
-  }
-
-  @Override
-  public void received(ReceivedMessage message) {
-    int number =
-        message.payload().length < Integer.BYTES ? -1 : ByteBuffer.wrap(message.payload()).getInt();
+  void arrived(int number) {
     world.ledger.checkArrival(this, number, world.now());
     arrivals.put(number, Duration.ofNanos(world.now()));
-    quota.received(node.loop().localNow(), message);
+  }
+
+  @Override
+  public boolean usesMessages() {
+    return published > 0 || listens();
+  }
+
+  @Override
+  public void viewChanged(StreamView view) {
+    streams.viewChanged(view);
   }
 
   @Override
   public void missed(MissedMessages report) {
-    world.ledger.checkCause(this, report);
-    missed.add(report);
-    missedAt.add(world.now());
+    if (listens()) {
+      world.ledger.checkCause(this, report);
+      missed.add(report);
+      missedAt.add(world.now());
+    }
+  }
+
+  @Override
+  public boolean awaitsListeners() {
+    return held.size() < published && streams.mayHaveListeners();
   }
 
   boolean hasReportedSince(long time, NodeId publisher) {

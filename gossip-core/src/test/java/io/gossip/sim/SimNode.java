@@ -18,6 +18,7 @@ import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.engine.Swim;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.TableName;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -374,7 +375,15 @@ public final class SimNode {
     if (!running) {
       throw new IllegalStateException(this + " is not running");
     }
-    sockets.offer(new Input.Call(what, action));
+    offer(new Input.Call(what, action));
+  }
+
+  boolean hasBroadcasts() {
+    return Protocol.hasBroadcasts(self().protocol());
+  }
+
+  void offer(Input input) {
+    sockets.offer(input);
   }
 
   // Methods for the simulation

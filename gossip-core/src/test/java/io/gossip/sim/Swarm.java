@@ -189,6 +189,9 @@ final class Swarm {
   SimNode add() {
     int slot = sim.nodes().size();
     NodeSpec spec = sim.spec(slot).inZone(schedule.variant().zone(slot));
+    if (MessageLoad.listensIn(slot)) {
+      spec = spec.withState(SimMessages.LISTENING);
+    }
     boolean isOld = schedule.seed() % ONE_MIXED_WORLD_IN == 0 && slot % 3 == 1;
     return sim.start(isOld ? spec.ofFirstVersion() : spec);
   }

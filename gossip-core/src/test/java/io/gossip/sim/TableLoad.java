@@ -96,6 +96,6 @@ final class TableLoad {
   }
 
   private static List<SimNode> capable(List<SimNode> nodes) {
-    return nodes.stream().filter(node -> node.messages().isCapable()).toList();
+    return nodes.stream().filter(node -> node.hasBroadcasts()).toList();
   }
 }

@@ -27,7 +27,6 @@ class GoldenVectorsTest {
           "LEFT_STATEMENT",
           "STATE_STATEMENT",
           "CHARGE_STATEMENT",
-          "ENTRY_STATEMENT",
           "TABLE_STATEMENT",
           "LEASE_STATEMENT",
           "STATUS_STATEMENT",
@@ -79,7 +78,6 @@ class GoldenVectorsTest {
         "CHARGE_STATEMENT",
         SignedBytes.accusationBytes(
             Samples.CLUSTER, Samples.BOB, 3, Samples.ALICE, Evidence.REFUSED));
-    statements.put("ENTRY_STATEMENT", SignedBytes.entry(Samples.CLUSTER, Samples.ENTRY));
     statements.put("TABLE_STATEMENT", SignedBytes.tableEntry(Samples.CLUSTER, Samples.SETTING));
     statements.put("LEASE_STATEMENT", SignedBytes.leaseEntry(Samples.CLUSTER, Samples.LEASE));
     statements.put("STATUS_STATEMENT", SignedBytes.statusRequest(Samples.CLUSTER, Samples.STATUS));

@@ -99,10 +99,6 @@ public final class RandomMessages {
               rangeNumber());
       case RANGE_ACK ->
           new Message.RangeAck(random.nextLong(), any(RangeStatus.values()), rangeNumber());
-      case JOURNAL_ROOT ->
-          new Message.JournalRoot(
-              random.longs(random.nextBoolean() ? 1 : Limits.JOURNAL_BUCKETS).boxed().toList());
-      case JOURNAL_ENTRY -> journalEntry();
       case NUMBER_LIST ->
           new NumberList(
               random.nextBoolean(),
@@ -157,32 +153,11 @@ public final class RandomMessages {
               random.nextLong(),
               random.nextLong(),
               random.nextBoolean());
-      case JOURNAL_DIGEST ->
-          new Message.JournalDigest(
-              0,
-              -1,
-              random.nextLong(Limits.MAX_AGE_MILLIS),
-              random.nextBoolean(),
-              entries(0).stream()
-                  .map(line -> new Message.JournalVersion(line.handle(), line.stateVersion()))
-                  .toList());
     };
   }
 
   private int rangeNumber() {
     return Limits.MAX_RANGE_NUMBER >>> random.nextInt(22);
-  }
-
-  private JournalEntry journalEntry() {
-    JournalEntry entry =
-        new JournalEntry(
-            handle(),
-            Math.max(1, version()),
-            Limits.MAX_AGE_MILLIS >>> random.nextInt(42),
-            text(1, Limits.KEY_BYTES),
-            new Payload(bytes(random.nextInt(Limits.MESSAGE_BYTES - Limits.KEY_BYTES + 1))),
-            signature());
-    return random.nextInt(4) == 0 ? entry.marker() : entry;
   }
 
   private Update.Alive alive() {

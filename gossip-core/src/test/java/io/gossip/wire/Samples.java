@@ -40,9 +40,6 @@ final class Samples {
           new ProtocolRange(1, 2),
           300);
 
-  static final JournalEntry ENTRY =
-      new JournalEntry(BOB, 5, 200, "price", new Payload(ascending(3)), null);
-
   static final LeaseEntry LEASE =
       new LeaseEntry("A/1", 200, 2, 90, Fields.of(Map.of("port", "80")), null);
   static final StatusRequest STATUS = new StatusRequest(2, BOB, 1, "UP", "ops", null);
@@ -102,9 +99,6 @@ final class Samples {
         new Message.IntroductionAnswer(NONCE, Proof.SEED),
         new Message.Range(NONCE, BOB, ALICE, 7, 3_000),
         new Message.RangeAck(NONCE, RangeStatus.DONE, 8),
-        new Message.JournalRoot(List.of(NONCE)),
-        ENTRY,
-        new Message.JournalDigest(0, -1, 90_000, true, List.of(new Message.JournalVersion(BOB, 4))),
         new NumberList(false, 7, 150, List.of(NumberList.Line.of(BOB, List.of(412.0, Double.NaN)))),
         new Message.TableRoot(TableName.SETTINGS, 9),
         SETTING,

@@ -25,7 +25,11 @@ enum DeliberateBreak {
   LASTING_STATUS("A member with a fixed id stays out of service when it restarts."),
   GENERATED_SUBJECT("A generated node id cannot be revoked."),
   FIRST_REVOCATIONS("An instance is not ready before its first revocation list."),
-  OWN_ROW("A process joins through the table of seeds only with a row of its own.");
+  OWN_ROW("A process joins through the table of seeds only with a row of its own."),
+  MESSAGES_OF_OLD_MEMBERS(
+      "Members of the second release get and send no messages.",
+      "io.gossip.wire.MessageType.JOURNAL_",
+      "meter gossip.messages: COUNTER, no unit, tag type = journal");
 
   private final String title;
 

@@ -19,7 +19,6 @@ import io.gossip.netty.Protection;
 import io.gossip.netty.ShellStats;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.engine.Swim;
-import io.gossip.wire.JournalEntry;
 import io.gossip.wire.Limits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -83,14 +82,14 @@ public final class MessageExchange implements AddOn {
   public synchronized Publication publish(String name, byte[] payload) {
     byte[] nameBytes = bytesOf(name);
     Publication publication =
-        admit(name, nameBytes.length + payload.length).publish(name, nameBytes, payload);
+        admit(name, nameBytes.length + payload.length).publish(nameBytes, payload);
     counter.published.increment();
     return publication;
   }
 
   private byte[] bytesOf(String name) {
     if (!name.equals(lastName)) {
-      if (!JournalEntry.isValidName(name)) {
+      if (!Limits.isMessageName(name)) {
         throw new IllegalArgumentException(
             "the name of a message must have 1 to "
                 + Limits.KEY_BYTES

@@ -10,7 +10,6 @@ import io.gossip.internal.io.BulkStreams;
 import io.gossip.internal.run.NodeDriver;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
-import io.gossip.membership.NodeId;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.Publication;
 import io.gossip.swim.SwimConfig;
@@ -19,7 +18,6 @@ import io.gossip.swim.SwimStats;
 import io.gossip.swim.engine.Swim;
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +37,6 @@ final class MessageRun implements MemberWatch.Owner {
   private final LongSupplier subscribedAt;
   private final long startedAt;
   private final OwnBatches own;
-  private final JournalBridge journal;
   private volatile @Nullable NodeDriver node;
   private volatile @Nullable StreamDriver streams;
   private volatile boolean hasPublished;
@@ -47,7 +44,7 @@ final class MessageRun implements MemberWatch.Owner {
   /** Whether the last message had no listener when it was published. */
   private volatile boolean isLastUnheard;
 
-  private volatile Audience audience = new Audience(-1, 0, 0, 0, false);
+  private volatile Audience audience = new Audience(-1, 0, 0);
 
   // For the loop of membership only
   private String cluster = "";
@@ -59,14 +56,12 @@ final class MessageRun implements MemberWatch.Owner {
     this.subscribedAt = subscribedAt;
     this.startedAt = parts.now();
     this.own = new OwnBatches(parts);
-    this.journal = new JournalBridge(parts, engine);
     engine.extend(host -> new MemberWatch(host, this));
   }
 
   void begin(NodeDriver driver, SwimConfig config) {
     node = driver;
     cluster = config.cluster();
-    journal.begin(config);
     driver.passBulkStreamsTo(this::take);
   }
 
@@ -75,31 +70,20 @@ final class MessageRun implements MemberWatch.Owner {
   }
 
   /** Publishes a valid message for which there is room. For one thread at a time. */
-  Publication publish(String name, byte[] nameBytes, byte[] payload) {
+  Publication publish(byte[] nameBytes, byte[] payload) {
     if (!hasPublished) {
       notePublished();
     }
     long now = parts.now();
     Audience to = audience();
-    isLastUnheard = to.isEmpty();
+    isLastUnheard = to.listeners() == 0;
     CompletionStage<Void> held = own.add(now, nameBytes, payload);
     StreamDriver running = streams;
     if (running != null) {
       running.streams.proceedSoon();
     }
 
-    if (to.overJournal() == 0 && !to.hasDeadWithJournal()) {
-      journal.leftOut(now);
-      return new Publication(to.overStreams(), to.without(), held);
-    }
-    CompletableFuture<Void> inJournals =
-        journal.publish(node(), name, payload, nameBytes.length + payload.length);
-    return inJournals == null || to.overJournal() == 0
-        ? new Publication(to.overStreams(), to.without() + to.overJournal(), held)
-        : new Publication(
-            to.overStreams() + to.overJournal(),
-            to.without(),
-            held.runAfterBoth(inJournals, () -> {}));
+    return new Publication(to.listeners(), to.without(), held);
   }
 
   private synchronized void notePublished() {
@@ -119,7 +103,6 @@ final class MessageRun implements MemberWatch.Owner {
 
   void sweep() {
     endStreamsIfUnused();
-    journal.checkArrivals(node());
     if (hasPublished) {
       startStreams(); // again, if the process had no file descriptor left
     }
@@ -130,15 +113,14 @@ final class MessageRun implements MemberWatch.Owner {
     if (running != null) {
       running.streams.end();
     }
-    if (!own.isAllHeld() && audience().overStreams() > 0) {
+    if (!own.isAllHeld() && audience().listeners() > 0) {
       log.warn(
           "This node stops before other members have confirmed its last messages or cache evictions, which may be lost. If it has left in good order, check TCP on the gossip port, or raise gossip.shutdown.leave-timeout");
-    } else if (isLastUnheard && audience().isEmpty() && isCutOff()) {
+    } else if (isLastUnheard && audience().listeners() == 0 && isCutOff()) {
       log.warn(
           "This node stops without contact to other members. Its last messages or cache evictions have reached none of them, and are lost");
     }
     own.end();
-    journal.end();
   }
 
   @Override
@@ -149,9 +131,6 @@ final class MessageRun implements MemberWatch.Owner {
   @Override
   public void viewChanged(StreamView next) {
     view = next;
-    if (hasPublished) {
-      node().postToExtension(now -> journal.checkArrivals(node()));
-    }
     StreamDriver running = streams;
     if (running != null) {
       running.viewChanged(next);
@@ -163,22 +142,15 @@ final class MessageRun implements MemberWatch.Owner {
   }
 
   @Override
-  public void departedUnheard(NodeId member) {
+  public void missed(MissedMessages missed) {
     if (listens()) {
-      parts.listeners().missed(new MissedMessages(MissedMessages.Reason.AWAY, member, 0));
-    }
-  }
-
-  @Override
-  public void lost(NodeId member) {
-    if (listens()) {
-      parts.listeners().missed(new MissedMessages(MissedMessages.Reason.MEMBER_LOST, member, 0));
+      parts.listeners().missed(missed);
     }
   }
 
   @Override
   public boolean awaitsListeners() {
-    return !own.isAllHeld() && (audience().overStreams() > 0 || view == null || view.isComplete());
+    return !own.isAllHeld() && (audience().listeners() > 0 || view == null || view.isComplete());
   }
 
   /** Returns whether listeners may exist that this node does not reach. */

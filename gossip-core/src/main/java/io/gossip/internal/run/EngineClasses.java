@@ -12,7 +12,7 @@ final class EngineClasses {
 
   private static final String TEXT =
       """
-      addon.messages.protocol.journal.JournalRepair addon.numbers.protocol.NumberNames
+      addon.numbers.protocol.NumberNames
       addon.revocation.protocol.ListConfirmation addon.table.protocol.Table
       addon.table.protocol.TablePages addon.table.protocol.TableRepair membership.AddressText
       membership.Evidence membership.MemberStatus membership.Precedence membership.Problem

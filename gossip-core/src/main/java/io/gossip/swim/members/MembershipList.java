@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MembershipList {
 
-  /** A member that is alive again, after it was suspected or dead for so long. */
-  public record Return(Peer member, long awayNanos) {}
-
   private static final int MAX_ZONE_NAMES = 1_000;
 
   private static final int MAX_VACATED = 256;
@@ -54,7 +51,7 @@ public final class MembershipList {
   private long version;
   private long lastChange;
   private int withoutBroadcasts;
-  private @Nullable Return longestReturn;
+  private long longestAbsence;
   private @Nullable Membership snapshot;
 
   public MembershipList(Peer self, Sharing sharing, long now) {
@@ -263,17 +260,15 @@ public final class MembershipList {
     changed(now);
   }
 
-  /** Notes that a member is alive again. */
-  public void returned(Peer peer, long awayNanos) {
-    if (longestReturn == null || longestReturn.awayNanos < awayNanos) {
-      longestReturn = new Return(peer, awayNanos);
-    }
+  /** Notes that a member is alive again, after it was suspected or dead for this time. */
+  public void returnedAfter(long nanos) {
+    longestAbsence = Math.max(longestAbsence, nanos);
   }
 
-  /** Returns the return after the longest absence since the last call, if there was any. */
-  public @Nullable Return takeReturn() {
-    Return taken = longestReturn;
-    longestReturn = null;
+  /** Returns the nanoseconds of the longest absence that has ended since the last call, or 0. */
+  public long takeLongestAbsence() {
+    long taken = longestAbsence;
+    longestAbsence = 0;
     return taken;
   }
 
@@ -312,7 +307,7 @@ public final class MembershipList {
     }
     if (newStatus) {
       if (record.status() == MemberStatus.ALIVE) {
-        returned(peer, now - peer.since);
+        returnedAfter(now - peer.since);
       }
 
       peer.since = now;

@@ -135,10 +135,6 @@ public final class Tombstones {
     }
   }
 
-  public boolean isFiltered(long handle) {
-    return filtered.contains(handle);
-  }
-
   /** Returns the handles of the members that the application has refused. */
   public Set<Long> filtered() {
     return Collections.unmodifiableSet(filtered);

@@ -207,7 +207,7 @@ public final class MemberRecords {
     long bothRunning =
         self.wallMillis(now) - Math.max(member.generation(), list.self().member.generation());
     if (bothRunning > APART_MILLIS) {
-      list.returned(peer, Math.min(bothRunning, Limits.MAX_AGE_MILLIS) * 1_000_000);
+      list.returnedAfter(Math.min(bothRunning, Limits.MAX_AGE_MILLIS) * 1_000_000);
     }
     peer.credential = credential(update);
     if (previous == null) {

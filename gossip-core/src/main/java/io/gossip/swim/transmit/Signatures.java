@@ -18,7 +18,6 @@ import io.gossip.wire.SignedBytes;
 import io.gossip.wire.Update;
 import java.util.Arrays;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,15 +96,6 @@ public final class Signatures {
     return new VersionedState(copy.signed(signer.sign(content)));
   }
 
-  /**
-   * Returns the signature of a statement; {@code null} if this node does not sign.
-   *
-   * @param statement returns its bytes for the hash of the cluster's name
-   */
-  public @Nullable Signature signatureOf(LongFunction<byte[]> statement) {
-    return signer == null ? null : signer.sign(statement.apply(cluster));
-  }
-
   /** Returns this node's own accusation of a member, signed if there is a signer. */
   public Update.Charge ownAccusation(long handle, int incarnation, long self, Evidence evidence) {
     if (signer == null) {
@@ -182,12 +172,6 @@ public final class Signatures {
         peer,
         copy.signature(),
         owner -> SignedBytes.state(cluster, peer.handle, copy.version(), copy.entries()));
-  }
-
-  /** Returns whether a statement, as in {@link #signatureOf}, comes from this member. */
-  public boolean admits(
-      Peer author, @Nullable Signature signature, LongFunction<byte[]> statement) {
-    return isSigned(author, signature, owner -> statement.apply(cluster));
   }
 
   /** Returns whether this accusation comes from the accuser itself. */

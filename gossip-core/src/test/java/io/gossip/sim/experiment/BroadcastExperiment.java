@@ -97,12 +97,6 @@ public final class BroadcastExperiment implements Runnable {
     any.put("weight", value);
     measure(
         sim, "change", node -> value.equals(node.stateOf(any).get("weight")), MessageType.STATE);
-    any.messages().publish(250);
-    measure(
-        sim,
-        "message",
-        node -> node.messages().arrivals().containsKey(round),
-        MessageType.JOURNAL_ENTRY);
     any.settings().write("limit", value);
     measure(
         sim,

@@ -8,6 +8,7 @@ import io.gossip.swim.extension.Extension;
 import io.gossip.swim.members.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.Protocol;
+import io.gossip.wire.TableName;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,19 +24,19 @@ class ExtensionsTest {
 
     @Override
     public boolean handles(Message message) {
-      return message instanceof Message.JournalRoot;
+      return message instanceof Message.TableRoot;
     }
 
     @Override
     public void addToPing(Consumer<Message> ping) {
-      ping.accept(new Message.JournalRoot(List.of(own)));
+      ping.accept(new Message.TableRoot(TableName.SETTINGS, own));
     }
 
     @Override
     public void packet(long now, Peer sender, List<Message> messages) {
       for (Message message : messages) {
-        if (message instanceof Message.JournalRoot count) {
-          byMember.put(sender.member.id().value(), count.sums().get(0));
+        if (message instanceof Message.TableRoot count) {
+          byMember.put(sender.member.id().value(), count.sum());
         }
       }
     }
@@ -64,7 +65,7 @@ class ExtensionsTest {
 
     nodes.a.pings();
 
-    assertThat(nodes.a.said(Message.JournalRoot.class)).isNotEmpty();
+    assertThat(nodes.a.said(Message.TableRoot.class)).isNotEmpty();
     assertThat(nodes.b.said(Message.Ack.class)).hasSameSizeAs(nodes.a.said(Message.Ping.class));
   }
 

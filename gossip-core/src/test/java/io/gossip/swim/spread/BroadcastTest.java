@@ -62,7 +62,7 @@ class BroadcastTest {
         seed -> {
           Simulation sim = cluster(seed);
           sim.nodes().subList(50, 64).forEach(sim::silence);
-          sim.node(0).messages().publish(20);
+          sim.node(0).settings().write("a", "b");
           sim.run(ofMillis(450));
           assertThat(sim.running().subList(1, 50))
               .allSatisfy(
@@ -138,15 +138,15 @@ class BroadcastTest {
   }
 
   @Test
-  void memberThatThePublisherCannotReachIsToldThroughAnother() {
+  void memberThatTheWriterCannotReachIsToldThroughAnother() {
     Seeds.each(
         SEEDS,
         seed -> {
           Simulation sim = Clusters.grown(seed, 4);
           sim.paths().cut(sim.node(0).address(), sim.node(3).address());
-          sim.node(0).messages().publish(20);
+          sim.node(0).settings().write("a", "b");
           sim.run(ofMillis(120));
-          assertThat(sim.node(3).messages().arrivals()).hasSize(1);
+          assertThat(sim.node(3).settings().values()).containsKey("a");
         });
   }
 

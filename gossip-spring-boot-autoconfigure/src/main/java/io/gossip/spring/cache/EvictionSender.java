@@ -170,7 +170,7 @@ final class EvictionSender {
     }
     if (publication.tooOld() > 0 && warnings.take(now(), 1)) {
       log.warn(
-          "Evictions from {} do not reach {} of the members, because their version of gossip is too old. Those with messages clear their caches instead, and those without keep stale values: upgrade them",
+          "Evictions from {} do not reach {} of the members, because their version of gossip is too old. They keep stale values: upgrade them",
           caches(batch),
           publication.tooOld());
     }

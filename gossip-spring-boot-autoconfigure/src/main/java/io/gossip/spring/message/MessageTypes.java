@@ -1,7 +1,7 @@
 package io.gossip.spring.message;
 
 import io.gossip.spring.diagnostics.InvalidClusterMessageException;
-import io.gossip.wire.JournalEntry;
+import io.gossip.wire.Limits;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -89,7 +89,7 @@ final class MessageTypes {
           type.getName() + " cannot be a @ClusterMessage",
           "Make it a record without type parameters");
     }
-    if (!JournalEntry.isValidName(name) || name.startsWith(RESERVED)) {
+    if (!Limits.isMessageName(name) || name.startsWith(RESERVED)) {
       throw new InvalidClusterMessageException(
           type.getName() + " has the invalid name @ClusterMessage(\"" + name + "\")",
           "Choose 1 to 128 bytes without control characters that do not begin with \"gossip.\"");

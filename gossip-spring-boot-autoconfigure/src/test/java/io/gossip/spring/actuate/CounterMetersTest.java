@@ -34,7 +34,7 @@ class CounterMetersTest {
         CounterMeters.ROWS.size()
             + 2 * EnumSet.range(MessageType.PING, MessageType.INTRODUCTION_ANSWER).size()
             - 4 // filters of views and unreachable zones count as digests
-            + 2 * List.of("range", "journal", "number", "table").size()
+            + 2 * List.of("range", "number", "table").size()
             + io.gossip.swim.SwimStats.Drop.values().length
             + io.gossip.netty.Refusals.Reason.values().length
             + io.gossip.netty.ShellStats.Counter.values().length

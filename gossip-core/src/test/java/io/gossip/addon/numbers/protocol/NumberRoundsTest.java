@@ -47,11 +47,12 @@ class NumberRoundsTest {
   }
 
   @Test
-  void numbersStayFreshWhileMessagesTakeAllTheyMay() {
+  void numbersStayFreshWhileSettingsTakeAllTheyMay() {
     Simulation sim = sharing(64);
     for (int i = 0; i < 100; i++) {
-      SimNode publisher = sim.node(i % 4);
-      sim.after(ofMillis(100L * i), () -> publisher.messages().publish(1_024));
+      SimNode writer = sim.node(i % 4);
+      String key = "key" + i;
+      sim.after(ofMillis(100L * i), () -> writer.settings().write(key, "v".repeat(850)));
     }
     assertThat(oldestWithin(sim, 10)).isLessThan(ofSeconds(2));
   }

@@ -1,6 +1,6 @@
 package io.gossip.addon.messages.protocol.stream;
 
-import io.gossip.wire.JournalEntry;
+import io.gossip.wire.Limits;
 import io.gossip.wire.Payload;
 import io.gossip.wire.Sha256;
 import java.nio.ByteBuffer;
@@ -61,7 +61,7 @@ public final class Batch {
     byte[] bytes = new byte[length];
     from.get(bytes);
     String name = new String(bytes, StandardCharsets.UTF_8);
-    return JournalEntry.isValidName(name)
+    return Limits.isMessageName(name)
         && Arrays.equals(bytes, name.getBytes(StandardCharsets.UTF_8));
   }
 

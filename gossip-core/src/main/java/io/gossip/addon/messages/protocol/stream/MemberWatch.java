@@ -1,7 +1,8 @@
 package io.gossip.addon.messages.protocol.stream;
 
 import io.gossip.membership.MemberStatus;
-import io.gossip.membership.NodeId;
+import io.gossip.message.MissedMessages;
+import io.gossip.message.MissedMessages.Reason;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
@@ -42,11 +43,8 @@ public final class MemberWatch implements Extension {
 
     void viewChanged(StreamView view);
 
-    /** Handles a member that has ended while this node had no contact with it. */
-    void departedUnheard(NodeId member);
-
-    /** Handles a member that is given up, although nothing has proved the end of its process. */
-    void lost(NodeId member);
+    /** Handles messages that may have been published where this node could not hear them. */
+    void missed(MissedMessages missed);
 
     /** Returns whether a listener still has to confirm messages of this node. */
     boolean awaitsListeners();
@@ -55,6 +53,7 @@ public final class MemberWatch implements Extension {
   private final ExtensionHost host;
   private final MembershipList list;
   private final Owner owner;
+  private final Absences absences = new Absences();
   private Map<Long, StreamMember> others = new LinkedHashMap<>();
 
   /** The members that were declared dead for their silence, and may go on behind a cut. */
@@ -86,6 +85,9 @@ public final class MemberWatch implements Extension {
     if (nanos >= LONG_PAUSE_NANOS) {
       catchesUpUntil = Math.max(catchesUpUntil, now + Math.min(2 * nanos, CATCH_UP_NANOS));
     }
+    if (absences.isLongPause(now, nanos)) {
+      reportAbsence();
+    }
   }
 
   @Override
@@ -99,6 +101,9 @@ public final class MemberWatch implements Extension {
     if (!host.self().isLeaving()) {
       isComplete = phase == SwimReport.Phase.ALONE || phase == SwimReport.Phase.JOINED;
     }
+    if (absences.hasLongAbsenceEnded(now, phase, list.takeLongestAbsence())) {
+      reportAbsence();
+    }
     if (now >= gathersUntil
         && owner.usesMessages()
         && (version != list.snapshot().version()
@@ -106,6 +111,10 @@ public final class MemberWatch implements Extension {
             || wasComplete != isComplete)) {
       passOn(now);
     }
+  }
+
+  private void reportAbsence() {
+    owner.missed(new MissedMessages(Reason.AWAY, null, 0));
   }
 
   private void passOn(long now) {
@@ -132,9 +141,9 @@ public final class MemberWatch implements Extension {
             isComplete));
     for (StreamMember former : before.values()) {
       if (hasDepartedUnheard(now, former)) {
-        owner.departedUnheard(former.member().id());
+        owner.missed(new MissedMessages(Reason.AWAY, former.member().id(), 0));
       } else if (silentBefore.contains(former.handle()) && !others.containsKey(former.handle())) {
-        owner.lost(former.member().id());
+        owner.missed(new MissedMessages(Reason.MEMBER_LOST, former.member().id(), 0));
       }
     }
     if (list.size() > MANY_MEMBERS) {

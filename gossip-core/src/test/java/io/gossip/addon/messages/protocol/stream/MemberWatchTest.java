@@ -3,6 +3,7 @@ package io.gossip.addon.messages.protocol.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.NodeId;
+import io.gossip.message.MissedMessages;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import java.time.Duration;
@@ -25,11 +26,10 @@ class MemberWatchTest {
     public void viewChanged(StreamView view) {}
 
     @Override
-    public void departedUnheard(NodeId member) {}
-
-    @Override
-    public void lost(NodeId member) {
-      lost.add(member);
+    public void missed(MissedMessages missed) {
+      if (missed.reason() == MissedMessages.Reason.MEMBER_LOST) {
+        lost.add(missed.publisher());
+      }
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.gossip.addon.messages.protocol.journal;
+package io.gossip.addon.messages.protocol.stream;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -9,16 +9,14 @@ import io.gossip.message.MissedMessages;
 import io.gossip.message.MissedMessages.Reason;
 import io.gossip.sim.Link;
 import io.gossip.sim.Seeds;
+import io.gossip.sim.SimMessages;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.Clusters;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats;
-import io.gossip.wire.MessageType;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +29,14 @@ class MessagesTest {
 
   private static final int SEEDS = 4;
 
+  private static Simulation listeners(long seed, int members) {
+    Simulation sim = new Simulation(seed).initialState(SimMessages.LISTENING).nodes(members);
+    sim.runUntilConverged(ofSeconds(20));
+    return sim.run(ofSeconds(3));
+  }
+
   private static void inClustersOf(int members, Consumer<Simulation> scenario) {
-    Seeds.each(SEEDS, seed -> scenario.accept(Clusters.grown(seed, members)));
+    Seeds.each(SEEDS, seed -> scenario.accept(listeners(seed, members)));
   }
 
   private static void publish(SimNode node, int count, int bytes) {
@@ -54,72 +58,30 @@ class MessagesTest {
   }
 
   @Test
-  void eachMemberGetsOneCopyAndThePublisherLearnsThatItIsHeld() {
+  void eachListenerGetsTheMessageAndThePublisherLearnsThatItIsHeld() {
     inClustersOf(
         30,
         sim -> {
           publish(sim.node(0), 1, 250);
           allGet(sim, sim.nodes(), 1, ofMillis(20));
-          assertThat(sim.node(0).messages().held()).containsExactly(Map.entry(0L, true));
-          assertThat(
-                  sim.nodes().stream()
-                      .mapToLong(node -> node.stats().received(MessageType.JOURNAL_ENTRY))
-                      .sum())
-              .isBetween(29L, 33L);
+          assertThat(sim.node(0).messages().held()).containsExactly(true);
         });
   }
 
   @Test
-  void onlySomeOfALargeClusterCompareJournalsWithAMemberThatIsBack() {
-    Simulation sim = Clusters.grown(1, 200).run(ofSeconds(5));
-    SimNode paused = sim.node(50);
-    long before = paused.stats().received(MessageType.JOURNAL_ROOT);
-
-    sim.pause(paused, ofSeconds(8));
-    sim.run(ofSeconds(12));
-
-    assertThat(paused.stats().received(MessageType.JOURNAL_ROOT) - before).isBetween(40L, 90L);
-  }
-
-  @Test
-  void burstArrivesUnderLossAndWhatExceedsItIsRefused() {
+  void burstArrivesUnderLoss() {
     inClustersOf(
         20,
         sim -> {
           sim.links(Link.lan().withLoss(0.2));
           publish(sim.node(0), 120, 250);
-          assertThat(sim.node(0).messages().refused()).isEqualTo(20);
-          allGet(sim, sim.nodes(), 100, ofSeconds(10));
-        });
-  }
-
-  @Test
-  void repairsDoNotSlowDownABurst() {
-    inClustersOf(
-        16,
-        sim -> {
-          publish(sim.node(0), 250, 100);
-          allGet(sim, sim.nodes(), 250, ofMillis(2_500));
-        });
-  }
-
-  @Test
-  void busyPublisherLeavesTheOthersTheirShare() {
-    inClustersOf(
-        5,
-        sim -> {
-          for (int i = 0; i < 50; i++) {
-            sim.run(ofMillis(100));
-            publish(sim.node(0), 100, 100);
-          }
-          publish(sim.node(1), 2, 1_000);
-          assertThat(sim.node(1).messages().refused()).isEqualTo(1);
+          allGet(sim, sim.nodes(), 120, ofSeconds(10));
         });
   }
 
   @Test
   void allMembersMayPublishABurstInTheSameMoment() {
-    Simulation sim = Clusters.grown(1, 40);
+    Simulation sim = listeners(1, 40);
     sim.guarantees().forbidFalseDeaths(true);
     sim.nodes().forEach(node -> publish(node, 20, 500));
     allGet(sim, sim.nodes(), 800, ofSeconds(50));
@@ -142,7 +104,7 @@ class MessagesTest {
 
   @Test
   void messagesOfManyPublishersAreRepaired() {
-    Simulation sim = Clusters.grown(1, 70);
+    Simulation sim = listeners(1, 70);
     sim.nodes().forEach(node -> publish(node, 1, 20));
     allGet(sim, sim.nodes(), 70, ofSeconds(3));
     cutOff(sim, 1);
@@ -172,8 +134,8 @@ class MessagesTest {
   }
 
   @Test
-  void cutThatOutlastsTheJournalOfADeadPublisherIsReported() {
-    Simulation sim = Clusters.grown(1, 6);
+  void cutThatOutlastsTheLogOfADeadPublisherIsReported() {
+    Simulation sim = listeners(1, 6);
     cutOff(sim, 3);
     publish(sim.node(5), 1, 20);
     sim.run(ofSeconds(1));
@@ -248,49 +210,17 @@ class MessagesTest {
   }
 
   @Test
-  void gapOfADeadPublisherIsReportedAndLaterMessagesArrive() {
-    inClustersOf(
-        5,
-        sim -> {
-          cutOff(sim, 1);
-          publish(sim.node(0), 1, 20);
-          sim.run(ofMillis(5));
-          sim.heal();
-          publish(sim.node(0), 1, 20);
-          sim.crash(sim.node(0));
-          sim.run(ofSeconds(2));
-          assertThat(sim.node(1).messages().missed())
-              .containsExactly(new MissedMessages(Reason.PUBLISHER_GONE, sim.node(0).id(), 1));
-          assertThat(sim.node(1).messages().arrivals()).containsOnlyKeys(1);
-        });
-  }
-
-  @Test
   void publisherLearnsThatNoMemberHoldsItsMessage() {
-    Simulation sim = Clusters.grown(1, 4);
+    Simulation sim = listeners(1, 4);
     cutOff(sim, 1);
     publish(sim.node(0), 1, 20);
     sim.run(ofSeconds(66));
-    assertThat(sim.node(0).messages().held()).containsExactly(Map.entry(0L, false));
-  }
-
-  @Test
-  void oldMembersAreSentNothingThatTheyDoNotKnow() {
-    Simulation sim = Clusters.grown(1, 12);
-    SimNode old = sim.start(sim.spec(12).ofFirstVersion());
-    sim.runUntilConverged(ofSeconds(5));
-    publish(sim.node(0), 1, 20);
-    sim.node(0).put("a", "b");
-    allGet(sim, Clusters.others(sim, old), 1, ofMillis(20));
-    assertThat(old.stateOf(sim.node(0))).containsKey("a");
-    sim.run(ofSeconds(30));
-    assertThat(EnumSet.range(MessageType.RANGE, MessageType.JOURNAL_DIGEST))
-        .allSatisfy(type -> assertThat(old.stats().received(type)).isZero());
+    assertThat(sim.node(0).messages().held()).containsExactly(false);
   }
 
   @Test
   void signedMessagesAreDeliveredRepairedAndReported() {
-    Simulation sim = new Simulation(1).signing().nodes(6);
+    Simulation sim = new Simulation(1).initialState(SimMessages.LISTENING).signing().nodes(6);
     sim.runUntilConverged(ofSeconds(10));
     cutOff(sim, 1);
     publish(sim.node(5), 1, 1_024);
@@ -315,7 +245,7 @@ class MessagesTest {
   }
 
   private static Duration detection(long seed, int attempts) {
-    Simulation sim = Clusters.grown(seed, 24);
+    Simulation sim = listeners(seed, 24);
     for (int i = 0; i < 30; i++) {
       sim.run(ofMillis(100));
       publish(sim.node(i % 24), attempts, 250);
@@ -329,7 +259,7 @@ class MessagesTest {
   }
 
   @Test
-  void pausedMemberGetsTheMessageOfAPublisherThatHasLeftMeanwhile() {
+  void pausedMemberIsToldOfAPublisherThatHasLeftMeanwhile() {
     inClustersOf(
         2,
         sim -> {
@@ -338,7 +268,9 @@ class MessagesTest {
           sim.node(0).leave();
           sim.run(ofSeconds(4));
           sim.stop(sim.node(0));
-          allGet(sim, sim.running(), 1, ofSeconds(3));
+          sim.run(ofSeconds(3));
+          assertThat(sim.node(1).messages().missed())
+              .contains(new MissedMessages(Reason.AWAY, sim.node(0).id(), 0));
         });
   }
 
@@ -358,8 +290,12 @@ class MessagesTest {
   }
 
   @Test
-  void restartsInASmallViewLeaveRoomForNewJournals() {
-    Simulation sim = new Simulation(1).config(config -> config.maxMembers(4)).nodes(3);
+  void restartsInASmallViewLeaveRoomForNewPublishers() {
+    Simulation sim =
+        new Simulation(1)
+            .initialState(SimMessages.LISTENING)
+            .config(config -> config.maxMembers(4))
+            .nodes(3);
     for (int i = 1; i <= 8; i++) {
       sim.restart(sim.node(2));
       sim.run(ofSeconds(2));
@@ -369,8 +305,9 @@ class MessagesTest {
   }
 
   @Test
-  void rollingDeploymentReportsNothingAndEndsWithoutRepairs() {
-    Simulation sim = new Simulation(1).signing().nodes(8).run(ofSeconds(5));
+  void rollingDeploymentReportsNothing() {
+    Simulation sim =
+        new Simulation(1).initialState(SimMessages.LISTENING).signing().nodes(8).run(ofSeconds(5));
     for (int i = 3; i < 8; i++) {
       publish(sim.node(i), 2, 20);
       sim.node(i).leave();
@@ -379,16 +316,13 @@ class MessagesTest {
       sim.add();
       sim.run(ofSeconds(3));
     }
-    sim.run(ofSeconds(10));
-    long digests = sim.node(0).stats().sent(MessageType.JOURNAL_DIGEST);
     sim.run(ofSeconds(90));
     assertThat(sim.running()).allSatisfy(node -> assertThat(node.messages().missed()).isEmpty());
-    assertThat(sim.node(0).stats().sent(MessageType.JOURNAL_DIGEST)).isEqualTo(digests);
   }
 
   @Test
   void nodeThatJoinsLongAfterItsStartIsToldThatItWasAway() {
-    Simulation sim = Clusters.grown(1, 3);
+    Simulation sim = listeners(1, 3);
     SimNode late = sim.add();
     sim.partition(Clusters.others(sim, late), List.of(late));
     sim.run(Duration.ofMinutes(11));
