@@ -40,6 +40,8 @@ public final class BandwidthShares {
    */
   private static final double BURSTS_PER_SECOND = 5;
 
+  private static final long BURST_NANOS = (long) (1e9 / BURSTS_PER_SECOND);
+
   /** Deaths and leaves may exceed the bandwidth cap by one part in this many. */
   private static final double DEPARTURE_SHARE = 20;
 
@@ -52,6 +54,12 @@ public final class BandwidthShares {
   private final TokenBucket leftOver;
   private final TokenBucket messages;
   private final double datagram;
+
+  /**
+   * Until then, extensions have had more than their quarter as urgent news. They must not take the
+   * room that this leaves to members as well.
+   */
+  private long urgentUntil = Long.MIN_VALUE;
 
   BandwidthShares(SwimConfig config) {
     double rate = config.bandwidth();
@@ -74,7 +82,10 @@ public final class BandwidthShares {
           case LIVENESS -> Math.max(level, departures.level(now));
           case CHANGES -> level - datagram;
           case URGENT_DATA -> Math.max(level - 2 * datagram, room(now, Share.DATA));
-          case DATA -> Math.max(leftOver.level(now), Math.min(level, messages.level(now)));
+          case DATA -> {
+            double free = now < urgentUntil ? level - 2 * datagram : level;
+            yield Math.max(leftOver.level(now), Math.min(free, messages.level(now)));
+          }
         };
   }
 
@@ -93,7 +104,9 @@ public final class BandwidthShares {
       messages.spend(now, bytes);
       leftOver.spend(now, bytes);
     } else {
-      if (!membership.has(now, 1)) {
+      if (share == Share.URGENT_DATA) {
+        urgentUntil = now + BURST_NANOS;
+      } else if (!membership.has(now, 1)) {
         departures.spend(now, bytes);
       }
       spend(now, bytes);
