@@ -72,7 +72,7 @@ class AmplificationTest {
         new Message.Fetch(List.of(entry)),
         new Message.Offer(List.of(entry)),
         new ViewFilter(1, 0, -1, List.of(0L)),
-        new Message.Join(1),
+        new Message.Join(1, false, Message.Join.SEED),
         new Message.PageRequest(0),
         new Update.Dead(0xdead, 0, List.of()));
   }

@@ -24,7 +24,6 @@ import io.gossip.netty.ShellStats;
 import io.gossip.netty.Signing;
 import io.gossip.netty.Tls;
 import io.gossip.netty.TransportType;
-import io.gossip.swim.Rule;
 import io.gossip.swim.SwimStats;
 import java.io.IOException;
 import java.net.Socket;
@@ -140,18 +139,13 @@ class NodeMessagesTest {
   }
 
   @Test
-  void receiptCountsTheMembersThatAreTooOld() {
+  void receiptCountsTheMembersThatListen() {
     GossipNode a = nodes.start("a");
     record(nodes.start("b"));
     nodes.start("deaf");
-    nodes.start(
-        "old",
-        builder -> builder.swim(LoopbackNodes.QUICK.toBuilder().without(Rule.BROADCASTS).build()));
     nodes.awaitCluster();
     awaitListeners(a, 1);
-    assertThat(a.messages().publish("n", "x"))
-        .extracting(Publication::members, Publication::tooOld)
-        .containsExactly(1, 1);
+    assertThat(a.messages().publish("n", "x").members()).isEqualTo(1);
   }
 
   @Test

@@ -3,13 +3,13 @@ package io.gossip.fuzz;
 import io.gossip.crypto.Key;
 import io.gossip.membership.Identity;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.netty.Protection;
 import io.gossip.swim.Seed;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Header;
 import io.gossip.wire.Limits;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -70,7 +70,7 @@ public final class ConfigurationFuzz {
     InetSocketAddress address =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), DEFAULT_PORT);
     try {
-      writer.add(new Update.Alive(id, 1, 0, address, "", new ProtocolRange(1, 1), 0));
+      writer.add(new Update.Alive(id, 1, 0, address, "", Protocol.RANGE, 0));
     } catch (IllegalArgumentException e) {
       throw new FuzzFailure("a name that cannot be announced", e);
     }

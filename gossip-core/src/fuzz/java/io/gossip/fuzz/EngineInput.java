@@ -4,7 +4,6 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Effect;
 import io.gossip.sim.QuietExtensions;
 import io.gossip.sim.RecordingOutput;
@@ -18,6 +17,7 @@ import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Header;
 import io.gossip.wire.Message;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewHash;
 import java.net.InetAddress;
@@ -67,7 +67,7 @@ final class EngineInput {
             MemberStatus.ALIVE,
             addresses.get(0),
             "z1",
-            new ProtocolRange(1, 1),
+            Protocol.RANGE,
             0,
             Map.of());
     @Nullable SimSigner signer = choices.below(2) == 0 ? null : SimSigner.of("self");
@@ -136,7 +136,7 @@ final class EngineInput {
   private void receiveJoin() {
     long stream = acceptStream();
     List<Message> messages = new ArrayList<>();
-    messages.add(new Message.Join(choices.next()));
+    messages.add(new Message.Join(choices.next(), false, Message.Join.SEED));
     Update.Alive record = plausible.joiner(choices);
     messages.add(record);
     messages.addAll(messages());

@@ -30,7 +30,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +111,7 @@ final class PlausibleMessages {
           new Message.Join(
               nonce(choices),
               false,
-              choices.below(2) == 0 ? OptionalLong.empty() : OptionalLong.of(anyHandle(choices)));
+              choices.below(2) == 0 ? Message.Join.SEED : anyHandle(choices));
       case JOIN_ACCEPTED -> new Message.JoinAccepted(nonce(choices), choices.next());
       case JOIN_REFUSED ->
           new Message.JoinRefused(

@@ -184,7 +184,7 @@ public final class Seeds {
         new Message.Offer(entries),
         new ViewFilter(1, 0, -1, List.of(0L)),
         new UnreachableZone("z1", 3, 0),
-        new Message.Join(1),
+        new Message.Join(1, false, Message.Join.SEED),
         new Message.JoinAccepted(1, 64),
         new Message.JoinRefused(1, RefusalReason.CONFLICT, 0, "b is alive"),
         new Message.Busy(1, List.of(address)),

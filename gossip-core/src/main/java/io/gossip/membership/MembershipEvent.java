@@ -26,11 +26,6 @@ public sealed interface MembershipEvent {
    */
   record Joined(Member member, @Nullable Member previous) implements MembershipEvent {
 
-    /** Creates the event for a member whose id is new in the view. */
-    public Joined(Member member) {
-      this(member, null);
-    }
-
     /** Returns whether the member had failed or left, and has come back with a new process. */
     public boolean isRestart() {
       return previous != null && previous.generation() < member.generation();
@@ -61,11 +56,6 @@ public sealed interface MembershipEvent {
   record Suspected(Member member, List<Accusation> accusations, List<TrailEntry> trail)
       implements MembershipEvent {
 
-    /** Creates the event without an evidence trail. */
-    public Suspected(Member member, List<Accusation> accusations) {
-      this(member, accusations, List.of());
-    }
-
     /** Returns the reason as a sentence without a full stop. */
     public String reason() {
       return Reasons.suspected(accusations, trail);
@@ -79,11 +69,6 @@ public sealed interface MembershipEvent {
    *     last
    */
   record Recovered(Member member, List<TrailEntry> trail) implements MembershipEvent {
-
-    /** Creates the event without an evidence trail. */
-    public Recovered(Member member) {
-      this(member, List.of());
-    }
 
     /** Returns the reason as a sentence without a full stop. */
     public String reason() {
@@ -109,17 +94,6 @@ public sealed interface MembershipEvent {
       Duration sinceFirstSign,
       List<TrailEntry> trail)
       implements MembershipEvent {
-
-    /** Creates the event without an evidence trail. */
-    public Failed(Member member, List<Accusation> accusations, Duration detection) {
-      this(member, accusations, detection, List.of());
-    }
-
-    /** Creates the event without a separate time since the first sign. */
-    public Failed(
-        Member member, List<Accusation> accusations, Duration detection, List<TrailEntry> trail) {
-      this(member, accusations, detection, detection, trail);
-    }
 
     /** Returns the reason as a sentence without a full stop. */
     public String reason() {

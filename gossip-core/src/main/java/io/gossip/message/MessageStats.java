@@ -12,7 +12,6 @@ import java.time.Duration;
  * @param totalLag the sum of the {@linkplain ReceivedMessage#age() ages} of all delivered messages
  * @param recentLag the highest such age of the last one to two minutes
  * @param waiting the messages that wait for the slowest listener now
- * @param tooOld the active members whose version has no messages
  */
 public record MessageStats(
     long published,
@@ -21,5 +20,4 @@ public record MessageStats(
     long refused,
     Duration totalLag,
     Duration recentLag,
-    int waiting,
-    int tooOld) {}
+    int waiting) {}

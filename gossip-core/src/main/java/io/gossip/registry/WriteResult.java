@@ -12,8 +12,7 @@ public enum WriteResult {
   FULL,
   /** This node does not run, or has too many changes waiting. Nothing has changed. */
   BUSY,
-  /** The member has a version that cannot hear the request. */
-  TOO_OLD,
+
   /** The member does not take that status, or does not trust the authority of this node. */
   REFUSED
 }

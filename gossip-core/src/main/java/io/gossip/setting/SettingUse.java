@@ -20,8 +20,7 @@ public record SettingUse(State state, String detail) {
     WAITING,
     /** The member does not have this write, or has not yet checked it. */
     UNDECIDED,
-    /** The version of the member cannot answer. */
-    TOO_OLD,
+
     /** No answer has come in time. */
     NO_ANSWER
   }

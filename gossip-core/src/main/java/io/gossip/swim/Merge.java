@@ -17,8 +17,6 @@ public record Merge(InetSocketAddress with, Reason reason) {
     /** Both know the same member. */
     COMMON_MEMBER,
     /** Both have a seed at the same address. */
-    COMMON_SEED,
-    /** The other process is too old to show a proof, and may have this node as its seed. */
-    ASSUMED
+    COMMON_SEED
   }
 }

@@ -83,10 +83,5 @@ public enum Rule {
   SIZE_TRIALS,
 
   /** A node finds out whether UDP or TCP is blocked on the way to a member (ours). */
-  PATH_CHECKS,
-  /**
-   * A node passes ranges on. Without this rule it announces protocol version 1, as in a cluster
-   * that is being upgraded (ours).
-   */
-  BROADCASTS
+  PATH_CHECKS
 }

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -90,9 +89,9 @@ import java.util.Set;
  *     read; 0 for none; 8
  * @param maxMembers largest number of members in a view; 20,000
  * @param maxTombstones largest number of tombstones; 20,000
+ * @param pauseWarning shortest pause of this process that is reported as a problem; 2 s
  * @param rules rules beyond plain SWIM that the failure detector follows; all; meant for
  *     experiments
- * @param further values of the settings that are read with {@link #get}
  */
 public record SwimConfig(
     String cluster,
@@ -133,8 +132,8 @@ public record SwimConfig(
     int trailLength,
     int maxMembers,
     int maxTombstones,
-    Set<Rule> rules,
-    Map<SwimSetting<?>, Object> further) {
+    Duration pauseWarning,
+    Set<Rule> rules) {
 
   /**
    * Checks every setting, and that they fit together.
@@ -212,94 +211,10 @@ public record SwimConfig(
     between("trailLength", trailLength, 0, 1_000);
     between("maxMembers", maxMembers, 2, 1_000_000);
     between("maxTombstones", maxTombstones, 16, 1_000_000);
+    notNegative("pauseWarning", pauseWarning);
     EnumSet<Rule> copy = EnumSet.noneOf(Rule.class);
     copy.addAll(rules);
     rules = Collections.unmodifiableSet(copy);
-    further = SwimSetting.further(further);
-  }
-
-  /** Creates the settings with the defaults of all further ones. */
-  public SwimConfig(
-      String cluster,
-      Duration probeInterval,
-      Duration probeTimeout,
-      Duration probeTimeoutFloor,
-      int relays,
-      boolean streamPing,
-      int watchLinks,
-      double suspicionMultiplier,
-      double suspicionMaxMultiplier,
-      int confirmations,
-      Duration unresponsiveFloor,
-      int maxLocalHealth,
-      Duration deafHold,
-      double deathShare,
-      Duration partitionHold,
-      Duration gossipInterval,
-      Duration eagerInterval,
-      int eagerRounds,
-      int fanout,
-      double crossZoneShare,
-      int retransmitMultiplier,
-      GossipMode mode,
-      int maxPacketSize,
-      int datagramOverhead,
-      int frameOverhead,
-      int bandwidth,
-      Duration syncInterval,
-      Duration reconnectInterval,
-      Duration joinTimeout,
-      Duration joinRetryInitial,
-      Duration joinRetryMax,
-      int maxJoins,
-      Duration leaveTimeout,
-      Duration departedRetention,
-      Duration tombstoneRetention,
-      int trailLength,
-      int maxMembers,
-      int maxTombstones,
-      Set<Rule> rules) {
-    this(
-        cluster,
-        probeInterval,
-        probeTimeout,
-        probeTimeoutFloor,
-        relays,
-        streamPing,
-        watchLinks,
-        suspicionMultiplier,
-        suspicionMaxMultiplier,
-        confirmations,
-        unresponsiveFloor,
-        maxLocalHealth,
-        deafHold,
-        deathShare,
-        partitionHold,
-        gossipInterval,
-        eagerInterval,
-        eagerRounds,
-        fanout,
-        crossZoneShare,
-        retransmitMultiplier,
-        mode,
-        maxPacketSize,
-        datagramOverhead,
-        frameOverhead,
-        bandwidth,
-        syncInterval,
-        reconnectInterval,
-        joinTimeout,
-        joinRetryInitial,
-        joinRetryMax,
-        maxJoins,
-        leaveTimeout,
-        departedRetention,
-        tombstoneRetention,
-        trailLength,
-        maxMembers,
-        maxTombstones,
-        rules,
-        Collections.emptyMap());
   }
 
   /** Returns the settings for members in one data-centre network. */
@@ -338,11 +253,6 @@ public record SwimConfig(
     return maxPacketSize - datagramOverhead;
   }
 
-  /** Returns the value of a setting. */
-  public <T> T get(SwimSetting<T> setting) {
-    return setting.valueIn(this);
-  }
-
   /** Returns whether the failure detector follows this rule. */
   public boolean has(Rule rule) {
     return rules.contains(rule);
@@ -353,9 +263,9 @@ public record SwimConfig(
     return new SwimConfigBuilder(this);
   }
 
-  static void check(boolean isValid, String name, Object value, String rule) {
+  private static void check(boolean isValid, String name, Object value, String rule) {
     if (!isValid) {
-      throw new IllegalArgumentException(name + " must " + rule + ", but was " + OneLine.of(value));
+      throw new InvalidSettingException(name, OneLine.of(value), "must " + rule);
     }
   }
 

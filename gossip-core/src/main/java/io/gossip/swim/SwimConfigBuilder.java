@@ -2,9 +2,7 @@ package io.gossip.swim;
 
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -12,213 +10,324 @@ import java.util.Set;
  * there.
  */
 public final class SwimConfigBuilder {
-  private final Map<SwimSetting<?>, Object> values = new LinkedHashMap<>();
-  private final Set<Rule> rules;
+  private String cluster = "default";
+  private Duration probeInterval = Duration.ofSeconds(1);
+  private Duration probeTimeout = Duration.ofMillis(500);
+  private Duration probeTimeoutFloor = Duration.ofMillis(50);
+  private int relays = 3;
+  private boolean streamPing = true;
+  private int watchLinks = 3;
+  private double suspicionMultiplier = 2.0;
+  private double suspicionMaxMultiplier = 6.0;
+  private int confirmations = 2;
+  private Duration unresponsiveFloor = Duration.ofSeconds(10);
+  private int maxLocalHealth = 7;
+  private Duration deafHold = Duration.ofSeconds(30);
+  private double deathShare = 0.2;
+  private Duration partitionHold = Duration.ofMinutes(5);
+  private Duration gossipInterval = Duration.ofMillis(200);
+  private Duration eagerInterval = Duration.ofMillis(20);
+  private int eagerRounds = 50;
+  private int fanout = 3;
+  private double crossZoneShare = 0.25;
+  private int retransmitMultiplier = 4;
+  private GossipMode mode = GossipMode.PUSH_PULL;
+  private int maxPacketSize = 1400;
+  private int datagramOverhead = 0;
+  private int frameOverhead = 4;
+  private int bandwidth = 40_000;
+  private Duration syncInterval = Duration.ofMillis(500);
+  private Duration reconnectInterval = Duration.ofSeconds(4);
+  private Duration joinTimeout = Duration.ofSeconds(5);
+  private Duration joinRetryInitial = Duration.ofMillis(500);
+  private Duration joinRetryMax = Duration.ofSeconds(30);
+  private int maxJoins = 64;
+  private Duration leaveTimeout = Duration.ofSeconds(3);
+  private Duration departedRetention = Duration.ofHours(1);
+  private Duration tombstoneRetention = Duration.ofHours(24);
+  private int trailLength = 8;
+  private int maxMembers = 20_000;
+  private int maxTombstones = 20_000;
+  private Duration pauseWarning = Duration.ofSeconds(2);
+  private final Set<Rule> rules = EnumSet.allOf(Rule.class);
 
-  SwimConfigBuilder() {
-    rules = EnumSet.allOf(Rule.class);
-  }
+  SwimConfigBuilder() {}
 
   SwimConfigBuilder(SwimConfig config) {
-    rules = EnumSet.noneOf(Rule.class);
-    rules.addAll(config.rules());
-    SwimSetting.all().forEach(setting -> values.put(setting, config.get(setting)));
-  }
-
-  /** Sets any setting. */
-  public <T> SwimConfigBuilder set(SwimSetting<T> setting, T value) {
-    values.put(setting, value);
-    return this;
+    cluster = config.cluster();
+    probeInterval = config.probeInterval();
+    probeTimeout = config.probeTimeout();
+    probeTimeoutFloor = config.probeTimeoutFloor();
+    relays = config.relays();
+    streamPing = config.streamPing();
+    watchLinks = config.watchLinks();
+    suspicionMultiplier = config.suspicionMultiplier();
+    suspicionMaxMultiplier = config.suspicionMaxMultiplier();
+    confirmations = config.confirmations();
+    unresponsiveFloor = config.unresponsiveFloor();
+    maxLocalHealth = config.maxLocalHealth();
+    deafHold = config.deafHold();
+    deathShare = config.deathShare();
+    partitionHold = config.partitionHold();
+    gossipInterval = config.gossipInterval();
+    eagerInterval = config.eagerInterval();
+    eagerRounds = config.eagerRounds();
+    fanout = config.fanout();
+    crossZoneShare = config.crossZoneShare();
+    retransmitMultiplier = config.retransmitMultiplier();
+    mode = config.mode();
+    maxPacketSize = config.maxPacketSize();
+    datagramOverhead = config.datagramOverhead();
+    frameOverhead = config.frameOverhead();
+    bandwidth = config.bandwidth();
+    syncInterval = config.syncInterval();
+    reconnectInterval = config.reconnectInterval();
+    joinTimeout = config.joinTimeout();
+    joinRetryInitial = config.joinRetryInitial();
+    joinRetryMax = config.joinRetryMax();
+    maxJoins = config.maxJoins();
+    leaveTimeout = config.leaveTimeout();
+    departedRetention = config.departedRetention();
+    tombstoneRetention = config.tombstoneRetention();
+    trailLength = config.trailLength();
+    maxMembers = config.maxMembers();
+    maxTombstones = config.maxTombstones();
+    pauseWarning = config.pauseWarning();
+    rules.retainAll(config.rules());
   }
 
   /** See {@link SwimConfig#cluster()}. */
   public SwimConfigBuilder cluster(String value) {
-    return set(SwimSetting.CLUSTER, value);
+    cluster = value;
+    return this;
   }
 
   /** See {@link SwimConfig#probeInterval()}. */
   public SwimConfigBuilder probeInterval(Duration value) {
-    return set(SwimSetting.PROBE_INTERVAL, value);
+    probeInterval = value;
+    return this;
   }
 
   /** See {@link SwimConfig#probeTimeout()}. */
   public SwimConfigBuilder probeTimeout(Duration value) {
-    return set(SwimSetting.PROBE_TIMEOUT, value);
+    probeTimeout = value;
+    return this;
   }
 
   /** See {@link SwimConfig#probeTimeoutFloor()}. */
   public SwimConfigBuilder probeTimeoutFloor(Duration value) {
-    return set(SwimSetting.PROBE_TIMEOUT_FLOOR, value);
+    probeTimeoutFloor = value;
+    return this;
   }
 
   /** See {@link SwimConfig#relays()}. */
   public SwimConfigBuilder relays(int value) {
-    return set(SwimSetting.RELAYS, value);
+    relays = value;
+    return this;
   }
 
   /** See {@link SwimConfig#streamPing()}. */
   public SwimConfigBuilder streamPing(boolean value) {
-    return set(SwimSetting.STREAM_PING, value);
+    streamPing = value;
+    return this;
   }
 
   /** See {@link SwimConfig#watchLinks()}. */
   public SwimConfigBuilder watchLinks(int value) {
-    return set(SwimSetting.WATCH_LINKS, value);
+    watchLinks = value;
+    return this;
   }
 
   /** See {@link SwimConfig#suspicionMultiplier()}. */
   public SwimConfigBuilder suspicionMultiplier(double value) {
-    return set(SwimSetting.SUSPICION_MULTIPLIER, value);
+    suspicionMultiplier = value;
+    return this;
   }
 
   /** See {@link SwimConfig#suspicionMaxMultiplier()}. */
   public SwimConfigBuilder suspicionMaxMultiplier(double value) {
-    return set(SwimSetting.SUSPICION_MAX_MULTIPLIER, value);
+    suspicionMaxMultiplier = value;
+    return this;
   }
 
   /** See {@link SwimConfig#confirmations()}. */
   public SwimConfigBuilder confirmations(int value) {
-    return set(SwimSetting.CONFIRMATIONS, value);
+    confirmations = value;
+    return this;
   }
 
   /** See {@link SwimConfig#unresponsiveFloor()}. */
   public SwimConfigBuilder unresponsiveFloor(Duration value) {
-    return set(SwimSetting.UNRESPONSIVE_FLOOR, value);
+    unresponsiveFloor = value;
+    return this;
   }
 
   /** See {@link SwimConfig#maxLocalHealth()}. */
   public SwimConfigBuilder maxLocalHealth(int value) {
-    return set(SwimSetting.MAX_LOCAL_HEALTH, value);
+    maxLocalHealth = value;
+    return this;
   }
 
   /** See {@link SwimConfig#deafHold()}. */
   public SwimConfigBuilder deafHold(Duration value) {
-    return set(SwimSetting.DEAF_HOLD, value);
+    deafHold = value;
+    return this;
   }
 
   /** See {@link SwimConfig#deathShare()}. */
   public SwimConfigBuilder deathShare(double value) {
-    return set(SwimSetting.DEATH_SHARE, value);
+    deathShare = value;
+    return this;
   }
 
   /** See {@link SwimConfig#partitionHold()}. */
   public SwimConfigBuilder partitionHold(Duration value) {
-    return set(SwimSetting.PARTITION_HOLD, value);
+    partitionHold = value;
+    return this;
   }
 
   /** See {@link SwimConfig#gossipInterval()}. */
   public SwimConfigBuilder gossipInterval(Duration value) {
-    return set(SwimSetting.GOSSIP_INTERVAL, value);
+    gossipInterval = value;
+    return this;
   }
 
   /** See {@link SwimConfig#eagerInterval()}. */
   public SwimConfigBuilder eagerInterval(Duration value) {
-    return set(SwimSetting.EAGER_INTERVAL, value);
+    eagerInterval = value;
+    return this;
   }
 
   /** See {@link SwimConfig#eagerRounds()}. */
   public SwimConfigBuilder eagerRounds(int value) {
-    return set(SwimSetting.EAGER_ROUNDS, value);
+    eagerRounds = value;
+    return this;
   }
 
   /** See {@link SwimConfig#fanout()}. */
   public SwimConfigBuilder fanout(int value) {
-    return set(SwimSetting.FANOUT, value);
+    fanout = value;
+    return this;
   }
 
   /** See {@link SwimConfig#crossZoneShare()}. */
   public SwimConfigBuilder crossZoneShare(double value) {
-    return set(SwimSetting.CROSS_ZONE_SHARE, value);
+    crossZoneShare = value;
+    return this;
   }
 
   /** See {@link SwimConfig#retransmitMultiplier()}. */
   public SwimConfigBuilder retransmitMultiplier(int value) {
-    return set(SwimSetting.RETRANSMIT_MULTIPLIER, value);
+    retransmitMultiplier = value;
+    return this;
   }
 
   /** See {@link SwimConfig#mode()}. */
   public SwimConfigBuilder mode(GossipMode value) {
-    return set(SwimSetting.MODE, value);
+    mode = value;
+    return this;
   }
 
   /** See {@link SwimConfig#maxPacketSize()}. */
   public SwimConfigBuilder maxPacketSize(int value) {
-    return set(SwimSetting.MAX_PACKET_SIZE, value);
+    maxPacketSize = value;
+    return this;
   }
 
   /** See {@link SwimConfig#datagramOverhead()}. */
   public SwimConfigBuilder datagramOverhead(int value) {
-    return set(SwimSetting.DATAGRAM_OVERHEAD, value);
+    datagramOverhead = value;
+    return this;
   }
 
   /** See {@link SwimConfig#frameOverhead()}. */
   public SwimConfigBuilder frameOverhead(int value) {
-    return set(SwimSetting.FRAME_OVERHEAD, value);
+    frameOverhead = value;
+    return this;
   }
 
   /** See {@link SwimConfig#bandwidth()}. */
   public SwimConfigBuilder bandwidth(int value) {
-    return set(SwimSetting.BANDWIDTH, value);
+    bandwidth = value;
+    return this;
   }
 
   /** See {@link SwimConfig#syncInterval()}. */
   public SwimConfigBuilder syncInterval(Duration value) {
-    return set(SwimSetting.SYNC_INTERVAL, value);
+    syncInterval = value;
+    return this;
   }
 
   /** See {@link SwimConfig#reconnectInterval()}. */
   public SwimConfigBuilder reconnectInterval(Duration value) {
-    return set(SwimSetting.RECONNECT_INTERVAL, value);
+    reconnectInterval = value;
+    return this;
   }
 
   /** See {@link SwimConfig#joinTimeout()}. */
   public SwimConfigBuilder joinTimeout(Duration value) {
-    return set(SwimSetting.JOIN_TIMEOUT, value);
+    joinTimeout = value;
+    return this;
   }
 
   /** See {@link SwimConfig#joinRetryInitial()}. */
   public SwimConfigBuilder joinRetryInitial(Duration value) {
-    return set(SwimSetting.JOIN_RETRY_INITIAL, value);
+    joinRetryInitial = value;
+    return this;
   }
 
   /** See {@link SwimConfig#joinRetryMax()}. */
   public SwimConfigBuilder joinRetryMax(Duration value) {
-    return set(SwimSetting.JOIN_RETRY_MAX, value);
+    joinRetryMax = value;
+    return this;
   }
 
   /** See {@link SwimConfig#maxJoins()}. */
   public SwimConfigBuilder maxJoins(int value) {
-    return set(SwimSetting.MAX_JOINS, value);
+    maxJoins = value;
+    return this;
   }
 
   /** See {@link SwimConfig#leaveTimeout()}. */
   public SwimConfigBuilder leaveTimeout(Duration value) {
-    return set(SwimSetting.LEAVE_TIMEOUT, value);
+    leaveTimeout = value;
+    return this;
   }
 
   /** See {@link SwimConfig#departedRetention()}. */
   public SwimConfigBuilder departedRetention(Duration value) {
-    return set(SwimSetting.DEPARTED_RETENTION, value);
+    departedRetention = value;
+    return this;
   }
 
   /** See {@link SwimConfig#tombstoneRetention()}. */
   public SwimConfigBuilder tombstoneRetention(Duration value) {
-    return set(SwimSetting.TOMBSTONE_RETENTION, value);
+    tombstoneRetention = value;
+    return this;
   }
 
   /** See {@link SwimConfig#trailLength()}. */
   public SwimConfigBuilder trailLength(int value) {
-    return set(SwimSetting.TRAIL_LENGTH, value);
+    trailLength = value;
+    return this;
   }
 
   /** See {@link SwimConfig#maxMembers()}. */
   public SwimConfigBuilder maxMembers(int value) {
-    return set(SwimSetting.MAX_MEMBERS, value);
+    maxMembers = value;
+    return this;
   }
 
   /** See {@link SwimConfig#maxTombstones()}. */
   public SwimConfigBuilder maxTombstones(int value) {
-    return set(SwimSetting.MAX_TOMBSTONES, value);
+    maxTombstones = value;
+    return this;
+  }
+
+  /** See {@link SwimConfig#pauseWarning()}. */
+  public SwimConfigBuilder pauseWarning(Duration value) {
+    pauseWarning = value;
+    return this;
   }
 
   /** Switches these rules off; see {@link SwimConfig#rules()}. */
@@ -241,45 +350,45 @@ public final class SwimConfigBuilder {
    */
   public SwimConfig build() {
     return new SwimConfig(
-        SwimSetting.CLUSTER.valueIn(values),
-        SwimSetting.PROBE_INTERVAL.valueIn(values),
-        SwimSetting.PROBE_TIMEOUT.valueIn(values),
-        SwimSetting.PROBE_TIMEOUT_FLOOR.valueIn(values),
-        SwimSetting.RELAYS.valueIn(values),
-        SwimSetting.STREAM_PING.valueIn(values),
-        SwimSetting.WATCH_LINKS.valueIn(values),
-        SwimSetting.SUSPICION_MULTIPLIER.valueIn(values),
-        SwimSetting.SUSPICION_MAX_MULTIPLIER.valueIn(values),
-        SwimSetting.CONFIRMATIONS.valueIn(values),
-        SwimSetting.UNRESPONSIVE_FLOOR.valueIn(values),
-        SwimSetting.MAX_LOCAL_HEALTH.valueIn(values),
-        SwimSetting.DEAF_HOLD.valueIn(values),
-        SwimSetting.DEATH_SHARE.valueIn(values),
-        SwimSetting.PARTITION_HOLD.valueIn(values),
-        SwimSetting.GOSSIP_INTERVAL.valueIn(values),
-        SwimSetting.EAGER_INTERVAL.valueIn(values),
-        SwimSetting.EAGER_ROUNDS.valueIn(values),
-        SwimSetting.FANOUT.valueIn(values),
-        SwimSetting.CROSS_ZONE_SHARE.valueIn(values),
-        SwimSetting.RETRANSMIT_MULTIPLIER.valueIn(values),
-        SwimSetting.MODE.valueIn(values),
-        SwimSetting.MAX_PACKET_SIZE.valueIn(values),
-        SwimSetting.DATAGRAM_OVERHEAD.valueIn(values),
-        SwimSetting.FRAME_OVERHEAD.valueIn(values),
-        SwimSetting.BANDWIDTH.valueIn(values),
-        SwimSetting.SYNC_INTERVAL.valueIn(values),
-        SwimSetting.RECONNECT_INTERVAL.valueIn(values),
-        SwimSetting.JOIN_TIMEOUT.valueIn(values),
-        SwimSetting.JOIN_RETRY_INITIAL.valueIn(values),
-        SwimSetting.JOIN_RETRY_MAX.valueIn(values),
-        SwimSetting.MAX_JOINS.valueIn(values),
-        SwimSetting.LEAVE_TIMEOUT.valueIn(values),
-        SwimSetting.DEPARTED_RETENTION.valueIn(values),
-        SwimSetting.TOMBSTONE_RETENTION.valueIn(values),
-        SwimSetting.TRAIL_LENGTH.valueIn(values),
-        SwimSetting.MAX_MEMBERS.valueIn(values),
-        SwimSetting.MAX_TOMBSTONES.valueIn(values),
-        rules,
-        values);
+        cluster,
+        probeInterval,
+        probeTimeout,
+        probeTimeoutFloor,
+        relays,
+        streamPing,
+        watchLinks,
+        suspicionMultiplier,
+        suspicionMaxMultiplier,
+        confirmations,
+        unresponsiveFloor,
+        maxLocalHealth,
+        deafHold,
+        deathShare,
+        partitionHold,
+        gossipInterval,
+        eagerInterval,
+        eagerRounds,
+        fanout,
+        crossZoneShare,
+        retransmitMultiplier,
+        mode,
+        maxPacketSize,
+        datagramOverhead,
+        frameOverhead,
+        bandwidth,
+        syncInterval,
+        reconnectInterval,
+        joinTimeout,
+        joinRetryInitial,
+        joinRetryMax,
+        maxJoins,
+        leaveTimeout,
+        departedRetention,
+        tombstoneRetention,
+        trailLength,
+        maxMembers,
+        maxTombstones,
+        pauseWarning,
+        rules);
   }
 }

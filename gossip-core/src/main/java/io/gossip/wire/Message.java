@@ -2,7 +2,6 @@ package io.gossip.wire;
 
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.OptionalLong;
 
 /**
  * A message from one member to another. One packet carries a {@link Header} and any number of
@@ -134,16 +133,11 @@ public sealed interface Message
    * @param isAdditional whether the joiner has just asked another seed, which is expected to
    *     broadcast the news
    * @param via why the joiner asks at this address: {@link #SEED}, or the handle of a member that
-   *     the receiver must know or be; empty from older versions, which do not say it
+   *     the receiver must know or be
    */
-  record Join(long nonce, boolean isAdditional, OptionalLong via) implements Message {
+  record Join(long nonce, boolean isAdditional, long via) implements Message {
     /** Says that the address is a seed of the joiner. */
     public static final long SEED = 0;
-
-    /** Creates the request of an older version to its first seed. */
-    public Join(long nonce) {
-      this(nonce, false, OptionalLong.empty());
-    }
   }
 
   /**
@@ -157,8 +151,7 @@ public sealed interface Message
    * Tells the joiner that it was refused.
    *
    * @param generation for {@link RefusalReason#STALE_GENERATION}: the generation that the joiner
-   *     must exceed; with CONFLICT that of the other process, or 0 from an older version; otherwise
-   *     0
+   *     must exceed; with CONFLICT that of the other process; otherwise 0
    * @param detail explanation for people, at most 256 bytes of UTF-8
    */
   record JoinRefused(long nonce, RefusalReason reason, long generation, String detail)

@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the bodies of all messages. It is the counterpart of {@link MessageWriter}. */
@@ -84,9 +83,7 @@ final class MessageReader {
           new Message.Join(
               in.int64(),
               in.skipMarker(MessageWriter.ADDITIONAL),
-              in.skipMarker(MessageWriter.VIA)
-                  ? OptionalLong.of(in.int64())
-                  : OptionalLong.empty());
+              in.skipMarker(MessageWriter.VIA) ? in.int64() : Message.Join.SEED);
       case JOIN_ACCEPTED ->
           new Message.JoinAccepted(in.int64(), (int) in.varint(Integer.MAX_VALUE));
       case JOIN_REFUSED ->

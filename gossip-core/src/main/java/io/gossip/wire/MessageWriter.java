@@ -107,10 +107,8 @@ final class MessageWriter {
         if (join.isAdditional()) {
           to.int8(ADDITIONAL);
         }
-        if (join.via().isPresent()) {
-          to.int8(VIA);
-          to.int64(join.via().getAsLong());
-        }
+        to.int8(VIA);
+        to.int64(join.via());
       }
       case JOIN_ACCEPTED -> {
         Message.JoinAccepted accepted = (Message.JoinAccepted) message;

@@ -24,7 +24,7 @@ final class PacketLayout {
 
   /**
    * The type under which a packet names the process that it is meant for. It is written like a
-   * message, so that older versions skip it.
+   * message.
    */
   static final int ADDRESSEE_TYPE = 8;
 

@@ -10,11 +10,11 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent.Failed;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Ping;
+import io.gossip.wire.Protocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -50,7 +50,7 @@ class DeathInvariantsTest {
         MemberStatus.ALIVE,
         Simulation.address(1),
         "",
-        new ProtocolRange(1, 1),
+        Protocol.RANGE,
         0,
         Map.of());
   }
@@ -79,7 +79,12 @@ class DeathInvariantsTest {
     deathInvariants.beforeTurn(now, LATER);
     counts(Counter.DEATHS_DECLARED);
     deathInvariants.publishes(
-        new Failed(member(name).with(MemberStatus.DEAD), List.of(accusations), suspectedFor));
+        new Failed(
+            member(name).with(MemberStatus.DEAD),
+            List.of(accusations),
+            suspectedFor,
+            suspectedFor,
+            List.of()));
     deathInvariants.afterTurn(now, VIEW, true);
   }
 

@@ -22,12 +22,12 @@ import io.gossip.membership.MembershipEvent.Restarted;
 import io.gossip.membership.MembershipEvent.Suspected;
 import io.gossip.membership.MembershipEvent.Updated;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats;
 import io.gossip.wire.Header;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -69,7 +69,7 @@ class InvariantCheckerTest {
         status,
         Simulation.address(id.charAt(0) - 'a'),
         "",
-        new ProtocolRange(1, 1),
+        Protocol.RANGE,
         0,
         Map.of());
   }
@@ -107,16 +107,16 @@ class InvariantCheckerTest {
 
   @Test
   void validHistoryOfAMemberPasses() {
-    passes(new Joined(B));
-    passes(new Suspected(B.with(SUSPECT), ACCUSED));
-    passes(new Recovered(B));
+    passes(new Joined(B, null));
+    passes(new Suspected(B.with(SUSPECT), ACCUSED, List.of()));
+    passes(new Recovered(B, List.of()));
     Member again = member("b", 2, 0, ALIVE);
     memberHistory.addOwnRecord(CLUSTER, again, stats);
     passes(new Restarted(again, B));
     Member changed = again.withState(1, Map.of("k", "v"));
     memberHistory.addOwnRecord(CLUSTER, changed, stats);
     passes(new Updated(changed, again));
-    passes(new Failed(changed.with(DEAD), ACCUSED, Duration.ZERO));
+    passes(new Failed(changed.with(DEAD), ACCUSED, Duration.ZERO, Duration.ZERO, List.of()));
     Member back = changed.with(ALIVE, 1);
     memberHistory.addOwnRecord(CLUSTER, back, stats);
     passes(new Joined(back, changed.with(DEAD)));
@@ -128,7 +128,7 @@ class InvariantCheckerTest {
   void lowerIncarnationIsReported() {
     Member later = B.with(ALIVE, 3);
     memberHistory.addOwnRecord(CLUSTER, later, stats);
-    passes(new Joined(later));
+    passes(new Joined(later, null));
     assertThatThrownBy(() -> checkViewWith(B)).hasMessageContaining("S1");
   }
 
@@ -136,36 +136,36 @@ class InvariantCheckerTest {
   void lowerGenerationIsReported() {
     Member later = member("b", 5, 0, ALIVE);
     memberHistory.addOwnRecord(CLUSTER, later, stats);
-    passes(new Joined(later));
+    passes(new Joined(later, null));
     fails(new Updated(B, later), "S1");
   }
 
   @Test
   void incarnationThatTheMemberNeverHadIsReported() {
-    fails(new Joined(B.with(ALIVE, 1)), "S2");
+    fails(new Joined(B.with(ALIVE, 1), null), "S2");
   }
 
   @Test
   void memberThatNeverExistedIsReported() {
-    fails(new Joined(member("c", 1, 0, ALIVE)), "S2");
+    fails(new Joined(member("c", 1, 0, ALIVE), null), "S2");
   }
 
   @Test
   void stateThatTheMemberNeverWroteIsReported() {
-    fails(new Joined(B.withState(0, Map.of("k", "v"))), "S2");
+    fails(new Joined(B.withState(0, Map.of("k", "v")), null), "S2");
     memberHistory.addOwnRecord(CLUSTER, B.withState(7, Map.of("k", "v")), stats);
-    fails(new Recovered(B), "S8");
+    fails(new Recovered(B, List.of()), "S8");
   }
 
   @Test
   void stateVersionAboveThatOfItsOwnerIsReported() {
-    fails(new Joined(B.withState(1, Map.of())), "S2");
+    fails(new Joined(B.withState(1, Map.of()), null), "S2");
   }
 
   @Test
   void valueThatItsOwnerNeverWroteIsReportedInAnOldState() {
     memberHistory.addOwnRecord(CLUSTER, B.withState(7, Map.of("k", "v")), stats);
-    fails(new Joined(B.withState(3, Map.of("k", "other"))), "S2");
+    fails(new Joined(B.withState(3, Map.of("k", "other")), null), "S2");
   }
 
   @Test
@@ -174,7 +174,7 @@ class InvariantCheckerTest {
     memberHistory.addOwnRecord(CLUSTER, first, stats);
     memberHistory.addOwnRecord(CLUSTER, B.withState(2, Map.of("k", "v", "l", "w")), stats);
     memberHistory.addOwnRecord(CLUSTER, B.withState(3, Map.of("k", "v", "l", "x")), stats);
-    passes(new Joined(B.withState(2, Map.of("k", "v"))));
+    passes(new Joined(B.withState(2, Map.of("k", "v")), null));
     fails(new Updated(B.withState(2, Map.of("l", "w")), B.withState(2, Map.of("k", "v"))), "S2");
   }
 
@@ -182,7 +182,7 @@ class InvariantCheckerTest {
   void incompleteStateIsReported() {
     Member whole = B.withState(2, Map.of("k", "v", "l", "w"));
     memberHistory.addOwnRecord(CLUSTER, whole, stats);
-    passes(new Joined(whole));
+    passes(new Joined(whole, null));
     memberHistory.addOwnRecord(
         CLUSTER, B.withState(3, Map.of("k", "v", "l", "w", "m", "x")), stats);
     memberHistory.addOwnRecord(CLUSTER, B.withState(4, Map.of("k", "v", "m", "x")), stats);
@@ -196,7 +196,7 @@ class InvariantCheckerTest {
   void lowerStateVersionIsReported() {
     Member changed = B.withState(5, Map.of("k", "v"));
     memberHistory.addOwnRecord(CLUSTER, changed, stats);
-    passes(new Joined(changed));
+    passes(new Joined(changed, null));
     Member before = B.withState(4, Map.of());
     fails(new Updated(before, changed), "S1");
   }
@@ -210,34 +210,34 @@ class InvariantCheckerTest {
 
   @Test
   void deadMemberThatIsAliveWithoutARefutationIsReported() {
-    passes(new Joined(B));
-    passes(new Failed(B.with(DEAD), ACCUSED, Duration.ZERO));
+    passes(new Joined(B, null));
+    passes(new Failed(B.with(DEAD), ACCUSED, Duration.ZERO, Duration.ZERO, List.of()));
     fails(new Joined(B, B.with(DEAD)), "S3");
   }
 
   @Test
   void forgottenMemberMustNotReturnBeforeItsTombstoneExpires() {
-    passes(new Joined(B));
+    passes(new Joined(B, null));
     passes(new Left(B.with(LEFT)));
     passes(new Forgotten(B.with(LEFT)));
     now = TOMBSTONE.toNanos() / 100 * 94;
-    fails(new Joined(B), "S3");
+    fails(new Joined(B, null), "S3");
   }
 
   @Test
   void forgottenMemberMayReturnAfterItsTombstoneHasExpired() {
-    passes(new Joined(B));
+    passes(new Joined(B, null));
     passes(new Left(B.with(LEFT)));
     passes(new Forgotten(B.with(LEFT)));
     now = TOMBSTONE.toNanos();
-    passes(new Joined(B));
+    passes(new Joined(B, null));
   }
 
   @Test
   void deathOfAMemberThatHasLeftIsReported() {
-    passes(new Joined(B));
+    passes(new Joined(B, null));
     passes(new Left(B.with(LEFT)));
-    fails(new Failed(B.with(DEAD), ACCUSED, Duration.ZERO), "S5");
+    fails(new Failed(B.with(DEAD), ACCUSED, Duration.ZERO, Duration.ZERO, List.of()), "S5");
     assertThatThrownBy(() -> checkViewWith(B.with(DEAD))).hasMessageContaining("S5");
   }
 
@@ -245,7 +245,7 @@ class InvariantCheckerTest {
   void memberOfAnotherClusterIsReported() {
     Member stranger = member("c", 1, 0, ALIVE);
     memberHistory.addOwnRecord("other", stranger, stats);
-    fails(new Joined(stranger), "S7");
+    fails(new Joined(stranger, null), "S7");
   }
 
   @Test
@@ -310,30 +310,30 @@ class InvariantCheckerTest {
   @Test
   void changeWithoutAnEventIsReported() {
     assertThatThrownBy(() -> checkViewWith(B)).hasMessageContaining("S8");
-    passes(new Joined(B));
+    passes(new Joined(B, null));
     assertThatThrownBy(() -> checkViewWith(B.with(SUSPECT))).hasMessageContaining("S8");
     assertThatThrownBy(this::checkViewWith).hasMessageContaining("S8");
   }
 
   @Test
   void eventsOutOfOrderAreReported() {
-    fails(new Suspected(B.with(SUSPECT), ACCUSED), "S8");
+    fails(new Suspected(B.with(SUSPECT), ACCUSED, List.of()), "S8");
     fails(new Left(B.with(LEFT)), "S8");
     fails(new Forgotten(B.with(DEAD)), "S8");
     fails(new Joined(B, B.with(DEAD)), "S8");
-    passes(new Joined(B));
-    fails(new Joined(B), "S8");
-    fails(new Recovered(B), "S8");
-    fails(new Suspected(B.with(SUSPECT), List.of()), "S8");
+    passes(new Joined(B, null));
+    fails(new Joined(B, null), "S8");
+    fails(new Recovered(B, List.of()), "S8");
+    fails(new Suspected(B.with(SUSPECT), List.of(), List.of()), "S8");
     fails(new Restarted(B, B), "S8");
     fails(new Updated(B, B.with(SUSPECT)), "S8");
-    passes(new Suspected(B.with(SUSPECT), ACCUSED));
-    fails(new Suspected(B.with(SUSPECT), ACCUSED), "S8");
+    passes(new Suspected(B.with(SUSPECT), ACCUSED, List.of()));
+    fails(new Suspected(B.with(SUSPECT), ACCUSED, List.of()), "S8");
   }
 
   @Test
   void viewOutOfOrderIsReported() {
-    checker.published(new Joined(B));
+    checker.published(new Joined(B, null));
     Membership view = new Membership(1, 0, SELF, List.of(B, SELF), List.of());
     assertThatThrownBy(() -> checker.checkView(0, view, Phase.JOINED))
         .hasMessageContaining("order");
@@ -351,9 +351,9 @@ class InvariantCheckerTest {
     InvariantChecker light =
         new InvariantChecker(
             SELF.id(), SwimConfig.lan(), memberHistory, new RareEventCounts(), false);
-    light.published(new Joined(B));
+    light.published(new Joined(B, null));
     light.checkView(0, view(1, SELF, B), Phase.JOINED);
-    light.published(new Suspected(B.with(SUSPECT), ACCUSED));
+    light.published(new Suspected(B.with(SUSPECT), ACCUSED, List.of()));
     assertThatThrownBy(() -> light.checkView(0, view(2, SELF, B), Phase.JOINED))
         .hasMessageContaining("S8");
   }
@@ -363,7 +363,7 @@ class InvariantCheckerTest {
     InvariantChecker light =
         new InvariantChecker(
             SELF.id(), SwimConfig.lan(), memberHistory, new RareEventCounts(), false);
-    light.published(new Joined(B));
+    light.published(new Joined(B, null));
     light.checkView(0, view(1, SELF, B), Phase.JOINED);
     Member raised = B.with(ALIVE, 1);
     light.checkView(0, view(2, SELF, raised), Phase.JOINED);
@@ -379,8 +379,8 @@ class InvariantCheckerTest {
 
   @Test
   void departedMemberAmongTheActiveIsReported() {
-    passes(new Joined(B));
-    checker.published(new Failed(B.with(DEAD), ACCUSED, Duration.ZERO));
+    passes(new Joined(B, null));
+    checker.published(new Failed(B.with(DEAD), ACCUSED, Duration.ZERO, Duration.ZERO, List.of()));
     Membership view = new Membership(9, 0, SELF, List.of(SELF, B.with(DEAD)), List.of());
     assertThatThrownBy(() -> checker.checkView(0, view, Phase.JOINED)).hasMessageContaining("list");
   }

@@ -9,7 +9,6 @@ import io.gossip.swim.SwimStats.Counter;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 
 /**
  * The states that a world without faults must reach, each by its deadline. L1: a crash is detected.
@@ -101,18 +100,8 @@ final class Liveness {
         sim.paths().cut(leaver.address(), running.get(i).address());
       }
     }
-    // If it reaches only members without tables, it first looks for a successor for two seconds.
-    boolean reachesSuccessor =
-        running.size() <= FEW
-            || !leaver.hasBroadcasts()
-            || IntStream.range(0, running.size())
-                .anyMatch(
-                    i -> i % 2 == 1 && running.get(i) != leaver && running.get(i).hasBroadcasts());
     leaver.leave();
-    sim.runUntil(
-        "L2: " + leaver + " has left in all views",
-        () -> hasLeft(leaver),
-        reachesSuccessor ? AT_ONCE : AT_ONCE.plusSeconds(2));
+    sim.runUntil("L2: " + leaver + " has left in all views", () -> hasLeft(leaver), AT_ONCE);
     sim.stop(leaver);
     sim.heal();
   }

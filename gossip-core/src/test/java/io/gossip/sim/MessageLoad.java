@@ -42,7 +42,7 @@ final class MessageLoad {
     if (!running.isEmpty() && random.nextInt(3) == 0) {
       SimNode publisher =
           running.get(random.nextInt(Math.min(running.size(), 1 + random.nextInt(12))));
-      for (int i = random.nextInt(3); i >= 0 && publisher.hasBroadcasts(); i--) {
+      for (int i = random.nextInt(3); i >= 0; i--) {
         publisher.messages().publish(random.nextInt(8) == 0 ? LARGE_BYTES : 20);
       }
     }
@@ -76,20 +76,15 @@ final class MessageLoad {
     }
     sim.run(STEP);
     publisher.put("under", "load");
-    Duration limit =
-        sim.running().stream().allMatch(node -> node.hasBroadcasts())
-            ? STEP.multipliedBy(3)
-            : Duration.ofSeconds(2);
     sim.runUntil(
         "M5: a write under full load is known",
         () -> sim.running().stream().allMatch(node -> node.stateOf(publisher).containsKey("under")),
-        limit);
+        STEP.multipliedBy(3));
     checkRepair();
     sim.runUntil(
         "M5: the settings are known",
         () ->
             sim.running().stream()
-                .filter(SimNode::hasBroadcasts)
                 .allMatch(node -> node.settings().entries().equals(publisher.settings().entries())),
         REPAIR);
     if (suspicions() != suspicions) {

@@ -1,7 +1,6 @@
 package io.gossip.sim;
 
 import io.gossip.membership.NodeId;
-import io.gossip.swim.Rule;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimConfig;
 import java.net.InetSocketAddress;
@@ -83,10 +82,5 @@ public record NodeSpec(
   /** Returns these settings for a process that must never meet those of other environments. */
   public NodeSpec inEnvironment(String name) {
     return new NodeSpec(id, address, zone, state, seeds, config, clockOffset, serviceTime, name);
-  }
-
-  /** Returns these settings for a process that has neither broadcasts nor messages. */
-  public NodeSpec ofFirstVersion() {
-    return withConfig(config.toBuilder().without(Rule.BROADCASTS).build());
   }
 }

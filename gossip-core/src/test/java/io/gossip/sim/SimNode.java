@@ -10,7 +10,6 @@ import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.membership.TrailEntry;
 import io.gossip.swim.Merge;
 import io.gossip.swim.Signer;
@@ -73,7 +72,7 @@ public final class SimNode {
             MemberStatus.ALIVE,
             spec.address(),
             spec.zone(),
-            new ProtocolRange(1, 1),
+            Protocol.RANGE,
             0,
             Collections.unmodifiableMap(new TreeMap<>(spec.state())));
     sockets = world.network().listen(spec.address(), this::wake);
@@ -376,10 +375,6 @@ public final class SimNode {
       throw new IllegalStateException(this + " is not running");
     }
     offer(new Input.Call(what, action));
-  }
-
-  boolean hasBroadcasts() {
-    return Protocol.hasBroadcasts(self().protocol());
   }
 
   void offer(Input input) {

@@ -23,9 +23,6 @@ final class Swarm {
   private static final int MAX_ADDED = 20;
   private static final int FEW = 8;
 
-  /** In so few worlds, a third of the members has neither broadcasts nor messages. */
-  private static final int ONE_MIXED_WORLD_IN = 7;
-
   /** Members of a zone that are enough to tell a cut from deaths, even if one stays connected. */
   private static final int ENOUGH = 4;
 
@@ -192,8 +189,7 @@ final class Swarm {
     if (MessageLoad.listensIn(slot)) {
       spec = spec.withState(SimMessages.LISTENING);
     }
-    boolean isOld = schedule.seed() % ONE_MIXED_WORLD_IN == 0 && slot % 3 == 1;
-    return sim.start(isOld ? spec.ofFirstVersion() : spec);
+    return sim.start(spec);
   }
 
   /** Lets a process leave, and stops it after the time that this needs. */

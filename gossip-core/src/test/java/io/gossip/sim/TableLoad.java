@@ -27,18 +27,18 @@ final class TableLoad {
 
   /** Lets any process write or restore, now and then. */
   void useSome() {
-    List<SimNode> capable = capable(sim.running());
-    if (capable.isEmpty()) {
+    List<SimNode> running = sim.running();
+    if (running.isEmpty()) {
       return;
     }
-    SimNode node = capable.get(random.nextInt(capable.size()));
+    SimNode node = running.get(random.nextInt(running.size()));
     String key = "key" + random.nextInt(3);
     String value = random.nextInt(4) == 0 ? null : "v".repeat(random.nextInt(800));
     switch (random.nextInt(12)) {
       case 0, 1 -> node.settings().write(key, value);
       case 2 -> {
         node.settings().write(key, value);
-        node.settings().survey(key, capable);
+        node.settings().survey(key, running);
       }
       case 3 -> {
         node.revocations().write(key, value);
@@ -59,7 +59,7 @@ final class TableLoad {
 
   /** Checks T2, V3 and N2 in a cluster that has recovered, and ends the numbers. */
   void checkRepair() {
-    List<SimNode> all = capable(sim.running());
+    List<SimNode> all = sim.running();
     if (all.isEmpty()) {
       return;
     }
@@ -89,13 +89,7 @@ final class TableLoad {
 
   /** Lets a process try to lift a revocation, which V1 must not find anywhere. */
   void forge() {
-    capable(sim.running()).stream()
-        .limit(1)
-        .forEach(node -> node.revocations().forge("last", null));
+    sim.running().stream().limit(1).forEach(node -> node.revocations().forge("last", null));
     sim.run(Duration.ofMillis(100));
-  }
-
-  private static List<SimNode> capable(List<SimNode> nodes) {
-    return nodes.stream().filter(node -> node.hasBroadcasts()).toList();
   }
 }

@@ -13,6 +13,7 @@ import io.gossip.sim.RecordingOutput;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.engine.Components;
 import io.gossip.swim.members.Peer;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.openjdk.jol.info.GraphLayout;
 @Tag("slow")
 class FootprintTest {
   private static final int MEMBERS = 10_000;
-  private static final ProtocolRange PROTOCOL = new ProtocolRange(1, 1);
+  private static final ProtocolRange PROTOCOL = Protocol.RANGE;
 
   static {
     System.setProperty("jol.magicFieldOffset", "true"); // the only way to look into records
@@ -129,7 +130,7 @@ class FootprintTest {
         0,
         Simulation.address(index),
         "eu-west-1" + (char) ('a' + index % 3),
-        new ProtocolRange(1, 1),
+        Protocol.RANGE,
         0);
   }
 }

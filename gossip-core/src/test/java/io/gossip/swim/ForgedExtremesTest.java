@@ -7,11 +7,11 @@ import io.gossip.membership.Evidence;
 import io.gossip.membership.Identity;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.engine.Swim;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.List;
@@ -49,13 +49,7 @@ class ForgedExtremesTest {
 
   private static Update.Alive recordOfB(long generation, int incarnation) {
     return new Update.Alive(
-        new NodeId("b"),
-        generation,
-        incarnation,
-        Simulation.address(1),
-        "",
-        new ProtocolRange(1, 1),
-        0);
+        new NodeId("b"), generation, incarnation, Simulation.address(1), "", Protocol.RANGE, 0);
   }
 
   @ParameterizedTest
@@ -115,7 +109,7 @@ class ForgedExtremesTest {
     Actor b = harness.member("b");
     Member self = harness.swim.membership().self();
     long latest = SingleNodeHarness.GENERATION + YEAR_MILLIS + harness.now() / 1_000_000;
-    b.says(new Update.Alive(self.id(), latest, 0, self.address(), "", new ProtocolRange(1, 1), 0));
+    b.says(new Update.Alive(self.id(), latest, 0, self.address(), "", Protocol.RANGE, 0));
 
     assertThat(harness.swim.membership().self().generation()).isEqualTo(latest + 1);
   }

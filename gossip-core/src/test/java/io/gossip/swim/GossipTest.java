@@ -61,13 +61,14 @@ class GossipTest {
 
   @Test
   void noMemberIsToldAgainBeforeAllWereToldOnce() {
-    SingleNodeHarness harness = new SingleNodeHarness();
+    SingleNodeHarness harness =
+        new SingleNodeHarness(SwimConfig.lan().toBuilder().without(Rule.EAGER_GOSSIP).build());
     List<SingleNodeHarness.Actor> members = harness.members(9);
     harness.advanceTime(Duration.ofSeconds(5));
     members.forEach(member -> member.disagrees = true);
     harness.effects();
     harness.swim.update(harness.now(), Map.of("colour", "blue"));
-    harness.advanceTime(Duration.ofMillis(100));
+    harness.advanceTime(Duration.ofMillis(450));
 
     List<InetSocketAddress> told = new ArrayList<>();
     for (Effect effect : harness.effects()) {
@@ -76,7 +77,7 @@ class GossipTest {
         told.add(sent.to());
       }
     }
-    assertThat(told).hasSizeBetween(6, 9).doesNotHaveDuplicates();
+    assertThat(told).hasSize(6).doesNotHaveDuplicates();
   }
 
   @Test

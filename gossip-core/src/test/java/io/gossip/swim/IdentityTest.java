@@ -12,13 +12,13 @@ import io.gossip.membership.MembershipEvent.Failed;
 import io.gossip.membership.MembershipEvent.Joined;
 import io.gossip.membership.MembershipEvent.Restarted;
 import io.gossip.membership.MembershipEvent.Suspected;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.NodeSpec;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.SwimReport.Phase;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -93,8 +93,7 @@ class IdentityTest {
     harness.effects();
     Actor messenger = harness.member("c");
     harness.effects();
-    messenger.says(
-        new Update.Alive(b.id, b.generation - 1, 9, b.address, "", new ProtocolRange(1, 1), 0));
+    messenger.says(new Update.Alive(b.id, b.generation - 1, 9, b.address, "", Protocol.RANGE, 0));
     assertThat(harness.events()).isEmpty();
     assertThat(b.record()).isEqualTo(known);
   }
@@ -106,9 +105,9 @@ class IdentityTest {
     Actor b = harness.member("b");
     harness.effects();
     long ahead = SingleNodeHarness.GENERATION + Duration.ofDays(366).toMillis();
-    b.says(new Update.Alive(b.id, ahead, 0, b.address, "", new ProtocolRange(1, 1), 0));
+    b.says(new Update.Alive(b.id, ahead, 0, b.address, "", Protocol.RANGE, 0));
     Member self = harness.swim.membership().self();
-    b.says(new Update.Alive(self.id(), ahead, 0, self.address(), "", new ProtocolRange(1, 1), 0));
+    b.says(new Update.Alive(self.id(), ahead, 0, self.address(), "", Protocol.RANGE, 0));
     assertThat(harness.events()).isEmpty();
     assertThat(harness.swim.stats().dropped(FUTURE)).isEqualTo(2);
     assertThat(harness.swim.membership().self()).isEqualTo(self);
@@ -247,9 +246,7 @@ class IdentityTest {
     Member self = harness.swim.membership().self();
     InetSocketAddress elsewhere = Simulation.address(50);
     harness.effects();
-    b.says(
-        new Update.Alive(
-            self.id(), self.generation() + 1, 0, elsewhere, "", new ProtocolRange(1, 1), 0));
+    b.says(new Update.Alive(self.id(), self.generation() + 1, 0, elsewhere, "", Protocol.RANGE, 0));
     harness.advanceTime(Duration.ofSeconds(3));
     assertThat(
             harness.sent(io.gossip.wire.Message.Ping.class, harness.new Actor("self", elsewhere)))
@@ -286,7 +283,7 @@ class IdentityTest {
     InetSocketAddress v6 =
         new InetSocketAddress(InetAddress.getByAddress(mapped), b.address.getPort());
     harness.effects();
-    b.says(new Update.Alive(b.id, b.generation, 1, v6, "", new ProtocolRange(1, 1), 0));
+    b.says(new Update.Alive(b.id, b.generation, 1, v6, "", Protocol.RANGE, 0));
     assertThat(harness.events()).isEmpty();
     assertThat(b.record().address()).isEqualTo(b.address);
   }

@@ -4,12 +4,12 @@ import static io.gossip.swim.Clusters.grown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.wire.Message.JoinRefused;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
 import java.time.Duration;
@@ -34,7 +34,7 @@ class ReplacedProcessesTest {
     harness.swim.forget(harness.now(), new NodeId("b"));
     c.says(new Update.Dead(b.handle(), 1, List.of()));
     harness.effects();
-    c.says(new Update.Alive(b.id, b.generation - 1, 0, b.address, "", new ProtocolRange(1, 1), 0));
+    c.says(new Update.Alive(b.id, b.generation - 1, 0, b.address, "", Protocol.RANGE, 0));
     assertThat(harness.events()).isEmpty();
     assertThat(b.status()).isNull();
   }

@@ -20,6 +20,7 @@ import io.gossip.wire.Message.Nack;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Message.PingReq;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Signature;
 import io.gossip.wire.SignedBytes;
 import io.gossip.wire.Update;
@@ -83,7 +84,7 @@ public final class SingleNodeHarness {
             MemberStatus.ALIVE,
             address,
             "",
-            new ProtocolRange(1, 1),
+            Protocol.RANGE,
             0,
             Map.of());
     swim = new Swim(self, config, seeds, new SplittableRandom(7), output, Sharing.NONE, signer);
@@ -116,11 +117,11 @@ public final class SingleNodeHarness {
     /** Whether its packets say that its view differs from the view of the node under test. */
     public boolean disagrees;
 
-    /** Whether its packets with records name the node under test, as older versions do not. */
+    /** Whether its packets with records name the node under test. */
     public boolean namesReceiver = true;
 
     /** The protocol versions that it announces. */
-    public ProtocolRange protocol = new ProtocolRange(1, 1);
+    public ProtocolRange protocol = Protocol.RANGE;
 
     /** Whether it answers a ping-req with a nack. */
     public boolean nacks = true;

@@ -16,12 +16,12 @@ import io.gossip.membership.MembershipEvent.Left;
 import io.gossip.membership.MembershipEvent.Recovered;
 import io.gossip.membership.MembershipEvent.Suspected;
 import io.gossip.membership.MembershipEvent.Updated;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Effect;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.wire.Message.Ack;
 import io.gossip.wire.Message.Ping;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ class StateRulesTest {
     harness.effects();
     others.get(0).says(newcomer.alive());
     others.get(1).says(newcomer.alive());
-    assertThat(harness.events()).containsExactly(new Joined(newcomer.record()));
+    assertThat(harness.events()).containsExactly(new Joined(newcomer.record(), null));
     assertThat(spread(Update.Alive.class, others.get(0), others.get(1))).contains(newcomer.alive());
   }
 
@@ -142,13 +142,7 @@ class StateRulesTest {
         .get(1)
         .says(
             new Update.Alive(
-                subject.id,
-                subject.generation,
-                1,
-                subject.address,
-                "west",
-                new ProtocolRange(1, 1),
-                0));
+                subject.id, subject.generation, 1, subject.address, "west", Protocol.RANGE, 0));
     assertThat(harness.events()).containsExactly(new Updated(subject.record(), before));
     assertThat(subject.record().zone()).isEqualTo("west");
   }
@@ -160,18 +154,11 @@ class StateRulesTest {
     Member self = harness.swim.membership().self();
     b.says(
         new Update.Alive(
-            self.id(),
-            self.generation(),
-            0,
-            Simulation.address(77),
-            "",
-            new ProtocolRange(1, 1),
-            0));
+            self.id(), self.generation(), 0, Simulation.address(77), "", Protocol.RANGE, 0));
     int refuting = ownIncarnation();
     assertThat(refuting).isPositive();
     b.says(
-        new Update.Alive(
-            self.id(), self.generation(), 0, self.address(), "", new ProtocolRange(1, 1), 0));
+        new Update.Alive(self.id(), self.generation(), 0, self.address(), "", Protocol.RANGE, 0));
     assertThat(ownIncarnation()).isEqualTo(refuting);
     assertThat(harness.swim.membership().self().address()).isEqualTo(self.address());
   }
@@ -303,8 +290,7 @@ class StateRulesTest {
     Member self = harness.swim.membership().self();
     harness.swim.leave(harness.now());
     b.says(
-        new Update.Alive(
-            self.id(), self.generation(), 3, self.address(), "", new ProtocolRange(1, 1), 0));
+        new Update.Alive(self.id(), self.generation(), 3, self.address(), "", Protocol.RANGE, 0));
     b.says(suspicionOfSelf(0, b));
     assertThat(harness.swim.membership().self().status()).isEqualTo(LEFT);
     assertThat(ownIncarnation()).isZero();

@@ -5,7 +5,6 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.QuietExtensions;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.engine.Swim;
@@ -65,19 +64,15 @@ public final class TwoNodes {
   }
 
   public TwoNodes(SwimConfig config) {
-    this(config, QuietExtensions::addTo, QuietExtensions::addTo, Protocol.FIRST);
+    this(config, QuietExtensions::addTo, QuietExtensions::addTo);
   }
 
-  /**
-   * Creates two nodes whose engines get their extensions from these functions, and that know each
-   * other with these versions.
-   */
-  public TwoNodes(
-      SwimConfig config, Consumer<Swim> extendA, Consumer<Swim> extendB, ProtocolRange announced) {
+  /** Creates two nodes whose engines get their extensions from these functions. */
+  public TwoNodes(SwimConfig config, Consumer<Swim> extendA, Consumer<Swim> extendB) {
     a = new Side("a", 0, config, extendA);
     b = new Side("b", 1, config, extendB);
-    a.learns(b.self(announced));
-    b.learns(a.self(announced));
+    a.learns(b.self());
+    b.learns(a.self());
   }
 
   /** One of the two nodes. */
@@ -103,7 +98,7 @@ public final class TwoNodes {
               MemberStatus.ALIVE,
               address,
               "",
-              new ProtocolRange(1, 1),
+              Protocol.RANGE,
               0,
               Map.of());
       // Packet size probes would add bytes.
@@ -113,8 +108,8 @@ public final class TwoNodes {
       swim.start(0);
     }
 
-    private Update.Alive self(ProtocolRange announced) {
-      return new Update.Alive(id, SingleNodeHarness.GENERATION, 0, address, "", announced, 0);
+    private Update.Alive self() {
+      return new Update.Alive(id, SingleNodeHarness.GENERATION, 0, address, "", Protocol.RANGE, 0);
     }
 
     /** Receives these updates from an unknown sender. */
@@ -279,6 +274,6 @@ public final class TwoNodes {
 
   private static Update.Alive alive(NodeId id, int incarnation, InetSocketAddress address) {
     return new Update.Alive(
-        id, SingleNodeHarness.GENERATION, incarnation, address, "", new ProtocolRange(1, 1), 0);
+        id, SingleNodeHarness.GENERATION, incarnation, address, "", Protocol.RANGE, 0);
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class PacketReaderTest {
 
-  private static final Message.Join JOIN = new Message.Join(9);
+  private static final Message.Join JOIN = new Message.Join(9, false, Message.Join.SEED);
   private static final Message.Page PAGE = new Message.Page(7);
 
   /** Type 53, length 8, the handle 7: the bytes of {@link #PAGE}. */

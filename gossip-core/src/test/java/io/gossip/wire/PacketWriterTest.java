@@ -133,7 +133,7 @@ class PacketWriterTest {
     writer.add(Samples.ALIVE);
     writer.finish();
     writer.begin(Samples.LARGEST_HEADER, 400);
-    writer.add(new Message.Join(9));
+    writer.add(new Message.Join(9, false, Message.Join.SEED));
     writer.begin(Samples.HEADER, 300);
     writer.add(new Message.Page(7));
 
@@ -144,7 +144,7 @@ class PacketWriterTest {
   @Test
   void refusedMessageLeavesThePacketAsItWas() throws MalformedPacketException {
     writer.begin(Samples.HEADER, 500);
-    writer.add(new Message.Join(9));
+    writer.add(new Message.Join(9, false, Message.Join.SEED));
     int remaining = writer.remaining();
 
     assertThatIllegalArgumentException()
@@ -152,7 +152,8 @@ class PacketWriterTest {
         .withMessageContaining("a suspicion without an accuser");
 
     assertThat(writer.remaining()).isEqualTo(remaining);
-    assertThat(reader.read(writer.finish()).messages()).containsExactly(new Message.Join(9));
+    assertThat(reader.read(writer.finish()).messages())
+        .containsExactly(new Message.Join(9, false, Message.Join.SEED));
   }
 
   @Test
@@ -169,11 +170,13 @@ class PacketWriterTest {
 
   @Test
   void nothingIsAddedOutsideOfAPacket() {
-    assertThatIllegalStateException().isThrownBy(() -> writer.add(new Message.Join(1)));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> writer.add(new Message.Join(1, false, Message.Join.SEED)));
     assertThatIllegalStateException().isThrownBy(writer::finish);
     writer.begin(Samples.HEADER, 100);
     writer.finish();
-    assertThatIllegalStateException().isThrownBy(() -> writer.add(new Message.Join(1)));
+    assertThatIllegalStateException()
+        .isThrownBy(() -> writer.add(new Message.Join(1, false, Message.Join.SEED)));
   }
 
   /** Returns the size of the packet with the largest header there is. */

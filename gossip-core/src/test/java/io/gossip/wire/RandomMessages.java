@@ -69,9 +69,7 @@ public final class RandomMessages {
               random.nextInt(Integer.MAX_VALUE),
               random.nextLong(Limits.MAX_AGE_MILLIS + 1));
       case OFFER -> new Message.Offer(entries(0));
-      case JOIN ->
-          new Message.Join(
-              random.nextLong(), random.nextBoolean(), random.longs(random.nextInt(2)).findAny());
+      case JOIN -> new Message.Join(random.nextLong(), random.nextBoolean(), random.nextLong());
       case JOIN_ACCEPTED -> new Message.JoinAccepted(random.nextLong(), random.nextInt() >>> 1);
       case JOIN_REFUSED ->
           new Message.JoinRefused(

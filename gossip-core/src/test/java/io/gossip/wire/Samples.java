@@ -88,7 +88,7 @@ final class Samples {
         ViewFilter.of(
             NONCE, 0, -1, new long[] {ViewHash.of(ALICE, 5, 0), ViewHash.of(BOB, 200, 7)}),
         new UnreachableZone("eu/c", 9, 120_000),
-        new Message.Join(NONCE),
+        new Message.Join(NONCE, false, Message.Join.SEED),
         new Message.JoinAccepted(NONCE, 64),
         new Message.JoinRefused(
             NONCE, RefusalReason.UNREACHABLE, 0, "no answer from 192.0.2.7:7946"),

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -354,8 +353,7 @@ public record GossipProperties(
    * @param quarantine Length of the first quarantine of an instance. Each further failure doubles
    *     it, up to 16 times this value.
    * @param minWait How long a call can wait for an answer before its instance goes into quarantine.
-   *     Longer for instances that usually answer slowly. 0 turns this off. 300ms unless set.
-   * @param patience Deprecated name of min-wait.
+   *     Longer for instances that usually answer slowly. 0 turns this off.
    * @param phiThreshold Value of phi at which waiting calls put an instance into quarantine, 1 to
    *     100. Phi is a logarithm to base 10: at 8, the chance of such a wait is 1 in 100 million.
    * @param errors Whether an instance goes into quarantine if it has far more errors or time-outs
@@ -365,19 +363,10 @@ public record GossipProperties(
   public record Feedback(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("2s") Duration quarantine,
-      @Nullable Duration minWait,
-      @DefaultValue("300ms") Duration patience,
+      @DefaultValue("300ms") Duration minWait,
       @DefaultValue("8") double phiThreshold,
       @DefaultValue("true") boolean errors,
-      @DefaultValue("true") boolean overload) {
-
-    /** Returns the value of the former name of {@link #minWait}. */
-    @Override
-    @DeprecatedConfigurationProperty(replacement = "gossip.loadbalancer.feedback.min-wait")
-    public Duration patience() {
-      return patience;
-    }
-  }
+      @DefaultValue("true") boolean overload) {}
 
   /**
    * Instances that fail and return often. The flap score of an instance rises by 1000 when it

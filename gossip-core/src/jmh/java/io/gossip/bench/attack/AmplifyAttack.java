@@ -123,7 +123,7 @@ final class AmplifyAttack implements Attack {
     messages.put("Fetch of one", List.of(new Message.Fetch(entries.subList(0, 1))));
     messages.put("ViewFilter", List.of(new ViewFilter(1, 0, -1, List.of(0L))));
     messages.put("Offer", List.of(new Message.Offer(List.of(new DigestEntry(member, 0, 0)))));
-    messages.put("Join", List.of(new Message.Join(1)));
+    messages.put("Join", List.of(new Message.Join(1, false, Message.Join.SEED)));
     messages.put("PageRequest", List.of(new Message.PageRequest(0)));
     messages.put("Dead of nobody known", List.of(new Update.Dead(0xdead, 0, List.of())));
     Map<String, byte[]> questions = new LinkedHashMap<>();

@@ -50,7 +50,7 @@ final class ReflectAttack implements Attack {
     List<Message> messages =
         List.of(
             new Message.Ping(1, 0),
-            new Message.Join(2),
+            new Message.Join(2, false, Message.Join.SEED),
             new Message.PageRequest(0),
             new Message.Digest(0, -1, List.of()));
     for (Message message : messages) {

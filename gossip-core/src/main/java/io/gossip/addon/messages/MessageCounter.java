@@ -99,7 +99,7 @@ final class MessageCounter {
         : List.of();
   }
 
-  synchronized MessageStats stats(int waiting, int tooOld) {
+  synchronized MessageStats stats(int waiting) {
     forgetOldLag();
     return new MessageStats(
         published.sum(),
@@ -108,8 +108,7 @@ final class MessageCounter {
         refused,
         totalLag,
         Duration.ofNanos(Math.max(lagOfMinute, lagOfLastMinute)),
-        waiting,
-        tooOld);
+        waiting);
   }
 
   private void forgetOldLag() {

@@ -185,7 +185,7 @@ public final class MessageExchange implements AddOn {
 
   /** Returns the counts over all runs. */
   public MessageStats stats() {
-    return counter.stats(listeners.waiting(), Audience.of(parts.dispatcher().view()).without());
+    return counter.stats(listeners.waiting());
   }
 
   @Override

@@ -44,7 +44,7 @@ final class MessageRun implements MemberWatch.Owner {
   /** Whether the last message had no listener when it was published. */
   private volatile boolean isLastUnheard;
 
-  private volatile Audience audience = new Audience(-1, 0, 0);
+  private volatile Audience audience = new Audience(-1, 0);
 
   // For the loop of membership only
   private String cluster = "";
@@ -83,7 +83,7 @@ final class MessageRun implements MemberWatch.Owner {
       running.streams.proceedSoon();
     }
 
-    return new Publication(to.listeners(), to.without(), held);
+    return new Publication(to.listeners(), held);
   }
 
   private synchronized void notePublished() {

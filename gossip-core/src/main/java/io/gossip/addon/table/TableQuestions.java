@@ -12,7 +12,6 @@ import io.gossip.setting.SettingUse.State;
 import io.gossip.wire.EntryUse;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message.TableAnswer;
-import io.gossip.wire.Protocol;
 import io.gossip.wire.TableEntry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -73,22 +72,21 @@ public final class TableQuestions {
                         + OneLine.of(write.key())
                         + " was edited: pass one of entries()"))
             .hash();
-    List<Member> all = List.copyOf(members);
-    List<NodeId> able = all.stream().filter(TableQuestions::canAnswer).map(Member::id).toList();
+    List<NodeId> ids = members.stream().map(Member::id).toList();
     long nanos = timeout.isNegative() ? 0 : Collections.min(List.of(timeout, LONGEST)).toNanos();
     long ticket = tickets.incrementAndGet();
     CompletableFuture<Map<NodeId, TableAnswer>> result = new CompletableFuture<>();
     open.put(ticket, result);
-    if (able.isEmpty()
+    if (ids.isEmpty()
         || open.size() > MOST_OPEN
-        || !inputs.post((input, now) -> input.survey(now, ticket, hash, able, nanos))) {
+        || !inputs.post((input, now) -> input.survey(now, ticket, hash, ids, nanos))) {
       open.remove(ticket);
       result.complete(Map.of());
     }
     return result
         .thenApply(received -> {
           Map<NodeId, SettingUse> uses = new LinkedHashMap<>();
-          all.forEach(member -> uses.put(member.id(), read(member, received.get(member.id()))));
+          ids.forEach(id -> uses.put(id, read(received.get(id))));
           return uses;
         })
         .minimalCompletionStage();
@@ -120,20 +118,14 @@ public final class TableQuestions {
     open.keySet().forEach(ticket -> surveyed(ticket, Map.of()));
   }
 
-  private static boolean canAnswer(Member member) {
-    return Protocol.hasTableQuestions(member.protocol());
-  }
-
-  private static SettingUse read(Member member, @Nullable TableAnswer answer) {
+  private static SettingUse read(@Nullable TableAnswer answer) {
     return answer == null
-        ? SettingUse.of(canAnswer(member) ? State.NO_ANSWER : State.TOO_OLD)
+        ? SettingUse.of(State.NO_ANSWER)
         : new SettingUse(State.valueOf(answer.use().name()), answer.detail());
   }
 
   private static EntryUse code(State state) {
-    return state == State.TOO_OLD || state == State.NO_ANSWER
-        ? EntryUse.UNDECIDED
-        : EntryUse.valueOf(state.name());
+    return state == State.NO_ANSWER ? EntryUse.UNDECIDED : EntryUse.valueOf(state.name());
   }
 
   /** The encoder replaces half a surrogate pair. */

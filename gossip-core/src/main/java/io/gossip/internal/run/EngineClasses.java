@@ -17,7 +17,7 @@ final class EngineClasses {
       addon.table.protocol.TablePages addon.table.protocol.TableRepair membership.AddressText
       membership.Evidence membership.MemberStatus membership.Precedence membership.Problem
       membership.TrailEntry swim.GossipMode swim.Merge swim.Misconduct swim.Rule swim.SeedText
-      swim.Sharing swim.StreamEnd swim.SwimReport swim.SwimSetting swim.SwimStats
+      swim.Sharing swim.StreamEnd swim.SwimReport swim.SwimStats
       swim.engine.Addressing swim.engine.Receiver swim.join.Admission swim.join.Proofs
       swim.members.CompactTrailEntry swim.members.Convergence swim.members.HashTree
       swim.members.LastMinuteStats swim.members.MembershipList swim.members.PacketOrigin

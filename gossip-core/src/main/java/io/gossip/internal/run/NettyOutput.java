@@ -3,6 +3,7 @@ package io.gossip.internal.run;
 import io.gossip.internal.address.SeedResolver;
 import io.gossip.internal.io.Datagrams;
 import io.gossip.internal.io.Streams;
+import io.gossip.membership.AddressText;
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
@@ -22,12 +23,16 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Does what the state machine asks for: sends packets, opens streams, looks up seeds. Keeps events
  * until the driver takes them. For the event loop only.
  */
 final class NettyOutput implements Output {
+
+  private static final Logger log = LoggerFactory.getLogger(NettyOutput.class);
 
   private final Datagrams datagrams;
   private final Streams streams;
@@ -125,7 +130,14 @@ final class NettyOutput implements Output {
 
   @Override
   public void merged(Merge merge) {
-    MergeLog.add(merge);
+    log.info(
+        "This gossip node merges with the cluster of {}, because {}",
+        AddressText.of(merge.with()),
+        switch (merge.reason()) {
+          case OWN_SEED -> "that is the address of one of its seeds";
+          case COMMON_MEMBER -> "both know the same member";
+          case COMMON_SEED -> "both have a seed at the same address";
+        });
   }
 
   @Override

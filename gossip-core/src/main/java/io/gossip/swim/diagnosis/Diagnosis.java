@@ -7,7 +7,6 @@ import io.gossip.membership.Problem.Kind;
 import io.gossip.swim.Phrases;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.Phase;
-import io.gossip.swim.SwimSetting;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.join.SeedList;
 import io.gossip.swim.join.Strangers;
@@ -73,7 +72,7 @@ public final class Diagnosis {
       DeathClaims deathClaims,
       PathProblems paths) {
     this.period = context.config().probeInterval().toNanos();
-    this.pauseWarning = context.config().get(SwimSetting.PAUSE_WARNING).toNanos();
+    this.pauseWarning = context.config().pauseWarning().toNanos();
     this.list = context.list();
     this.self = self;
     this.isolation = isolation;

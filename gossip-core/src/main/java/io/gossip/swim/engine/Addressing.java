@@ -2,7 +2,6 @@ package io.gossip.swim.engine;
 
 import io.gossip.swim.join.Proofs;
 import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.RecentKeys;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Packet;
@@ -25,17 +24,8 @@ final class Addressing {
     FOR_ANOTHER
   }
 
-  private static final int MAX_PINGERS = 64;
-  private static final long PINGER_NANOS = 60_000_000_000L;
-
   private final MembershipList list;
   private final Proofs proofs;
-
-  /**
-   * The unknown senders that have named this process lately. Older versions name it only in pings,
-   * and send their record after the answer, when they begin a repair.
-   */
-  private final RecentKeys<Long> pingers = new RecentKeys<>(MAX_PINGERS, PINGER_NANOS);
 
   Addressing(MembershipList list, Proofs proofs) {
     this.list = list;
@@ -51,9 +41,8 @@ final class Addressing {
         && (meant == Meant.UNSTATED || update.handle() == list.self().handle);
   }
 
-  Meant check(long now, Packet packet) {
-    long sender = packet.header().sender();
-    if (proofs.knows(sender)) {
+  Meant check(Packet packet) {
+    if (proofs.knows(packet.header().sender())) {
       return Meant.FOR_THIS_NODE;
     }
     long named = packet.addressee();
@@ -63,14 +52,8 @@ final class Addressing {
       }
     }
     if (named == 0) {
-      return pingers.contains(now, sender) ? Meant.FOR_THIS_NODE : Meant.UNSTATED;
+      return Meant.UNSTATED;
     }
-    if (named != list.self().handle) {
-      return Meant.FOR_ANOTHER;
-    }
-    if (packet.addressee() == 0) {
-      pingers.add(now, sender);
-    }
-    return Meant.FOR_THIS_NODE;
+    return named == list.self().handle ? Meant.FOR_THIS_NODE : Meant.FOR_ANOTHER;
   }
 }

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles what protocol version 2 has added to datagrams: ranges, and the messages of extensions.
- * Their sender may have left or been declared dead; its messages still count.
+ * Handles ranges, and the messages of extensions. Their sender may have left or been declared dead;
+ * its messages still count.
  */
 final class BroadcastReceiver {
 
@@ -56,24 +56,11 @@ final class BroadcastReceiver {
         && packet.stream().noneMatch(Message.Ping.class::isInstance);
   }
 
-  /**
-   * Handles a packet after its updates have been applied.
-   *
-   * @param hasPing whether it contains a ping
-   * @param fresh its updates that have changed the view
-   */
-  void packet(
-      long now,
-      @Nullable Peer sender,
-      List<Message> messages,
-      boolean hasPing,
-      List<Update> fresh) {
-    if (sender != null && sender.hasBroadcasts() && list.self().hasBroadcasts()) {
+  /** Handles a packet after its updates have been applied. */
+  void packet(long now, @Nullable Peer sender, List<Message> messages) {
+    if (sender != null) {
       fromMember(now, sender, messages);
       return;
-    }
-    if (sender != null && !hasPing) { // with a ping, an old member tells all members itself
-      fresh.forEach(urgentNews::learnedFromOldMember);
     }
     for (Message message : messages) {
       if (handles(message)) {

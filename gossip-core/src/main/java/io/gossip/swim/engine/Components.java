@@ -183,7 +183,7 @@ public final class Components {
             MemberStatus.ALIVE,
             member.address(),
             member.zone(),
-            config.has(Rule.BROADCASTS) ? Protocol.RANGE : Protocol.FIRST,
+            Protocol.RANGE,
             state.version(),
             state.view());
     health = new LocalHealth(config.has(Rule.LOCAL_HEALTH) ? config.maxLocalHealth() : 0);
@@ -358,12 +358,7 @@ public final class Components {
     stateBroadcast = new Announcement(config, broadcasts);
     reconnecting =
         new Reconnecting(
-            context,
-            prober,
-            introductions,
-            joins.strangers,
-            new LeaveQueries(context, selector, outbox),
-            outbox);
+            context, prober, introductions, new LeaveQueries(context, selector, outbox), outbox);
     handover =
         new Handover(context, self, extensions.lasting, this.seeds, joining, reconnecting, leaving);
     deathClaims = new DeathClaims(list);
@@ -386,7 +381,7 @@ public final class Components {
             idConflict,
             new Addressing(list, joins.proofs),
             news,
-            new PingAnswers(context, self, repliesToDeparted, prober, reconnecting, outbox),
+            new PingAnswers(context, self, repliesToDeparted, prober, introductions, outbox),
             prober,
             relays,
             reconnecting,

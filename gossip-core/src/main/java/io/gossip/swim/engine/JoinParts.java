@@ -44,7 +44,7 @@ final class JoinParts {
     SeedAddresses addresses = new SeedAddresses(context, configured);
     joining = new Joining(context, storm, self, idConflict, signatures, streams, outbox);
     strangers = new Strangers(context);
-    proofs = new Proofs(context, tombstones, addresses, strangers);
+    proofs = new Proofs(context, tombstones, addresses);
     introductions =
         new Introductions(context, addresses, proofs, strangers, joining, streams, outbox);
     entries = new EntryCheck(context, addresses, proofs);

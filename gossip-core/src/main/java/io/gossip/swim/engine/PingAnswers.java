@@ -1,12 +1,12 @@
 package io.gossip.swim.engine;
 
 import io.gossip.membership.MemberStatus;
+import io.gossip.swim.join.Introductions;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.probe.Prober;
 import io.gossip.swim.suspicion.LocalMember;
-import io.gossip.swim.sync.Reconnecting;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.RepliesToDeparted;
 import io.gossip.wire.Header;
@@ -26,7 +26,7 @@ final class PingAnswers {
   private final MembershipList list;
   private final RepliesToDeparted repliesToDeparted;
   private final Prober prober;
-  private final Reconnecting reconnecting;
+  private final Introductions introductions;
   private final Outbox outbox;
 
   PingAnswers(
@@ -34,13 +34,13 @@ final class PingAnswers {
       LocalMember self,
       RepliesToDeparted repliesToDeparted,
       Prober prober,
-      Reconnecting reconnecting,
+      Introductions introductions,
       Outbox outbox) {
     this.self = self;
     this.list = context.list();
     this.repliesToDeparted = repliesToDeparted;
     this.prober = prober;
-    this.reconnecting = reconnecting;
+    this.introductions = introductions;
     this.outbox = outbox;
   }
 
@@ -51,7 +51,7 @@ final class PingAnswers {
   void answer(long now, InetSocketAddress from, Header header, @Nullable Peer sender, Ping ping) {
     if (ping.target() != 0 && ping.target() != list.self().handle) {
       outbox.sendBare(now, from, new WrongTarget(ping.nonce(), ping.target()));
-      reconnecting.pingedForPrevious(now, from, header.sender());
+      introductions.pingedForPreviousProcess(now, from, header.sender());
       return;
     }
     if (sender != null) {

@@ -34,7 +34,6 @@ import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -140,12 +139,11 @@ final class Receiver {
     if (sender != null) {
       news.heard(now, sender, header, isOnlyNews);
     }
-    Addressing.Meant meant = addressing.check(now, packet);
+    Addressing.Meant meant = addressing.check(packet);
     List<Message> messages = packet.messages();
     @Nullable Ping ping = null;
     boolean answers = false;
 
-    List<Update> fresh = new ArrayList<>();
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
       if (message instanceof Ping asked) {
@@ -156,11 +154,7 @@ final class Receiver {
         handle(now, from, knownAt(header.sender(), from), header, message);
       } else if (!broadcasts.handles(message)) {
         answers |= message instanceof Ack;
-        long before = list.viewHash();
         handle(now, from, sender, header, message);
-        if (message instanceof Update update && list.viewHash() != before) {
-          fresh.add(update);
-        }
       }
     }
     if (broadcasts.confirmUnknownLeave(now, from, messages)) {
@@ -168,7 +162,7 @@ final class Receiver {
     }
     // A process with a new address or generation is known only from the record in its own packet.
     Peer known = sender == null && isOnlyNews ? knownAt(header.sender(), from) : sender;
-    broadcasts.packet(now, known, messages, ping != null, fresh);
+    broadcasts.packet(now, known, messages);
     if (isOnlyNews && known != null) {
       return; // views differ while news is on its way, and a range gets no second answer
     }

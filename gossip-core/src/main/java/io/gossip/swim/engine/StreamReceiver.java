@@ -10,7 +10,6 @@ import io.gossip.swim.join.Admission;
 import io.gossip.swim.join.IntroductionAnswers;
 import io.gossip.swim.join.Introductions;
 import io.gossip.swim.join.Joining;
-import io.gossip.swim.join.Strangers;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.PacketOrigin;
@@ -58,7 +57,6 @@ final class StreamReceiver {
   private final Admission admission;
   private final Introductions introductions;
   private final IntroductionAnswers introductionAnswers;
-  private final Strangers strangers;
   private final WatchLinks links;
   private final IncomingWatchLinks incomingLinks;
   private final Extensions extensions;
@@ -88,7 +86,6 @@ final class StreamReceiver {
     this.joining = joins.joining;
     this.introductions = joins.introductions;
     this.introductionAnswers = joins.introductionAnswers;
-    this.strangers = joins.strangers;
     this.admission = admission;
     this.links = links;
     this.incomingLinks = incomingLinks;
@@ -200,7 +197,7 @@ final class StreamReceiver {
     } else if (message instanceof UnreachableZone zone && joining.owns(stream)) {
       news.unreachable(now, zone);
     } else if (message instanceof Ping ping) {
-      pinged(now, stream, header.sender(), ping);
+      pinged(now, stream, ping);
     } else if (message instanceof Watch watch) {
       if (isFreeFor(stream, admission.owns(stream))) {
         incomingLinks.watchRequested(now, stream, watch, header.sender());
@@ -247,11 +244,9 @@ final class StreamReceiver {
     }
   }
 
-  private void pinged(long now, long stream, long sender, Ping ping) {
+  private void pinged(long now, long stream, Ping ping) {
     boolean meant = ping.target() == 0 || ping.target() == list.self().handle;
-    if (!meant) {
-      strangers.met(now, sender);
-    }
+
     outbox.frame(
         now,
         stream,

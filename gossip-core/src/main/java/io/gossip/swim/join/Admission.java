@@ -2,7 +2,6 @@ package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
 import io.gossip.membership.MemberStatus;
-import io.gossip.swim.Merge;
 import io.gossip.swim.Output;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
@@ -47,9 +46,8 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   private static final long REACH_NANOS = 1_000_000_000L;
 
   private static final String STRANGER =
-      "this seed has met your node at a reused address, and nothing shows that they belong to one"
-          + " cluster. If they do, upgrade your node, or add a running member of your cluster to"
-          + " gossip.seeds of this seed";
+      "this node does not know the member that has named its address, so the address may have gone"
+          + " to another cluster. If the two belong together, add one to gossip.seeds of the other";
 
   private static final String UNLISTED =
       "this member finds no entry of your node in its own table of seeds. If your database is a copy"
@@ -82,9 +80,6 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
 
     long otherNonce;
     boolean admitted;
-
-    /** Whether it is only assumed that the joiner belongs to this cluster. */
-    boolean isInDoubt;
 
     /** Whether the joiner gets all members, not just a few. */
     boolean getsAllMembers;
@@ -167,13 +162,11 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
-    Proofs.Verdict verdict = rules.judge(now, join, record);
-    if (verdict == Proofs.Verdict.STRANGER) { // before a Busy, which would name other members
+    if (!rules.belongs(join)) { // before a Busy, which would name other members
       refuse(now, stream, new JoinRefused(join.nonce(), RefusalReason.STRANGER, 0, STRANGER));
       return;
     }
     Joiner joiner = new Joiner(join, record, state, random.nextLong());
-    joiner.isInDoubt = verdict == Proofs.Verdict.ASSUMED;
     if (entries.lacksEntry(now, join, record.handle())) {
       entries.await(
           now,
@@ -375,7 +368,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       return;
     }
     // Not earlier: a node that is alone may take an address of the joiner's family meanwhile.
-    JoinRules.Refusal refusal = rules.checkFamily(stream, joiner.request, joiner.record);
+    JoinRules.Refusal refusal = rules.checkFamily(stream, joiner.record);
     if (refusal != null) {
       entries.exempt(now, joiner.record.handle()); // it asks again, at the other address
       refuse(now, stream, refusal.reason(), 0, refusal.detail());
@@ -383,9 +376,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     }
     joiner.admitted = true;
     stats.add(Counter.JOINERS_ACCEPTED);
-    if (joiner.isInDoubt) {
-      output.merged(new Merge(joiner.record.address(), Merge.Reason.ASSUMED));
-    }
+
     long hashBefore = list.viewHash();
     Peer peer = records.apply(now, joiner.record, true);
     List<Message> answer = new ArrayList<>();
@@ -400,7 +391,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
         reconciler.apply(now, joiner.state.get(i), true);
       }
       if (list.viewHash() != hashBefore) {
-        boolean asSeed = pages.isSeed() || joiner.request.via().orElse(Join.SEED) == Join.SEED;
+        boolean asSeed = pages.isSeed() || joiner.request.via() == Join.SEED;
         listener.admitted(now, peer, asSeed, joiner.request.isAdditional());
       }
     } else {
@@ -440,7 +431,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     if (joiner.getsAllMembers) {
       page(now, stream, after);
     } else {
-      sendPage(now, stream, joiner, pages.sample(now));
+      sendPage(now, stream, pages.sample(now));
     }
   }
 
@@ -453,15 +444,14 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       if (joiner.waitsForPage) {
         timers.whileMember(next, then -> page(then, stream, after));
       } else {
-        sendPage(now, stream, joiner, pages.page(now, after, joiner.pagedSince));
+        sendPage(now, stream, pages.page(now, after, joiner.pagedSince));
       }
     }
   }
 
   /** The pages of a seed must leave it the bandwidth to tell the others of the joiners. */
-  private void sendPage(long now, long stream, Joiner joiner, List<Message> page) {
-    page.addAll(
-        list.zones().describeUnreachable(now, config.partitionHold(), joiner.record.protocol()));
+  private void sendPage(long now, long stream, List<Message> page) {
+    page.addAll(list.zones().describeUnreachable(now, config.partitionHold()));
     if (pages.isSeed()) {
       outbox.frameOutsideCap(stream, page);
     } else {

@@ -58,7 +58,7 @@ public final class EntryCheck {
 
   /** Returns whether only a source can have led the joiner here, and does not list it yet. */
   boolean lacksEntry(long now, Join join, long handle) {
-    return join.via().orElse(Join.SEED) == context.list().self().handle
+    return join.via() == context.list().self().handle
         && !proofs.knows(handle)
         && !exempt.contains(now, handle)
         && sources.stream().anyMatch(source -> source.isMutual)

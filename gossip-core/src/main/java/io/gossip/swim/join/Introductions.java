@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks a process at a remembered address whether it belongs to this cluster, and joins it if it
  * does. The address may have gone to another environment. This node's record is not sent before the
- * answer, because an older version would accept it from anyone.
+ * answer.
  */
 public final class Introductions implements Streams.Owner {
 
@@ -191,7 +191,7 @@ public final class Introductions implements Streams.Owner {
     Attempt attempt = find(stream);
     if (attempt != null) {
       attempts.remove(attempt.address);
-      if (attempt.isConnected && attempt.process != UNKNOWN) { // older versions do not answer
+      if (attempt.isConnected && attempt.process != UNKNOWN) { // such as a process with other keys
         strangers.staysApart(now, attempt.process, attempt.address);
       }
     }

@@ -47,9 +47,9 @@ public final class JoinRules {
     this.output = context.output();
   }
 
-  /** Returns what is known about the cluster of a joiner. */
-  Proofs.Verdict judge(long now, Join join, Update.Alive record) {
-    return proofs.judge(now, join, record);
+  /** Returns whether a joiner has shown that it belongs to this cluster. */
+  boolean belongs(Join join) {
+    return proofs.belongs(join);
   }
 
   /** Returns whether the joiner is a newer process with this node's id, and would be accepted. */
@@ -67,6 +67,15 @@ public final class JoinRules {
       return new Refusal(
           RefusalReason.VERSION,
           "this seed speaks protocol version " + Protocol.RANGE + ", not " + record.protocol());
+    }
+    if (record.protocol().max() < Protocol.REQUIRED) {
+      return new Refusal(
+          RefusalReason.VERSION,
+          "this seed needs protocol version "
+              + Protocol.REQUIRED
+              + ", but your node has only "
+              + record.protocol()
+              + ". Upgrade all members to 661aeba6 first");
     }
     if (self.isFuture(now, record.generation())) {
       return new Refusal(
@@ -89,14 +98,12 @@ public final class JoinRules {
 
   /**
    * Returns the refusal of a joiner that may have no way to the address family of this node; {@code
-   * null} if it has shown one. The detail ends with the address at which it can show that. Older
-   * versions would not try it, so they are not refused.
+   * null} if it has shown one. The detail ends with the address at which it can show that.
    */
-  @Nullable Refusal checkFamily(long stream, Join join, Update.Alive record) {
+  @Nullable Refusal checkFamily(long stream, Update.Alive record) {
     InetSocketAddress own = list.self().address();
     InetSocketAddress end = output.otherEnd(stream);
     if (end == null
-        || join.via().isEmpty()
         || list.find(record.handle()) != null
         || !AddressFamilies.differ(own, record.address())
         || !AddressFamilies.differ(own, end)) {

@@ -35,7 +35,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -297,7 +296,7 @@ public final class Joining implements Streams.Owner {
       end(now, stream);
     } else if (attempt != null) {
       List<Message> request = new ArrayList<>();
-      request.add(new Join(attempt.nonce, isConnected(), OptionalLong.of(attempt.lead.via)));
+      request.add(new Join(attempt.nonce, isConnected(), attempt.lead.via));
       attempt.isConnected = true;
       list.self().addRecordTo(0, Peer.STATE_RUMOR_BYTES, request);
       outbox.frame(now, stream, request);
@@ -450,11 +449,9 @@ public final class Joining implements Streams.Owner {
     long generation = refusal.generation();
     if (named == null) {
       idConflict.giveWayTo(new OtherProcess(seed, generation, attempt.lead.address));
-    } else if (generation > 0) {
+    } else {
       long handle = new Identity(list.self().member.id(), generation).handle();
       idConflict.giveWayTo(new OtherProcess(handle, generation, named));
-    } else {
-      self.conflict(named); // older versions do not tell which process it is
     }
   }
 

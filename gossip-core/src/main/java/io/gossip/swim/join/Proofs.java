@@ -8,8 +8,6 @@ import io.gossip.wire.Limits;
 import io.gossip.wire.Message.Introduction;
 import io.gossip.wire.Message.Join;
 import io.gossip.wire.Proof;
-import io.gossip.wire.Protocol;
-import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +20,6 @@ import java.util.List;
  */
 public final class Proofs {
 
-  /** What is known about the cluster of a joiner. */
-  enum Verdict {
-    /** It asks this node as its seed, or was sent by a member. */
-    BELONGS,
-    /** It cannot say why it asks, and is accepted in doubt. */
-    ASSUMED,
-    /** It has only found an address. */
-    STRANGER
-  }
-
   /**
    * The members in one introduction. One common member is enough, and the next introduction has
    * others. When a whole cluster restarts, each of its members sends many introductions.
@@ -41,14 +29,11 @@ public final class Proofs {
   private final MembershipList list;
   private final Tombstones tombstones;
   private final SeedAddresses seeds;
-  private final Strangers strangers;
 
-  public Proofs(
-      EngineContext context, Tombstones tombstones, SeedAddresses seeds, Strangers strangers) {
+  public Proofs(EngineContext context, Tombstones tombstones, SeedAddresses seeds) {
     this.list = context.list();
     this.tombstones = tombstones;
     this.seeds = seeds;
-    this.strangers = strangers;
   }
 
   /** Returns whether the process with this handle is or was a member of this node's view. */
@@ -84,24 +69,8 @@ public final class Proofs {
     return other.seeds().stream().anyMatch(seeds.current(now)::contains) ? Proof.SEED : Proof.NONE;
   }
 
-  /** Judges a request to join. A joiner that is a stranger is noted as one. */
-  Verdict judge(long now, Join join, Update.Alive joiner) {
-    if (join.via().isPresent()) {
-      long via = join.via().getAsLong();
-      return via == Join.SEED || knows(via) ? Verdict.BELONGS : Verdict.STRANGER;
-    }
-    // An older version does not say why it asks. Since protocol version 2, it also asks at reused
-    // addresses, but only after a ping that was meant for another process.
-    long handle = joiner.handle();
-    if (!Protocol.hasBroadcasts(joiner.protocol())
-        || !strangers.wasJustMet(now, handle)
-        || knows(handle)) {
-      return Verdict.BELONGS;
-    }
-    if (seeds.isProbablySeedOf(joiner.address())) {
-      return Verdict.ASSUMED;
-    }
-    strangers.staysApart(now, handle, joiner.address());
-    return Verdict.STRANGER;
+  /** Returns whether a joiner asks this node as its seed, or was sent by a member. */
+  boolean belongs(Join join) {
+    return join.via() == Join.SEED || knows(join.via());
   }
 }

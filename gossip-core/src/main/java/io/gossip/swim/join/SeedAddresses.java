@@ -129,19 +129,4 @@ public final class SeedAddresses {
             && contact.memberIn(list) != null;
     return contact.isResolvedSince(now - FRESH_NANOS) && !mayBeOutdated;
   }
-
-  /**
-   * Returns whether the process at this address probably has this node as a seed: this node has no
-   * seeds, as the first node of a cluster, or one of them stands for this node alone. A name with
-   * many addresses does not count, because each member of any cluster is behind such a name.
-   */
-  boolean isProbablySeedOf(InetSocketAddress other) {
-    for (SeedContact contact : contacts) {
-      if (contact.isOnlyThisNode(list.self().address())
-          && (!contact.isLocalhost() || other.getAddress().isLoopbackAddress())) {
-        return true;
-      }
-    }
-    return contacts.isEmpty() && sources.stream().noneMatch(SourceContact::listsThisNode);
-  }
 }

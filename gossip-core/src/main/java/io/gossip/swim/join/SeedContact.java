@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -121,16 +120,6 @@ final class SeedContact {
   /** Returns whether the last look-up has found addresses, and not before this time. */
   boolean isResolvedSince(long time) {
     return resolvedAt != Peer.NEVER && resolvedAt >= time;
-  }
-
-  /**
-   * Returns whether the seed means another machine on each machine. A machine's own name does not,
-   * although it may resolve to a loopback address there.
-   */
-  boolean isLocalhost() {
-    return seed.isName()
-        ? seed.host().toLowerCase(Locale.ROOT).contains("localhost")
-        : addresses.stream().allMatch(address -> address.getAddress().isLoopbackAddress());
   }
 
   /** Records that another member has answered at this address. */

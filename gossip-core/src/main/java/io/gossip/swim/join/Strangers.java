@@ -2,20 +2,15 @@ package io.gossip.swim.join;
 
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.RecentKeys;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The processes that this node has met at a reused address, and those that it stays apart from. */
+/** The processes that this node has met at a reused address, and stays apart from. */
 public final class Strangers {
   private static final long SECOND = 1_000_000_000L;
-  private static final int MAX_MET = 4_096;
   private static final int MAX_APART = 256;
-
-  /** The most time between a meeting and the beginning of the join that it leads to. */
-  private static final long JOIN_DELAY_NANOS = 2 * SECOND;
 
   /** The longest pause between two introductions to one process. */
   private static final long LONGEST_PAUSE_NANOS = 30 * SECOND;
@@ -29,25 +24,10 @@ public final class Strangers {
   private record Apart(InetSocketAddress address, long since, long last) {}
 
   private final MembershipList list;
-  private final RecentKeys<Long> met;
   private final Map<Long, Apart> apart = new LinkedHashMap<>(); // by handle, the latest last
 
   public Strangers(EngineContext context) {
     this.list = context.list();
-    this.met =
-        new RecentKeys<>(MAX_MET, JOIN_DELAY_NANOS + context.config().joinTimeout().toNanos());
-  }
-
-  /** Notes that a ping between this node and a process was meant for another process. */
-  public void met(long now, long handle) {
-    if (list.find(handle) == null) {
-      met.add(now, handle);
-    }
-  }
-
-  /** Returns whether a join of this process may be the result of such a ping. */
-  boolean wasJustMet(long now, long handle) {
-    return met.contains(now, handle);
   }
 
   /** Notes that a process has shown no proof. */

@@ -50,7 +50,6 @@ public final class MembershipList {
   private long viewHash;
   private long version;
   private long lastChange;
-  private int withoutBroadcasts;
   private long longestAbsence;
   private @Nullable Membership snapshot;
 
@@ -94,11 +93,6 @@ public final class MembershipList {
   /** The number of active members, with this one. */
   public int activeCount() {
     return active.size();
-  }
-
-  /** The number of other active members whose version has neither broadcasts nor extensions. */
-  public int withoutBroadcasts() {
-    return withoutBroadcasts;
   }
 
   /** An active member by its index. The order has no meaning. */
@@ -426,7 +420,6 @@ public final class MembershipList {
     addToHash(peer.handle, peer.term());
     if (peer != self) {
       zones.add(peer.member);
-      withoutBroadcasts += peer.hasBroadcasts() ? 0 : 1;
     }
   }
 
@@ -434,7 +427,6 @@ public final class MembershipList {
     addToHash(peer.handle, -peer.term());
     if (peer != self) {
       zones.remove(peer.member);
-      withoutBroadcasts -= peer.hasBroadcasts() ? 0 : 1;
     }
   }
 

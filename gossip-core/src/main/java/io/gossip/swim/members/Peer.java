@@ -4,7 +4,6 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
-import io.gossip.wire.Protocol;
 import io.gossip.wire.Signature;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewHash;
@@ -310,16 +309,6 @@ public final class Peer {
 
   public boolean isActive() {
     return member.status().isActive();
-  }
-
-  /** Returns whether the member passes ranges on and knows extensions. */
-  public boolean hasBroadcasts() {
-    return Protocol.hasBroadcasts(member.protocol());
-  }
-
-  /** Returns whether the member answers filters of views. */
-  public boolean hasViewFilters() {
-    return Protocol.hasViewFilters(member.protocol());
   }
 
   public int incarnation() {

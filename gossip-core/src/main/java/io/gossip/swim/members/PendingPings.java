@@ -48,11 +48,6 @@ public final class PendingPings {
     senders.remove(nonce);
   }
 
-  /** Returns the part that waits for an answer with this nonce. */
-  public @Nullable Sender senderOf(long nonce) {
-    return senders.get(nonce);
-  }
-
   public Result acked(long now, Answer answer) {
     Sender sender = senders.get(answer.nonce);
     return sender == null ? Result.UNEXPECTED : sender.acked(now, answer);

@@ -42,14 +42,9 @@ public final class Storm {
     return !isOn(now);
   }
 
-  /**
-   * Begins a storm, or prolongs it. Members of protocol version 1 depend on rumors, so there is
-   * none beside them.
-   */
+  /** Begins a storm, or prolongs it. */
   public void begin(long now) {
-    if (!list.self().hasViewFilters() || list.withoutBroadcasts() > 0) {
-      return;
-    }
+
     if (!isOn(now)) {
       rumors.removeUnlessUrgent(this::canBeFetched);
     }

@@ -2,9 +2,7 @@ package io.gossip.swim.members;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.wire.Limits;
-import io.gossip.wire.Protocol;
 import io.gossip.wire.UnreachableZone;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,10 +123,7 @@ public final class Zones {
    * Returns what another member is told of the zones that are cut off. A hold that has ended is
    * named for as long again, because members that began theirs later may still keep the zone.
    */
-  public List<UnreachableZone> describeUnreachable(long now, Duration hold, ProtocolRange reader) {
-    if (!Protocol.hasUnreachableZones(reader)) {
-      return List.of();
-    }
+  public List<UnreachableZone> describeUnreachable(long now, Duration hold) {
     List<UnreachableZone> described = new ArrayList<>();
     for (Zone zone : byName.values()) {
       if (zone.isUnreachable()

@@ -5,7 +5,6 @@ import io.gossip.swim.SwimStats;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.RoundTrips;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.transmit.BandwidthShares;
@@ -13,8 +12,6 @@ import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.Message.RangeAck;
-import io.gossip.wire.RangeStatus;
-import io.gossip.wire.Update;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A <em>counted</em> broadcast also finds out how many members have the news: each member
  * answers once more when its whole range has answered.
  */
-public final class Broadcast implements PendingPings.Sender {
+public final class Broadcast {
 
   /** What the broadcasts of one node share. */
   record Tools(
@@ -42,7 +39,8 @@ public final class Broadcast implements PendingPings.Sender {
       Ranges ranges,
       PeerSelector selector,
       RoundTrips roundTrips,
-      Outbox outbox) {}
+      Outbox outbox,
+      Map<Long, Broadcast> byNonce) {}
 
   private static final int TRIES_WITH_RANGE = 2;
   private static final int TRIES = 5;
@@ -144,23 +142,10 @@ public final class Broadcast implements PendingPings.Sender {
     return reachedByFinished + parts.values().stream().mapToInt(part -> part.reached).sum();
   }
 
-  /** Handles the answer of a member of protocol version 1, which was told with a ping. */
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    boolean hasNews =
-        !(news.messages().apply(now).get(0) instanceof Update.State state)
-            || answer.held() >= state.to();
-    RangeAck ack = new RangeAck(answer.nonce(), RangeStatus.DECLINED, hasNews ? 1 : 0);
-    return answered(now, answer.member(), ack)
-        ? PendingPings.Result.PROOF
-        : PendingPings.Result.UNEXPECTED;
-  }
-
-  /** Handles an answer, and returns whether it was expected. */
-  boolean answered(long now, @Nullable Peer sender, RangeAck ack) {
+  void answered(long now, Peer sender, RangeAck ack) {
     Part part = parts.get(ack.nonce());
     if (part == null || part.range.member() != sender) {
-      return false;
+      return;
     }
     part.reached = Math.max(part.reached, Math.min(ack.reached(), part.range.others() + 1));
     if (part.reached > 0) {
@@ -178,7 +163,6 @@ public final class Broadcast implements PendingPings.Sender {
       case DECLINED -> reassign(now, part, isCounted && part.reached == 0, now + ASK_AGAIN_NANOS);
     }
     proceed(now);
-    return true;
   }
 
   private void proceed(long now) {
@@ -262,7 +246,7 @@ public final class Broadcast implements PendingPings.Sender {
     List<Message> packet =
         new ArrayList<>(part.isAccepted ? List.of() : news.messages().apply(now));
     packet.add(request(now, part));
-    for (Peer receiver : receivers(part, packet)) {
+    for (Peer receiver : receivers(part)) {
       if (hasRoom(now)) {
         tools.outbox.sendTogether(now, receiver, news.share(), packet);
         packetsLeft--;
@@ -289,13 +273,12 @@ public final class Broadcast implements PendingPings.Sender {
    * Returns the member, and a relay if the member stays silent: perhaps only the path from here is
    * broken. If there is bandwidth for only one packet, the other one comes first next time.
    */
-  private List<Peer> receivers(Part part, List<Message> packet) {
+  private List<Peer> receivers(Part part) {
     Peer member = part.range.member();
     boolean needsRelay =
         part.unanswered >= TRIES_WITH_RANGE
             && !part.isAccepted
-            && member.status() == MemberStatus.ALIVE
-            && packet.get(packet.size() - 1) instanceof Message.Range;
+            && member.status() == MemberStatus.ALIVE;
     Peer relay = needsRelay ? relayTo(member) : null;
     if (relay == null) {
       return List.of(member);
@@ -305,7 +288,7 @@ public final class Broadcast implements PendingPings.Sender {
 
   /** Prefers a member that has answered, because the paths to the others may be broken too. */
   private @Nullable Peer relayTo(Peer member) {
-    Predicate<Peer> canRelay = peer -> peer != member && peer.isActive() && peer.hasBroadcasts();
+    Predicate<Peer> canRelay = peer -> peer != member && peer.isActive();
     List<Peer> relays = answering.stream().filter(canRelay).toList();
     if (relays.isEmpty()) {
       relays = tools.selector.pick(1, canRelay);
@@ -315,9 +298,7 @@ public final class Broadcast implements PendingPings.Sender {
 
   private Message request(long now, Part part) {
     Ranges.Range range = part.range;
-    if (!range.member().hasBroadcasts() || !context.list().self().hasBroadcasts()) {
-      return new Message.Ping(part.nonce, range.member().handle);
-    }
+
     long waitMillis = isCounted ? Math.max(1, (deadline - now) / 1_000_000) : 0;
     return new Message.Range(
         part.nonce,
@@ -330,13 +311,13 @@ public final class Broadcast implements PendingPings.Sender {
   private Part add(Ranges.Range range, int reassigned) {
     Part part = new Part(range, context.random().nextLong(), reassigned);
     parts.put(part.nonce, part);
-    context.pings().add(part.nonce, this);
+    tools.byNonce.put(part.nonce, this);
     return part;
   }
 
   private void finish(Part part) {
     parts.remove(part.nonce);
-    context.pings().remove(part.nonce);
+    tools.byNonce.remove(part.nonce);
     reachedByFinished += part.reached;
   }
 }

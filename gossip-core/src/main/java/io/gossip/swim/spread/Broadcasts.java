@@ -6,10 +6,7 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.RoundTrips;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.transmit.BandwidthShares;
 import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Limits;
@@ -20,7 +17,6 @@ import io.gossip.wire.RangeStatus;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,19 +47,8 @@ public final class Broadcasts {
   private static final int MOST_REMEMBERED = 64;
   private static final long LONGEST_WAIT_NANOS = 30_000_000_000L;
 
-  /** The members of protocol version 1 that are told directly. They tell each other by gossip. */
-  private static final int OLD_MEMBERS = 16;
-
-  private static final int OLD_MEMBERS_COUNTED = 128;
-
-  /** How long news for them waits for bandwidth. After that, gossip is as fast. */
-  private static final long OLD_MEMBERS_WAIT_NANOS = 500_000_000L;
-
   private final MembershipList list;
-  private final PendingPings pings;
-  private final Timers timers;
   private final SwimStats stats;
-  private final PeerSelector selector;
   private final Outbox outbox;
   private final Ranges ranges;
   private final Broadcast.Tools tools;
@@ -77,13 +62,11 @@ public final class Broadcasts {
   public Broadcasts(
       EngineContext context, PeerSelector selector, RoundTrips roundTrips, Outbox outbox) {
     this.list = context.list();
-    this.pings = context.pings();
-    this.timers = context.timers();
     this.stats = context.stats();
-    this.selector = selector;
     this.outbox = outbox;
     this.ranges = new Ranges(context);
-    this.tools = new Broadcast.Tools(context, ranges, selector, roundTrips, outbox);
+    this.tools =
+        new Broadcast.Tools(context, ranges, selector, roundTrips, outbox, new LinkedHashMap<>());
   }
 
   /** Returns how many of the first messages go into one broadcast. */
@@ -96,9 +79,9 @@ public final class Broadcasts {
     return outbox.room(list.self()) - OVERHEAD;
   }
 
-  /** Returns the number of other active members that pass ranges on. */
+  /** Returns the number of other active members. */
   public int receivers() {
-    return list.activeCount() - list.withoutBroadcasts() - (list.self().isActive() ? 1 : 0);
+    return list.activeCount() - (list.self().isActive() ? 1 : 0);
   }
 
   /** Returns whether one more broadcast can be sent now. */
@@ -115,30 +98,13 @@ public final class Broadcasts {
   public Broadcast begin(long now, News news, long waitNanos) {
     stats.add(Counter.BROADCASTS);
     Peer self = list.self();
-    List<Ranges.Range> all = new ArrayList<>();
-    if (self.hasBroadcasts()) {
-      all.addAll(ranges.otherRegions(now));
-      List<Ranges.Range> near = ranges.divide(now, self, 0, -1, parts(now, news));
-      all.addAll(
-          near.size() < LEAST_FIRST_PARTS
-              ? ranges.divide(now, self, 0, -1, LEAST_FIRST_PARTS)
-              : near);
-    }
-    if (waitNanos > 0) {
-      pickOldMembers(news, OLD_MEMBERS_COUNTED).forEach(old -> all.add(Ranges.Range.only(old)));
-      return run(now, news, waitNanos, all);
-    }
-    // The ranges get the bandwidth first, because each of them reaches many members.
-    Broadcast broadcast = run(now, news, 0, all);
-    pickOldMembers(news, OLD_MEMBERS).forEach(old -> tell(now, news, old));
-    return broadcast;
-  }
-
-  private List<Peer> pickOldMembers(News news, int most) {
-    boolean isSelfOld = !list.self().hasBroadcasts();
-    return news.share().isAboutMembers() && (list.withoutBroadcasts() > 0 || isSelfOld)
-        ? selector.pickRare(most, peer -> isSelfOld || !peer.hasBroadcasts())
-        : List.of();
+    List<Ranges.Range> all = new ArrayList<>(ranges.otherRegions(now));
+    List<Ranges.Range> near = ranges.divide(now, self, 0, -1, parts(now, news));
+    all.addAll(
+        near.size() < LEAST_FIRST_PARTS
+            ? ranges.divide(now, self, 0, -1, LEAST_FIRST_PARTS)
+            : near);
+    return run(now, news, waitNanos, all);
   }
 
   /** Tells one member once, if there is bandwidth for it. */
@@ -164,11 +130,7 @@ public final class Broadcasts {
     if (Long.compareUnsigned(self.handle, range.from()) < 0
         || Long.compareUnsigned(self.handle, range.to()) > 0) {
       Peer target = list.find(range.from()); // the sender does not reach it
-      if (news != null
-          && target != null
-          && target.isActive()
-          && target != sender
-          && target.hasBroadcasts()) {
+      if (news != null && target != null && target.isActive() && target != sender) {
         tell(now, news, target);
       }
       return;
@@ -185,10 +147,10 @@ public final class Broadcasts {
       answer(now, sender, range, RangeStatus.DECLINED, 1);
     } else if (parts.isEmpty()) {
       answer(now, sender, range, RangeStatus.DONE, 1);
-      tellOldMembers(now, news, range, parts);
+
     } else if (hasRoomFor(now, news) || mayWait(now, news)) {
       passOn(now, sender, range, news, parts);
-      tellOldMembers(now, news, range, parts);
+
     } else {
       stats.add(Counter.BROADCASTS_CAPPED);
       answer(now, sender, range, RangeStatus.DECLINED, 1);
@@ -208,7 +170,8 @@ public final class Broadcasts {
 
   /** Handles an answer. One that comes twice is normal, because packets are repeated. */
   public void answered(long now, Peer sender, RangeAck ack) {
-    if (pings.senderOf(ack.nonce()) instanceof Broadcast broadcast) {
+    Broadcast broadcast = tools.byNonce().get(ack.nonce());
+    if (broadcast != null) {
       broadcast.answered(now, sender, ack);
     }
   }
@@ -242,32 +205,6 @@ public final class Broadcasts {
       broadcast.onEnd(then -> report(then, sender, range, broadcast));
     }
     report(now, sender, range, broadcast);
-  }
-
-  /**
-   * Tells the members of protocol version 1 whose handles are in a range, but in none of its parts.
-   * The first sender has bandwidth for only a few of them, and gossip finds the last one late.
-   */
-  private void tellOldMembers(long now, News news, Message.Range range, List<Ranges.Range> parts) {
-    if (!news.share().isAboutMembers() || list.withoutBroadcasts() == 0) {
-      return;
-    }
-    List<Peer> untold =
-        ranges.oldMembers(range.from(), range.to()).stream()
-            .filter(old -> parts.stream().noneMatch(part -> part.contains(old)))
-            .limit(OLD_MEMBERS)
-            .toList();
-    tellInTurn(now, news, untold.iterator(), now + OLD_MEMBERS_WAIT_NANOS);
-  }
-
-  private void tellInTurn(long now, News news, Iterator<Peer> members, long deadline) {
-    while (members.hasNext() && hasRoomFor(now, news)) {
-      tell(now, news, members.next());
-    }
-    if (members.hasNext() && now < deadline) {
-      timers.whileMember(
-          now + BandwidthShares.RETRY_NANOS, then -> tellInTurn(then, news, members, deadline));
-    }
   }
 
   private Broadcast run(long now, News news, long waitNanos, List<Ranges.Range> parts) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -26,11 +25,6 @@ final class Ranges {
     static Range only(Peer member) {
       return new Range(member, member.handle, member.handle, 0);
     }
-
-    boolean contains(Peer peer) {
-      return Long.compareUnsigned(from, peer.handle) <= 0
-          && Long.compareUnsigned(peer.handle, to) <= 0;
-    }
   }
 
   /** A member that has just joined or returned may not know the others yet. */
@@ -45,23 +39,15 @@ final class Ranges {
   }
 
   /**
-   * Returns the other members that pass ranges on, in this range and in the region of {@code
-   * neighbour}, ordered by handle.
+   * Returns the other members in this range and in the region of {@code neighbour}, ordered by
+   * handle.
    */
-  List<Peer> members(Peer neighbour, long from, long to) {
-    return select(neighbour, from, to, this::takesPart);
-  }
+  private List<Peer> members(Peer neighbour, long from, long to) {
 
-  /** Returns the members of protocol version 1 in this range and in this node's region. */
-  List<Peer> oldMembers(long from, long to) {
-    return select(list.self(), from, to, peer -> peer.isActive() && !peer.hasBroadcasts());
-  }
-
-  private List<Peer> select(Peer neighbour, long from, long to, Predicate<Peer> eligible) {
     String region = regionOf(neighbour);
     List<Peer> members = new ArrayList<>();
     for (Peer peer : list.kept(from, to)) {
-      if (eligible.test(peer) && regionOf(peer).equals(region)) {
+      if (takesPart(peer) && regionOf(peer).equals(region)) {
         members.add(peer);
       }
     }
@@ -132,7 +118,7 @@ final class Ranges {
   }
 
   private boolean takesPart(Peer peer) {
-    return peer.isActive() && peer != list.self() && peer.hasBroadcasts();
+    return peer.isActive() && peer != list.self();
   }
 
   private static String regionOf(Peer peer) {

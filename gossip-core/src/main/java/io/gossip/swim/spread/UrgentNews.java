@@ -18,7 +18,6 @@ import io.gossip.wire.Message;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,6 @@ public final class UrgentNews {
 
   private final MembershipList list;
   private final Dissemination rumors;
-  private final RandomGenerator random;
   private final SwimStats stats;
   private final Broadcasts broadcasts;
   private final boolean isEnabled;
@@ -52,7 +50,6 @@ public final class UrgentNews {
   public UrgentNews(EngineContext context, Broadcasts broadcasts) {
     this.list = context.list();
     this.rumors = context.rumors();
-    this.random = context.random();
     this.stats = context.stats();
     this.broadcasts = broadcasts;
     this.timers = context.timers();
@@ -134,18 +131,6 @@ public final class UrgentNews {
   }
 
   /**
-   * Handles news that a member of protocol version 1 has brought. It cannot broadcast, so a few of
-   * the members that it tells do that for it.
-   */
-  public void learnedFromOldMember(Update update) {
-    if (list.self().hasBroadcasts()
-        && list.activeCount() - list.withoutBroadcasts() > 1
-        && random.nextInt(Math.max(1, list.withoutBroadcasts())) == 0) {
-      rumors.markUrgent(update.handle());
-    }
-  }
-
-  /**
    * Returns what this node passes on for the updates of a broadcast; {@code null} if it has not
    * accepted one of them.
    */
@@ -168,7 +153,7 @@ public final class UrgentNews {
     }
     News news = News.of(own);
     TokenBucket budget = budget(news);
-    if (isSame && !rumors.isEmpty() && budget.has(now, 1) && list.withoutBroadcasts() == 0) {
+    if (isSame && !rumors.isEmpty() && budget.has(now, 1)) {
       own.forEach(rumors::cameByBroadcast);
     }
     budget.spend(now, 1);

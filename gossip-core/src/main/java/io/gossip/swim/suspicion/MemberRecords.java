@@ -212,7 +212,7 @@ public final class MemberRecords {
     peer.credential = credential(update);
     if (previous == null) {
       list.add(now, peer);
-      pendingEvents.add(new MembershipEvent.Joined(peer.member));
+      pendingEvents.add(new MembershipEvent.Joined(peer.member, null));
     } else {
       boolean wasActive = previous.isActive();
       trails.restarted(now, previous, peer);

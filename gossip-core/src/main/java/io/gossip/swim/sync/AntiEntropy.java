@@ -184,7 +184,7 @@ public final class AntiEntropy {
 
   private boolean isTime(long now, Peer peer) {
     boolean isChanging = now - list.lastChange() < interval;
-    if (isChanging && storm.isOn(now) && peer.hasViewFilters()) {
+    if (isChanging && storm.isOn(now)) {
       return false; // CatchUp finds the differences with fewer bytes
     }
     return now - lastSync >= interval
@@ -379,7 +379,7 @@ public final class AntiEntropy {
    */
   private void answer(long now, Peer to, List<Message> messages) {
     if (!messages.isEmpty()) {
-      messages.addAll(list.zones().describeUnreachable(now, partitionHold, to.member.protocol()));
+      messages.addAll(list.zones().describeUnreachable(now, partitionHold));
     }
     Ping question = time.question(to);
     if (question != null && !messages.isEmpty()) {

@@ -84,17 +84,13 @@ public final class CatchUp implements PendingPings.Sender {
     if (!outbox.isWithinCap(now) || !(isFarBehind || budget.has(now, 1))) {
       return;
     }
-    for (Peer member : selector.pickForGossip(1, this::mayKnowMore)) {
+    for (Peer member : selector.pickForGossip(1, peer -> peer.status() == MemberStatus.ALIVE)) {
       foundSinceLastFilter = 0;
       int bytes = ask(now, member);
       if (!isFarBehind) {
         budget.spend(now, bytes);
       }
     }
-  }
-
-  private boolean mayKnowMore(Peer member) {
-    return member.status() == MemberStatus.ALIVE && member.hasViewFilters();
   }
 
   /** Sends a filter, and returns the bytes of its packet. */

@@ -2,7 +2,6 @@ package io.gossip.swim.sync;
 
 import io.gossip.membership.MemberStatus;
 import io.gossip.swim.join.Introductions;
-import io.gossip.swim.join.Strangers;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
@@ -41,7 +40,6 @@ public final class Reconnecting {
   private final MembershipList list;
   private final Prober prober;
   private final Introductions introductions;
-  private final Strangers strangers;
   private final LeaveQueries leaveQueries;
   private final Outbox outbox;
   private final Timers timers;
@@ -59,14 +57,12 @@ public final class Reconnecting {
       EngineContext context,
       Prober prober,
       Introductions introductions,
-      Strangers strangers,
       LeaveQueries leaveQueries,
       Outbox outbox) {
     this.interval = context.config().reconnectInterval().toNanos();
     this.list = context.list();
     this.prober = prober;
     this.introductions = introductions;
-    this.strangers = strangers;
     this.leaveQueries = leaveQueries;
     this.outbox = outbox;
     this.timers = context.timers();
@@ -136,17 +132,11 @@ public final class Reconnecting {
 
   /** Handles an answer of a new process, which has this handle, at the address of a member. */
   public void newProcessAnswered(long now, InetSocketAddress from, long sender) {
-    strangers.met(now, sender);
+
     if (tried.remove(from)) {
       timers.whileStaying(
           now + (isInHurry ? 1 : JOINING_NANOS),
           then -> introductions.foundNewProcess(then, from, sender));
     }
-  }
-
-  /** Handles a ping for the previous process at this node's address. */
-  public void pingedForPrevious(long now, InetSocketAddress from, long sender) {
-    strangers.met(now, sender);
-    introductions.pingedForPreviousProcess(now, from, sender);
   }
 }

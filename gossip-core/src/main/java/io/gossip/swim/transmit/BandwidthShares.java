@@ -25,7 +25,7 @@ public final class BandwidthShares {
      */
     DATA;
 
-    /** Returns whether all protocol versions know such news, and gossip carries it too. */
+    /** Returns whether gossip carries such news too. */
     public boolean isAboutMembers() {
       return this == LIVENESS || this == CHANGES;
     }

@@ -150,11 +150,10 @@ public final class Outbox {
       put(news);
     }
     put(message);
-    if (message instanceof Message.Ping && to.hasBroadcasts()) {
+    if (message instanceof Message.Ping) {
       attachments.addTo(attach);
     }
-    // Another cluster may have the address of a dead member by now. Older versions there would
-    // believe the rumors.
+    // Another cluster may have the address of a dead member by now. The rumors would count as sent.
     if (to.isActive() || to.lastHeard() >= to.since) {
       piggyback(now, to);
     }

@@ -331,7 +331,7 @@ class EventDispatcherTest {
   }
 
   private static MembershipEvent joined(String name) {
-    return new MembershipEvent.Joined(member(name));
+    return new MembershipEvent.Joined(member(name), null);
   }
 
   private static Membership view(long version) {

@@ -44,7 +44,8 @@ class MeasuresTest {
   }
 
   private MembershipEvent died(int node) {
-    return new MembershipEvent.Failed(sim.node(node).self(), List.of(), Duration.ZERO);
+    return new MembershipEvent.Failed(
+        sim.node(node).self(), List.of(), Duration.ZERO, Duration.ZERO, List.of());
   }
 
   // Spread

@@ -2,10 +2,13 @@ package io.gossip.sim.tool;
 
 import io.gossip.swim.GossipMode;
 import io.gossip.swim.SwimConfig;
-import io.gossip.swim.SwimSetting;
+import io.gossip.swim.SwimConfigBuilder;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Sets the engine's settings by their names. */
 final class Settings {
@@ -22,27 +25,28 @@ final class Settings {
     };
   }
 
-  /** Reads a setting's name and value and applies it. */
+  /** Reads a setting's name and value, and passes it to the builder's method of that name. */
   static SwimConfig set(SwimConfig config, StatementReader words) {
-    String name = words.word("the name of a setting");
-    for (SwimSetting<?> setting : SwimSetting.all()) {
-      if (setting.name().equals(name)) {
-        return set(config, setting, words);
-      }
+    Map<String, Class<?>> types = new TreeMap<>();
+    for (RecordComponent setting : SwimConfig.class.getRecordComponents()) {
+      types.put(setting.getName(), setting.getType());
     }
-    throw words.errorAtLastWord(
-        "no such setting; there are "
-            + String.join(
-                ", ", SwimSetting.all().stream().map(SwimSetting::name).sorted().toList()));
-  }
-
-  private static <T> SwimConfig set(
-      SwimConfig config, SwimSetting<T> setting, StatementReader words) {
-    T value = setting.type().cast(value(setting.type(), words));
+    types.remove("rules");
+    String name = words.word("the name of a setting");
+    Class<?> type = types.get(name);
+    if (type == null) {
+      throw words.errorAtLastWord(
+          "no such setting; there are " + String.join(", ", types.keySet()));
+    }
+    Object value = value(type, words);
     try {
-      return config.toBuilder().set(setting, value).build();
+      SwimConfigBuilder builder = config.toBuilder();
+      SwimConfigBuilder.class.getMethod(name, type).invoke(builder, value);
+      return builder.build();
     } catch (IllegalArgumentException e) {
       throw words.errorAtLastWord(String.valueOf(e.getMessage()));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the builder must have a method " + name, e);
     }
   }
 
@@ -50,13 +54,13 @@ final class Settings {
     if (type == Duration.class) {
       return words.duration();
     }
-    if (type == Integer.class) {
+    if (type == int.class) {
       return words.count(0);
     }
-    if (type == Double.class) {
+    if (type == double.class) {
       return words.decimal();
     }
-    if (type == Boolean.class) {
+    if (type == boolean.class) {
       return flag(words);
     }
     if (type == GossipMode.class) {

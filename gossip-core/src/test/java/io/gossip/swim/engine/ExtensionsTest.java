@@ -7,7 +7,6 @@ import io.gossip.swim.TwoNodes;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.members.Peer;
 import io.gossip.wire.Message;
-import io.gossip.wire.Protocol;
 import io.gossip.wire.TableName;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +76,7 @@ class ExtensionsTest {
   }
 
   private TwoNodes nodes(Consumer<Swim> extendB) {
-    TwoNodes nodes = new TwoNodes(TwoNodes.QUIET, atA::addTo, extendB, Protocol.RANGE);
+    TwoNodes nodes = new TwoNodes(TwoNodes.QUIET, atA::addTo, extendB);
     nodes.forget();
     return nodes;
   }

@@ -20,7 +20,6 @@ import io.gossip.wire.RefusalReason;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -64,13 +63,8 @@ class AddressFamilyTest {
 
   @Test
   void joinerThatHasBothFamiliesIsAccepted() {
-    Join join = new Join(1, false, OptionalLong.of(Join.SEED));
+    Join join = new Join(1, false, Join.SEED);
     assertThat(joinerAfter(join, Simulation.address(3)).status()).isEqualTo(MemberStatus.ALIVE);
-  }
-
-  @Test
-  void olderVersionIsAcceptedAsBeforeBecauseItCannotShowBothFamilies() {
-    assertThat(joinerAfter(new Join(1), IPV6).status()).isEqualTo(MemberStatus.ALIVE);
   }
 
   private static Actor joinerAfter(Join join, InetSocketAddress connectsFrom) {

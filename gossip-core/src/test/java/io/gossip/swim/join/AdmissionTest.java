@@ -36,7 +36,7 @@ class AdmissionTest {
 
   private static void requestJoin(SingleNodeHarness harness, Actor joiner, Update.Alive record) {
     harness.swim.accepted(harness.now(), STREAM, joiner.address);
-    joiner.writes(STREAM, new Join(42), record);
+    joiner.writes(STREAM, new Join(42, false, Join.SEED), record);
     harness.advanceTime(Duration.ofMillis(1_500));
   }
 
@@ -73,7 +73,7 @@ class AdmissionTest {
     Actor joiner = harness.stranger("joiner");
     requestJoin(harness, joiner, joiner.alive());
     assertThat(harness.swim.load().streams()).isEqualTo(1);
-    joiner.writes(STREAM, new Join(43));
+    joiner.writes(STREAM, new Join(43, false, Join.SEED));
     assertThat(harness.swim.load().streams()).isZero();
   }
 
@@ -90,7 +90,7 @@ class AdmissionTest {
   void requestOnAStreamThatThisNodeHasOpenedIsDropped() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor joiner = harness.stranger("joiner");
-    joiner.writes(7, new Join(42), joiner.alive());
+    joiner.writes(7, new Join(42, false, Join.SEED), joiner.alive());
     joiner.writes(7, new Watch(1, harness.swim.membership().self().identity().handle()));
     assertThat(harness.swim.load().streams()).isZero();
     assertThat(harness.swim.load().links()).isZero();
@@ -125,7 +125,7 @@ class AdmissionTest {
     harness.effects();
 
     harness.swim.accepted(harness.now(), STREAM, moved.address);
-    moved.writes(STREAM, new Join(42), moved.alive());
+    moved.writes(STREAM, new Join(42, false, Join.SEED), moved.alive());
     other.says(moved.alive()); // the news comes while the seed probes the joiner
     harness.advanceTime(Duration.ofMillis(1_500));
 
@@ -146,6 +146,22 @@ class AdmissionTest {
     assertThat(answer).hasSize(1);
     assertThat(((JoinRefused) answer.get(0)).reason()).isEqualTo(RefusalReason.VERSION);
     assertThat(((JoinRefused) answer.get(0)).detail()).contains("8 to 9");
+    assertThat(joiner.status()).isNull();
+  }
+
+  @Test
+  void joinerFromBeforeTheReleaseIsToldToUpgrade() {
+    SingleNodeHarness harness = new SingleNodeHarness();
+    Actor joiner = harness.stranger("joiner");
+    joiner.protocol = new ProtocolRange(1, 5);
+    requestJoin(harness, joiner, joiner.alive());
+
+    assertThat(written(harness))
+        .singleElement()
+        .isInstanceOfSatisfying(
+            JoinRefused.class,
+            refused ->
+                assertThat(refused.detail()).contains("1 to 5", "Upgrade all members to 661aeba6"));
     assertThat(joiner.status()).isNull();
   }
 
@@ -263,7 +279,7 @@ class AdmissionTest {
     assertThat(harness.events()).isEmpty();
     assertThat(harness.swim.membership().departed()).isEmpty();
     messenger.says(dead.alive(1), left.alive(1));
-    assertThat(harness.events()).containsExactly(new Joined(dead.record()));
+    assertThat(harness.events()).containsExactly(new Joined(dead.record(), null));
   }
 
   @Test
@@ -290,7 +306,7 @@ class AdmissionTest {
     harness.advanceTime(Duration.ofMinutes(7));
     harness.effects();
     messenger.says(left.alive());
-    assertThat(harness.events()).containsExactly(new Joined(left.record()));
+    assertThat(harness.events()).containsExactly(new Joined(left.record(), null));
   }
 
   @Test

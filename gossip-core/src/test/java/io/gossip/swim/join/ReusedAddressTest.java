@@ -7,7 +7,6 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Problem;
 import io.gossip.sim.Effect;
 import io.gossip.sim.Simulation;
-import io.gossip.swim.Merge;
 import io.gossip.swim.Seed;
 import io.gossip.swim.SingleNodeHarness;
 import io.gossip.swim.SingleNodeHarness.Actor;
@@ -16,12 +15,9 @@ import io.gossip.wire.Message;
 import io.gossip.wire.Message.Introduction;
 import io.gossip.wire.Message.IntroductionAnswer;
 import io.gossip.wire.Message.Join;
-import io.gossip.wire.Message.JoinAccepted;
 import io.gossip.wire.Message.JoinRefused;
 import io.gossip.wire.Message.Ping;
-import io.gossip.wire.Message.WrongTarget;
 import io.gossip.wire.Proof;
-import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
 import java.net.InetAddress;
@@ -29,7 +25,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +34,6 @@ class ReusedAddressTest {
   private static final long NONCE = 42;
   private static final long PREVIOUS_PROCESS = 77;
   private static final Seed NAME = new Seed("seeds.test", Simulation.PORT);
-  private static final InetSocketAddress OWN = Simulation.address(0);
   private static final InetSocketAddress SEED = Simulation.address(50);
   private static final InetSocketAddress LOOPBACK =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), Simulation.PORT);
@@ -88,20 +82,6 @@ class ReusedAddressTest {
     List<Message> answer =
         answerTo(other, new Introduction(NONCE, other.address, members, List.of(seeds)));
     return ((IntroductionAnswer) answer.get(0)).proof();
-  }
-
-  /** Returns a process of the last release, which asks at reused addresses without saying so. */
-  private Actor released() {
-    Actor released = harness.stranger("released");
-    released.protocol = Protocol.RANGE;
-    released.namesReceiver = false;
-    return released;
-  }
-
-  private List<Message> joinAfterPingForPreviousProcess(Actor joiner) {
-    joiner.says(new Ping(1, PREVIOUS_PROCESS));
-    passes(Duration.ofSeconds(1));
-    return answerTo(joiner, new Join(NONCE), joiner.alive());
   }
 
   private static void assertRefusedAsStranger(List<Message> answer, Actor joiner) {
@@ -165,12 +145,12 @@ class ReusedAddressTest {
     InetAddress blocked = new InetSocketAddress(0).getAddress();
     startWithSeedAt(SEED, new InetSocketAddress(blocked, Simulation.PORT));
     passes(Duration.ofSeconds(6));
-    Actor released = released();
+    Actor silent = harness.stranger("silent");
     effects.clear();
-    released.says(new Ping(1, PREVIOUS_PROCESS));
+    silent.says(new Ping(1, PREVIOUS_PROCESS));
     passes(Duration.ofMillis(100));
     for (Effect effect : List.copyOf(effects)) {
-      if (effect instanceof Effect.Connected opened && opened.to().equals(released.address)) {
+      if (effect instanceof Effect.Connected opened && opened.to().equals(silent.address)) {
         harness.swim.connected(harness.now(), opened.stream());
       }
     }
@@ -189,69 +169,23 @@ class ReusedAddressTest {
   void joinerThatWasSentByAnUnknownMemberIsRefused() {
     Actor member = harness.member("member");
     Actor joiner = harness.stranger("joiner");
-    Join sentByStranger = new Join(NONCE, false, OptionalLong.of(5));
+    Join sentByStranger = new Join(NONCE, false, 5);
     assertRefusedAsStranger(answerTo(joiner, sentByStranger, joiner.alive()), joiner);
 
-    answerTo(joiner, new Join(NONCE, false, OptionalLong.of(member.handle())), joiner.alive());
+    answerTo(joiner, new Join(NONCE, false, member.handle()), joiner.alive());
     assertThat(joiner.status()).isEqualTo(ALIVE);
   }
 
   @Test
-  @DisplayName("T-F 142: an older version that was met at a reused address joins only a seed")
-  void releasedJoinerThatLookedForThePreviousProcessIsRefusedByANodeWithSeeds() {
-    startWithSeedAt(OWN, SEED);
-    Actor joiner = released();
-    assertRefusedAsStranger(joinAfterPingForPreviousProcess(joiner), joiner);
-  }
+  void recordFromAnUnknownSenderCountsOnlyInADatagramThatNamesThisProcess() {
+    Actor other = harness.stranger("other");
+    other.namesReceiver = false;
+    other.says(other.alive());
+    other.says(new Ping(1, PREVIOUS_PROCESS), other.alive());
+    assertThat(other.status()).isNull();
 
-  @Test
-  void releasedJoinerThatWasPingedForAFormerMemberIsRefused() {
-    startWithSeedAt(SEED);
-    Actor joiner = released();
-    joiner.says(new WrongTarget(1, PREVIOUS_PROCESS));
-    assertRefusedAsStranger(answerTo(joiner, new Join(NONCE), joiner.alive()), joiner);
-  }
-
-  @Test
-  void releasedJoinerIsAcceptedByAFirstNodeWithoutSeedsWhichReportsThat() {
-    Actor joiner = released();
-    assertThat(joinAfterPingForPreviousProcess(joiner)).contains(new JoinAccepted(NONCE, 2));
-    assertThat(harness.merges()).containsExactly(new Merge(joiner.address, Merge.Reason.ASSUMED));
-  }
-
-  @Test
-  void releasedJoinerIsAcceptedByANodeThatIsItsOwnSeed() {
-    startWithSeedAt(OWN);
-    Actor joiner = released();
-    assertThat(joinAfterPingForPreviousProcess(joiner)).contains(new JoinAccepted(NONCE, 2));
-  }
-
-  @Test
-  void releasedJoinerThatWasNotMetBeforeIsAcceptedByAnyMember() {
-    startWithSeedAt(SEED);
-    Actor joiner = released();
-    assertThat(answerTo(joiner, new Join(NONCE), joiner.alive()))
-        .containsExactly(new JoinAccepted(NONCE, 2));
-    assertThat(harness.merges()).isEmpty();
-  }
-
-  @Test
-  void joinerOfTheFirstVersionAsksOnlyItsSeedsAndIsAccepted() {
-    startWithSeedAt(SEED);
-    assertThat(joinAfterPingForPreviousProcess(harness.stranger("first")))
-        .contains(new JoinAccepted(NONCE, 2));
-  }
-
-  @Test
-  void recordFromAnUnknownOlderVersionCountsOnceItHasPingedThisProcess() {
-    Actor released = released();
-    released.says(released.alive());
-    released.says(new Ping(1, PREVIOUS_PROCESS), released.alive());
-    assertThat(released.status()).isNull();
-
-    released.says(new Ping(2, harness.self()));
-    released.says(released.alive());
-    assertThat(released.status()).isEqualTo(ALIVE);
+    other.says(new Ping(2, harness.self()), other.alive());
+    assertThat(other.status()).isEqualTo(ALIVE);
   }
 
   @Test

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Simulation;
+import io.gossip.wire.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ class HandleIndexTest {
             MemberStatus.ALIVE,
             Simulation.address(1),
             "",
-            new ProtocolRange(1, 1),
+            Protocol.RANGE,
             0,
             Map.of());
     return new Peer(member, handle, 0);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.Sharing;
+import io.gossip.wire.Protocol;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +26,7 @@ class HashTreeTest {
             MemberStatus.ALIVE,
             Simulation.address(number),
             "",
-            new ProtocolRange(1, 1),
+            Protocol.RANGE,
             0,
             Map.of());
     return new Peer(member, member.identity().handle(), 0);

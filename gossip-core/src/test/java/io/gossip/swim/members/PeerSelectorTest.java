@@ -12,6 +12,7 @@ import io.gossip.swim.Sharing;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.engine.Components;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the choice of members for gossip, and of relays for probes. */
 public class PeerSelectorTest {
-  private static final ProtocolRange PROTOCOL = new ProtocolRange(1, 1);
+  private static final ProtocolRange PROTOCOL = Protocol.RANGE;
   private static final int PICKS = 4_000;
 
   private final Components components = components("a");

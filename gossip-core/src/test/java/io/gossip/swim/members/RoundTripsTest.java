@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.swim.SwimConfig;
+import io.gossip.wire.Protocol;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -33,7 +33,7 @@ class RoundTripsTest {
             MemberStatus.ALIVE,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946),
             zone,
-            new ProtocolRange(1, 1),
+            Protocol.RANGE,
             0,
             Map.of());
     return new Peer(member, 1, 0);

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.Simulation;
+import io.gossip.wire.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ class SortedMembersTest {
         MemberStatus.ALIVE,
         Simulation.address(name),
         "",
-        new ProtocolRange(1, 1),
+        Protocol.RANGE,
         0,
         Map.of());
   }

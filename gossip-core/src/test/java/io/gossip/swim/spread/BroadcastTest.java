@@ -168,23 +168,6 @@ class BroadcastTest {
   }
 
   @Test
-  void largeChangeReachesMoreOldMembersThanItsOwnerHasBandwidthFor() {
-    Seeds.each(
-        SEEDS,
-        seed -> {
-          Simulation sim = new Simulation(seed);
-          for (int i = 0; i < 45; i++) {
-            sim.start(i % 3 == 1 ? sim.spec(i).ofFirstVersion() : sim.spec(i));
-          }
-          sim.runUntilConverged(ofSeconds(20));
-          sim.run(ofSeconds(5));
-          sim.node(0).put("large", "x".repeat(900));
-
-          allLearnAChange(sim, sim.nodes(), ofMillis(50));
-        });
-  }
-
-  @Test
   void copiesForRelaysStayWithinTheBandwidth() {
     Simulation sim = new Simulation(1).config(config -> config.bandwidth(8_192)).assembled(3);
     SimNode writer = sim.run(ofSeconds(3)).node(0);

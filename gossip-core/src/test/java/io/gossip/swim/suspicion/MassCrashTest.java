@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
-import io.gossip.membership.ProtocolRange;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.members.Peer;
+import io.gossip.wire.Protocol;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -29,7 +29,7 @@ class MassCrashTest {
             MemberStatus.ALIVE,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 7000 + number),
             "",
-            new ProtocolRange(1, 1),
+            Protocol.RANGE,
             0,
             Map.of());
     return new Peer(member, number, 0);

@@ -15,6 +15,7 @@ import io.gossip.swim.engine.Components;
 import io.gossip.swim.members.CompactTrailEntry;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Suspicion;
+import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class SuspicionsTest {
 
   private static final long SECOND = 1_000_000_000L;
-  private static final ProtocolRange PROTOCOL = new ProtocolRange(1, 1);
+  private static final ProtocolRange PROTOCOL = Protocol.RANGE;
 
   private static InetSocketAddress address(int port) {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);

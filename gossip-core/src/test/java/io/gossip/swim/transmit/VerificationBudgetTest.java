@@ -152,7 +152,7 @@ class VerificationBudgetTest {
       harness.accepts(stream, insider.address);
       joiner.writes(
           stream,
-          new Message.Join(i),
+          new Message.Join(i, false, Message.Join.SEED),
           new Update.Alive(
               joiner.id,
               joiner.generation,
@@ -167,7 +167,7 @@ class VerificationBudgetTest {
     assertThat(signer.verifications).isEqualTo(VerificationBudget.EACH);
 
     harness.accepts(-1_000, joiner.address);
-    joiner.writes(-1_000, new Message.Join(7), joiner.alive());
+    joiner.writes(-1_000, new Message.Join(7, false, Message.Join.SEED), joiner.alive());
     harness.advanceTime(Duration.ofSeconds(1));
     assertThat(joiner.status()).isEqualTo(MemberStatus.ALIVE);
   }

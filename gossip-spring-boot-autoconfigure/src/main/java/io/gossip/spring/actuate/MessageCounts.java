@@ -12,7 +12,6 @@ package io.gossip.spring.actuate;
  * @param unreadable delivered messages that did not fit its record
  * @param listenerFailed exceptions that its listeners of messages threw
  * @param waiting messages that wait for the slowest listener now
- * @param tooOld active members whose version has no messages
  * @param lagMillis longest time that a message of the last one to two minutes has waited at members
  */
 public record MessageCounts(
@@ -24,14 +23,13 @@ public record MessageCounts(
     long unreadable,
     long listenerFailed,
     int waiting,
-    int tooOld,
     long lagMillis) {
 
   /** The bean that gives the endpoint these counts. */
   public interface Source {
 
     /** Stands in if no such bean exists. */
-    Source NONE = () -> new MessageCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    Source NONE = () -> new MessageCounts(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     /** Returns the present counts. */
     MessageCounts counts();

@@ -100,17 +100,13 @@ final class TrafficMeters {
                   event,
                   "gossip.engine.faults",
                   "Exceptions thrown by the state machine; each is a bug");
-          default -> {
-            counter(node, event, "gossip.shell", "Deprecated name of gossip.transport.events")
-                .tag("event", tag(event))
-                .register(registry);
-            yield counter(
-                    node,
-                    event,
-                    "gossip.transport.events",
-                    "Events of datagrams, connections and name look-ups, by kind")
-                .tag("event", tag(event));
-          }
+          default ->
+              counter(
+                      node,
+                      event,
+                      "gossip.transport.events",
+                      "Events of datagrams, connections and name look-ups, by kind")
+                  .tag("event", tag(event));
         };
     meter.register(registry);
   }

@@ -16,7 +16,6 @@ import io.gossip.spring.loadbalancer.portcheck.DoubtedInstances;
 import io.gossip.spring.loadbalancer.portcheck.LostCalls;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
@@ -85,12 +84,10 @@ class CallsConfiguration {
 
   private static CallRules rules(GossipProperties.Loadbalancer balancer) {
     GossipProperties.Feedback feedback = balancer.feedback();
-    Duration minWait = Objects.requireNonNullElse(feedback.minWait(), feedback.patience());
     PropertyRules.notNegative(PREFIX + "slow-start", balancer.slowStart());
     if (feedback.enabled()) {
       PropertyRules.positive(PREFIX + "feedback.quarantine", feedback.quarantine());
-      PropertyRules.notNegative(PREFIX + "feedback.patience", feedback.patience());
-      PropertyRules.notNegative(PREFIX + "feedback.min-wait", minWait);
+      PropertyRules.notNegative(PREFIX + "feedback.min-wait", feedback.minWait());
       if (!(feedback.phiThreshold() >= 1 && feedback.phiThreshold() <= CallRules.MAX_PHI)) {
         throw new InvalidGossipPropertyException(
             PREFIX + "feedback.phi-threshold",
@@ -103,7 +100,7 @@ class CallsConfiguration {
         feedback.errors(),
         feedback.overload(),
         feedback.quarantine(),
-        minWait,
+        feedback.minWait(),
         feedback.phiThreshold(),
         balancer.slowStart());
   }

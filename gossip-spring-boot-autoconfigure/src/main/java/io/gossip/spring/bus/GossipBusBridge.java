@@ -1,10 +1,8 @@
 package io.gossip.spring.bus;
 
 import io.gossip.Messages;
-import io.gossip.message.Publication;
 import io.gossip.message.ReceivedMessage;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +22,6 @@ public final class GossipBusBridge implements BusBridge {
   private final BusCodec codec;
   private final BusRules rules;
   private final BusCounts counts;
-  private final AtomicInteger tooOld = new AtomicInteger();
 
   /**
    * Creates the bridge.
@@ -55,10 +52,10 @@ public final class GossipBusBridge implements BusBridge {
     if (event instanceof AckRemoteApplicationEvent) {
       return;
     }
-    Publication publication;
+
     try {
       check(event);
-      publication = messages.publish(name, codec.write(event));
+      messages.publish(name, codec.write(event));
     } catch (RuntimeException e) {
       counts.warn(
           BusCounts.Outcome.UNSENT,
@@ -67,11 +64,6 @@ public final class GossipBusBridge implements BusBridge {
       throw e;
     }
     counts.count(BusCounts.Outcome.SENT);
-    if (tooOld.getAndSet(publication.tooOld()) == 0 && publication.tooOld() > 0) {
-      log.warn(
-          "Bus events do not reach {} of the members, whose version has no messages. Upgrade them",
-          publication.tooOld());
-    }
   }
 
   /**

@@ -3,8 +3,6 @@ package io.gossip.spring.cache;
 import io.gossip.Messages;
 import io.gossip.membership.OneLine;
 import io.gossip.message.MessageRefusedException;
-import io.gossip.message.Publication;
-import io.gossip.swim.TokenBucket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +36,6 @@ final class EvictionSender {
   private final BiConsumer<Runnable, Duration> timer;
 
   private final UnaryOperator<String> keyVersions;
-  private final TokenBucket warnings = new TokenBucket(1, 1.0 / 600);
 
   /** The keys by cache. No keys stand for the whole cache. */
   private final Map<String, Set<String>> waiting = new LinkedHashMap<>();
@@ -150,7 +147,8 @@ final class EvictionSender {
       }
       List<Eviction> batch = all.subList(start, end);
       try {
-        published(batch, messages.publish(Eviction.MESSAGE, Eviction.write(batch)));
+        messages.publish(Eviction.MESSAGE, Eviction.write(batch));
+        published(batch);
       } catch (MessageRefusedException e) {
         return e;
       }
@@ -158,7 +156,7 @@ final class EvictionSender {
     return null;
   }
 
-  private void published(List<Eviction> batch, Publication publication) {
+  private void published(List<Eviction> batch) {
     for (Eviction eviction : batch) {
       counts.sent.add(eviction.count());
       waiting.computeIfPresent(
@@ -168,19 +166,9 @@ final class EvictionSender {
             return keys.isEmpty() ? null : keys;
           });
     }
-    if (publication.tooOld() > 0 && warnings.take(now(), 1)) {
-      log.warn(
-          "Evictions from {} do not reach {} of the members, because their version of gossip is too old. They keep stale values: upgrade them",
-          caches(batch),
-          publication.tooOld());
-    }
   }
 
   private static List<String> caches(Collection<Eviction> evictions) {
     return evictions.stream().map(Eviction::cache).distinct().toList();
-  }
-
-  private long now() {
-    return clock.getAsLong() - createdAt;
   }
 }

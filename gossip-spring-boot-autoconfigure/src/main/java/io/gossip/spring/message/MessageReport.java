@@ -36,7 +36,6 @@ public final class MessageReport implements MessageCounts.Source, AddOnHealth {
         log.unreadableCount(),
         log.failureCount(),
         stats.waiting(),
-        stats.tooOld(),
         stats.recentLag().toMillis());
   }
 

@@ -2,14 +2,14 @@ package io.gossip.spring.node;
 
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.swim.GossipMode;
+import io.gossip.swim.InvalidSettingException;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimConfigBuilder;
-import io.gossip.swim.SwimSetting;
+import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.util.unit.DataSize;
@@ -35,14 +35,13 @@ public final class SwimConfigs {
           Map.entry("departedRetention", "gossip.swim.dead-retention"),
           Map.entry("tombstoneRetention", "gossip.swim.tombstone-timeout"));
 
-  /** Settings whose properties are sizes, such as 32KB. */
-  private static final Set<String> SIZES = Set.of("bandwidth", "maxPacketSize");
-
-  private static final Pattern BROKEN_RULE =
-      Pattern.compile("(?<name>\\w+) (?<rule>must .*), but was (?<value>.*)", Pattern.DOTALL);
   private static final Pattern OTHER_NAME = Pattern.compile("\\b[a-z]+(?:[A-Z][a-z]+)+\\b");
 
-  private SwimConfigs() {}
+  private final Binder binder;
+
+  private SwimConfigs(Binder binder) {
+    this.binder = binder;
+  }
 
   /**
    * Returns the settings.
@@ -51,9 +50,7 @@ public final class SwimConfigs {
    */
   public static SwimConfig of(GossipProperties gossip, Binder binder) {
     SwimConfigBuilder builder = profile(gossip.profile()).toBuilder();
-    SwimSetting.all().stream()
-        .filter(SwimConfigs::hasProperty)
-        .forEach(setting -> bind(setting, binder, builder));
+    new SwimConfigs(binder).bindAll(builder);
     return build(builder);
   }
 
@@ -65,23 +62,57 @@ public final class SwimConfigs {
     };
   }
 
-  /** Returns whether users set this. The node knows the overheads of its packets itself. */
-  static boolean hasProperty(SwimSetting<?> setting) {
-    return !setting.name().endsWith("Overhead");
+  /** The node knows the overheads of its packets itself, so they have no property. */
+  private void bindAll(SwimConfigBuilder builder) {
+    bind("cluster", String.class, builder::cluster);
+    bind("probeInterval", Duration.class, builder::probeInterval);
+    bind("probeTimeout", Duration.class, builder::probeTimeout);
+    bind("probeTimeoutFloor", Duration.class, builder::probeTimeoutFloor);
+    bind("relays", Integer.class, builder::relays);
+    bind("streamPing", Boolean.class, builder::streamPing);
+    bind("watchLinks", Integer.class, builder::watchLinks);
+    bind("suspicionMultiplier", Double.class, builder::suspicionMultiplier);
+    bind("suspicionMaxMultiplier", Double.class, builder::suspicionMaxMultiplier);
+    bind("confirmations", Integer.class, builder::confirmations);
+    bind("unresponsiveFloor", Duration.class, builder::unresponsiveFloor);
+    bind("maxLocalHealth", Integer.class, builder::maxLocalHealth);
+    bind("deafHold", Duration.class, builder::deafHold);
+    bind("deathShare", Double.class, builder::deathShare);
+    bind("partitionHold", Duration.class, builder::partitionHold);
+    bind("gossipInterval", Duration.class, builder::gossipInterval);
+    bind("eagerInterval", Duration.class, builder::eagerInterval);
+    bind("eagerRounds", Integer.class, builder::eagerRounds);
+    bind("fanout", Integer.class, builder::fanout);
+    bind("crossZoneShare", Double.class, builder::crossZoneShare);
+    bind("retransmitMultiplier", Integer.class, builder::retransmitMultiplier);
+    bind("mode", GossipMode.class, builder::mode);
+    bind(
+        "maxPacketSize",
+        DataSize.class,
+        size -> builder.maxPacketSize(bytes("maxPacketSize", size)));
+    bind("bandwidth", DataSize.class, size -> builder.bandwidth(bytes("bandwidth", size)));
+    bind("syncInterval", Duration.class, builder::syncInterval);
+    bind("reconnectInterval", Duration.class, builder::reconnectInterval);
+    bind("joinTimeout", Duration.class, builder::joinTimeout);
+    bind("joinRetryInitial", Duration.class, builder::joinRetryInitial);
+    bind("joinRetryMax", Duration.class, builder::joinRetryMax);
+    bind("maxJoins", Integer.class, builder::maxJoins);
+    bind("leaveTimeout", Duration.class, builder::leaveTimeout);
+    bind("departedRetention", Duration.class, builder::departedRetention);
+    bind("tombstoneRetention", Duration.class, builder::tombstoneRetention);
+    bind("trailLength", Integer.class, builder::trailLength);
+    bind("maxMembers", Integer.class, builder::maxMembers);
+    bind("maxTombstones", Integer.class, builder::maxTombstones);
+    bind("pauseWarning", Duration.class, builder::pauseWarning);
   }
 
-  private static <T> void bind(SwimSetting<T> setting, Binder binder, SwimConfigBuilder builder) {
-    String property = property(setting.name());
-    BindResult<?> value =
-        SIZES.contains(setting.name())
-            ? binder.bind(property, DataSize.class).map(size -> bytes(property, size))
-            : binder.bind(property, setting.type());
-    value.ifBound(bound -> builder.set(setting, setting.type().cast(bound)));
+  private <T> void bind(String setting, Class<T> type, Consumer<T> setter) {
+    binder.bind(property(setting), type).ifBound(setter);
   }
 
-  private static int bytes(String property, DataSize size) {
+  private static int bytes(String setting, DataSize size) {
     if (size.toBytes() > Integer.MAX_VALUE) {
-      throw new InvalidGossipPropertyException(property, size, "must be less than 2GB");
+      throw new InvalidGossipPropertyException(property(setting), size, "must be less than 2GB");
     }
     return (int) size.toBytes();
   }
@@ -89,18 +120,10 @@ public final class SwimConfigs {
   private static SwimConfig build(SwimConfigBuilder builder) {
     try {
       return builder.build();
-    } catch (IllegalArgumentException e) {
-      Matcher brokenRule = BROKEN_RULE.matcher(String.valueOf(e.getMessage()));
-      if (!brokenRule.matches()) {
-        throw e;
-      }
+    } catch (InvalidSettingException e) {
+      String rule = OTHER_NAME.matcher(e.rule).replaceAll(other -> property(other.group()));
       InvalidGossipPropertyException named =
-          new InvalidGossipPropertyException(
-              property(brokenRule.group("name")),
-              brokenRule.group("value"),
-              OTHER_NAME
-                  .matcher(brokenRule.group("rule"))
-                  .replaceAll(other -> property(other.group())));
+          new InvalidGossipPropertyException(property(e.name), e.value, rule);
       named.initCause(e);
       throw named;
     }

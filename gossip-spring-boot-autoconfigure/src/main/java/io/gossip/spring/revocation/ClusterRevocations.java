@@ -5,7 +5,6 @@ import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.spring.batch.Timeouts;
-import io.gossip.spring.service.TableHolders;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -95,8 +94,7 @@ public final class ClusterRevocations {
               : "this application cannot sign: use a member that has the private key in the SSL"
                   + " bundle of gossip.revocation.authority");
     }
-    boolean hasOthers =
-        TableHolders.hasOther(monitor.node().id(), monitor.node().members().members());
+    boolean hasOthers = !monitor.node().sample(1).isEmpty();
     CompletionStage<Void> held = change.apply(monitor.node().revocations());
     monitor.check();
     boolean stored = monitor.save();

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param waiting those that wait for the write or for their wave
  * @param notAnswered those whose answer has not come in time
  * @param notUsing those where nothing has read the key so far
- * @param tooOld those whose version cannot answer
  * @param warning points out a key that no member uses, a deletion without effect, or a value that
  *     is not the expected one
  */
@@ -37,7 +36,6 @@ public record SettingOutcome(
     List<String> waiting,
     List<String> notAnswered,
     List<String> notUsing,
-    List<String> tooOld,
     @Nullable String warning) {
 
   static SettingOutcome of(String key, @Nullable String value, Map<NodeId, SettingUse> uses) {
@@ -58,14 +56,12 @@ public record SettingOutcome(
         ids(uses, State.WAITING, State.UNDECIDED),
         ids(uses, State.NO_ANSWER),
         notUsing,
-        ids(uses, State.TOO_OLD),
         notUsing.size() == uses.size() ? unused : null);
   }
 
   static SettingOutcome notAsked(String key, @Nullable String value, String warning) {
     return new SettingOutcome(
-        key, value, false, 0, 0, Map.of(), Map.of(), List.of(), List.of(), List.of(), List.of(),
-        warning);
+        key, value, false, 0, 0, Map.of(), Map.of(), List.of(), List.of(), List.of(), warning);
   }
 
   SettingOutcome withWarning(String text) {
@@ -88,7 +84,6 @@ public record SettingOutcome(
         waiting,
         notAnswered,
         notUsing,
-        tooOld,
         text);
   }
 

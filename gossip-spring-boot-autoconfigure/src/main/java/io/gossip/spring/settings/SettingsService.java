@@ -13,7 +13,6 @@ import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.lifecycle.GossipLifecycle;
-import io.gossip.spring.service.TableHolders;
 import io.gossip.spring.service.Waves;
 import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.store.FileSync;
@@ -248,7 +247,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   }
 
   private boolean hasOthers() {
-    return node != null && TableHolders.hasOther(node.id(), node.members().members());
+    return node != null && !node.sample(1).isEmpty();
   }
 
   private void apply() {

@@ -96,7 +96,9 @@ class DescriptorFactoryTest {
     Member flapping = view.members().get(1);
     for (int i = 0; i < 3; i++) {
       Member dead = flapping.with(MemberStatus.DEAD);
-      scores.onEvent(new MembershipEvent.Failed(dead, List.of(), Duration.ZERO), view);
+      scores.onEvent(
+          new MembershipEvent.Failed(dead, List.of(), Duration.ZERO, Duration.ZERO, List.of()),
+          view);
       scores.onEvent(new MembershipEvent.Joined(flapping, dead), view);
     }
     List<GossipDescriptor.Member> answer = describe(null, null, 2).members();

@@ -32,9 +32,10 @@ class EventQueryTest {
   void recordEvents() {
     Member stock = Members.inZone(Members.serving("stock-1", "stock", 80), "b");
     Member dead = stock.with(MemberStatus.DEAD);
-    history.onEvent(new MembershipEvent.Joined(stock), VIEW);
-    history.onEvent(new MembershipEvent.Joined(Members.member("jobs-1", Map.of())), VIEW);
-    history.onEvent(new MembershipEvent.Failed(dead, List.of(), Duration.ZERO), VIEW);
+    history.onEvent(new MembershipEvent.Joined(stock, null), VIEW);
+    history.onEvent(new MembershipEvent.Joined(Members.member("jobs-1", Map.of()), null), VIEW);
+    history.onEvent(
+        new MembershipEvent.Failed(dead, List.of(), Duration.ZERO, Duration.ZERO, List.of()), VIEW);
     history.onEvent(new MembershipEvent.Forgotten(dead), VIEW);
   }
 

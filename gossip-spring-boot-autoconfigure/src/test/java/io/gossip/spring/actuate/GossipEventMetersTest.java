@@ -23,7 +23,8 @@ class GossipEventMetersTest {
   @Test
   void aMemberThatJoinsWhileTheFirstViewIsReadIsCounted() throws InterruptedException {
     Thread delivery =
-        new Thread(() -> listener.onEvent(new MembershipEvent.Joined(STOCK), ALONE), "delivery");
+        new Thread(
+            () -> listener.onEvent(new MembershipEvent.Joined(STOCK, null), ALONE), "delivery");
     listener.begin(() -> {
       delivery.start();
       await()

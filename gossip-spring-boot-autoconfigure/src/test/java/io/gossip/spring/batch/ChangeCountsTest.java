@@ -6,6 +6,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.spring.batch.MemberChange.Kind;
 import io.gossip.spring.service.Members;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ class ChangeCountsTest {
   @Test
   void eventsAboutOneMemberAreChangesAndEventsAboutThisNodeAreNot() {
     Member member = Members.member("a", Map.of());
-    assertThat(MemberChange.of(new MembershipEvent.Recovered(member)))
+    assertThat(MemberChange.of(new MembershipEvent.Recovered(member, List.of())))
         .isEqualTo(new MemberChange(Kind.RECOVERED, member));
     assertThat(MemberChange.of(new MembershipEvent.Forgotten(member)))
         .isEqualTo(new MemberChange(Kind.EVICTED, member));

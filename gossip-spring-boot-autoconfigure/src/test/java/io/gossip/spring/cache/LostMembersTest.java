@@ -34,7 +34,9 @@ class LostMembersTest {
     Member other = member("other");
     Membership view = new Membership(1, 0, other, List.of(other), List.of());
     there.put("before", 1);
-    pair.lostMembers.onEvent(new MembershipEvent.Failed(other, List.of(), Duration.ZERO), view);
+    pair.lostMembers.onEvent(
+        new MembershipEvent.Failed(other, List.of(), Duration.ZERO, Duration.ZERO, List.of()),
+        view);
     there.put("after", 1);
 
     pair.lostMembers.onEvent(new MembershipEvent.Joined(other, other), view);
@@ -51,7 +53,9 @@ class LostMembersTest {
     Member back = member("back");
     Membership view = new Membership(1, 0, back, List.of(back), List.of());
     for (Member each : List.of(back, member("killed"))) {
-      pair.lostMembers.onEvent(new MembershipEvent.Failed(each, List.of(), Duration.ZERO), view);
+      pair.lostMembers.onEvent(
+          new MembershipEvent.Failed(each, List.of(), Duration.ZERO, Duration.ZERO, List.of()),
+          view);
     }
     there.put("stored during the cut", 1);
 
@@ -128,7 +132,7 @@ class LostMembersTest {
 
   private static MembershipEvent failed(Member member, Evidence evidence) {
     return new MembershipEvent.Failed(
-        member, List.of(new Accusation("self", evidence)), Duration.ZERO);
+        member, List.of(new Accusation("self", evidence)), Duration.ZERO, Duration.ZERO, List.of());
   }
 
   private static Member member(String id) {

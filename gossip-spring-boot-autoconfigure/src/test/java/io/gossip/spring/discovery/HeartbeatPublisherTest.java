@@ -125,7 +125,7 @@ class HeartbeatPublisherTest {
   private void changeView(Member... others) {
     Membership now = Members.view(SELF, others);
     view.set(now);
-    publisher.onEvent(new MembershipEvent.Joined(SELF), now);
+    publisher.onEvent(new MembershipEvent.Joined(SELF, null), now);
   }
 
   private void awaitBeats(int count) {

@@ -44,13 +44,17 @@ class EventTranslatorTest {
   void everyMembershipEventHasItsSpringEvents() {
     List<MembershipEvent> all =
         List.of(
-            new MembershipEvent.Joined(STARTING),
+            new MembershipEvent.Joined(STARTING, null),
             new MembershipEvent.Updated(STOCK, STARTING),
             new MembershipEvent.Restarted(STOCK, STOCK),
-            new MembershipEvent.Suspected(STOCK, ACCUSED),
-            new MembershipEvent.Recovered(STOCK),
+            new MembershipEvent.Suspected(STOCK, ACCUSED, List.of()),
+            new MembershipEvent.Recovered(STOCK, List.of()),
             new MembershipEvent.Failed(
-                STOCK.with(MemberStatus.DEAD), ACCUSED, Duration.ofSeconds(1)),
+                STOCK.with(MemberStatus.DEAD),
+                ACCUSED,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(1),
+                List.of()),
             new MembershipEvent.Left(STOCK.with(MemberStatus.LEFT)),
             new MembershipEvent.Forgotten(STOCK.with(MemberStatus.LEFT)),
             new MembershipEvent.ZoneUnreachable(SELF, "b", List.of()),
@@ -89,16 +93,18 @@ class EventTranslatorTest {
   @Test
   void suspicionsArePublishedOnlyIfConfigured() {
     Member suspect = Members.suspected(STOCK);
-    translator.translate(new MembershipEvent.Joined(STOCK), view);
-    assertThat(translator.translate(new MembershipEvent.Suspected(suspect, ACCUSED), view))
+    translator.translate(new MembershipEvent.Joined(STOCK, null), view);
+    assertThat(
+            translator.translate(new MembershipEvent.Suspected(suspect, ACCUSED, List.of()), view))
         .isEmpty();
-    assertThat(translator.translate(new MembershipEvent.Recovered(STOCK), view)).isEmpty();
+    assertThat(translator.translate(new MembershipEvent.Recovered(STOCK, List.of()), view))
+        .isEmpty();
   }
 
   @Test
   void anUnreachableZoneIsOneEventWithItsMembersAndTakesNoInstanceOutOfRotation() {
     Member suspect = Members.suspected(STOCK);
-    translator.translate(new MembershipEvent.Joined(STOCK), view);
+    translator.translate(new MembershipEvent.Joined(STOCK, null), view);
     List<GossipEvent> cut =
         translator.translate(
             new MembershipEvent.ZoneUnreachable(SELF, "eu", List.of(suspect)), view);
@@ -123,7 +129,7 @@ class EventTranslatorTest {
 
   @Test
   void aChangeOfStatusHasTheOldAndTheNewStatus() {
-    translator.translate(new MembershipEvent.Joined(STARTING), view);
+    translator.translate(new MembershipEvent.Joined(STARTING, null), view);
     List<GossipEvent> events =
         translator.translate(new MembershipEvent.Updated(STOCK, STARTING), view);
     assertThat(events.get(1))
@@ -159,7 +165,12 @@ class EventTranslatorTest {
   @Test
   void aFailureHasItsReasonAndItsDetectionTime() {
     MembershipEvent failed =
-        new MembershipEvent.Failed(STOCK.with(MemberStatus.DEAD), ACCUSED, Duration.ofMillis(1500));
+        new MembershipEvent.Failed(
+            STOCK.with(MemberStatus.DEAD),
+            ACCUSED,
+            Duration.ofMillis(1500),
+            Duration.ofMillis(1500),
+            List.of());
     assertThat(translator.translate(failed, view))
         .first()
         .isInstanceOfSatisfying(
@@ -183,7 +194,8 @@ class EventTranslatorTest {
     MembershipEvent.Suspected suspected = new MembershipEvent.Suspected(STOCK, ACCUSED, trail);
     MembershipEvent.Recovered recovered = new MembershipEvent.Recovered(STOCK, trail);
     MembershipEvent.Failed failed =
-        new MembershipEvent.Failed(STOCK, ACCUSED, Duration.ofMillis(7), trail);
+        new MembershipEvent.Failed(
+            STOCK, ACCUSED, Duration.ofMillis(7), Duration.ofMillis(7), trail);
     assertThat(withSuspicions.translate(suspected, view).get(0))
         .isInstanceOfSatisfying(
             MemberSuspectedEvent.class,
@@ -226,7 +238,7 @@ class EventTranslatorTest {
 
   @Test
   void aStartIsPublishedOnceAndBeforeAllLaterEvents() {
-    translator.translate(new MembershipEvent.Joined(STOCK), view);
+    translator.translate(new MembershipEvent.Joined(STOCK, null), view);
     translator.translate(new MembershipEvent.Connected(SELF), view);
     assertThat(translator.started(view)).isEmpty();
     node.start();

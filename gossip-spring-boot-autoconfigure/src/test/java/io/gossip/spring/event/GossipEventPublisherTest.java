@@ -113,6 +113,6 @@ class GossipEventPublisherTest {
   }
 
   private void join(Member member) {
-    publisher.onEvent(new MembershipEvent.Joined(member), Members.view(SELF, member));
+    publisher.onEvent(new MembershipEvent.Joined(member, null), Members.view(SELF, member));
   }
 }

@@ -50,7 +50,7 @@ class MembersChangedEventTest {
   void manyFailuresAreSingleEventsAndThenOneBatch() {
     GossipEventPublisher publisher = publisher(LONG, 10_000, false);
     List<Member> members = members(2000);
-    members.forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member), view()));
+    members.forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member, null), view()));
     endBatch(publisher);
     Membership last = view();
     members.forEach(member -> publisher.onEvent(failed(member), last));
@@ -75,7 +75,8 @@ class MembersChangedEventTest {
   @Test
   void onceChangesStopTheBatchFollowsItsSingleEvents() {
     GossipEventPublisher publisher = publisher(Duration.ofMillis(20), 100, false);
-    members(5).forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member), view()));
+    members(5)
+        .forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member, null), view()));
     await().until(() -> changes() == 5);
     assertThat(events).last().isInstanceOf(MembersChangedEvent.class);
   }
@@ -83,7 +84,8 @@ class MembersChangedEventTest {
   @Test
   void aFullBatchIsPublishedAtOnceAndSaysThatMoreFollows() {
     GossipEventPublisher publisher = publisher(LONG, 3, false);
-    members(4).forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member), view()));
+    members(4)
+        .forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member, null), view()));
     assertThat(batches())
         .singleElement()
         .satisfies(batch -> {
@@ -103,7 +105,7 @@ class MembersChangedEventTest {
   @Test
   void anEventAboutThisNodeEndsTheBatch() {
     GossipEventPublisher publisher = publisher(LONG, 100, false);
-    publisher.onEvent(new MembershipEvent.Joined(members(1).get(0)), view());
+    publisher.onEvent(new MembershipEvent.Joined(members(1).get(0), null), view());
     endBatch(publisher);
     assertThat(events)
         .extracting(event -> (Object) event.getClass())
@@ -130,7 +132,7 @@ class MembersChangedEventTest {
     Member silent = Members.suspected(members(1).get(0));
     for (boolean asked : new boolean[] {false, true}) {
       GossipEventPublisher publisher = publisher(LONG, 100, asked);
-      publisher.onEvent(new MembershipEvent.Suspected(silent, List.of()), view());
+      publisher.onEvent(new MembershipEvent.Suspected(silent, List.of(), List.of()), view());
       endBatch(publisher);
       assertThat(batches().stream().filter(batch -> !batch.changes().isEmpty()).count())
           .isEqualTo(asked ? 1 : 0);
@@ -150,7 +152,8 @@ class MembersChangedEventTest {
             });
     GossipEventPublisher publisher = publisher(Duration.ZERO, 100, false);
     for (int i = 0; i < 5; i++) {
-      members(100).forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member), view()));
+      members(100)
+          .forEach(member -> publisher.onEvent(new MembershipEvent.Joined(member, null), view()));
     }
     await().until(() -> changes() == 500);
     assertThat(most).hasValue(1);
@@ -159,7 +162,7 @@ class MembersChangedEventTest {
   @Test
   void aPendingBatchIsNotPublishedWhenTheContextCloses() {
     GossipEventPublisher publisher = publisher(Duration.ofMillis(200), 100, false);
-    publisher.onEvent(new MembershipEvent.Joined(members(1).get(0)), view());
+    publisher.onEvent(new MembershipEvent.Joined(members(1).get(0), null), view());
     publisher.onApplicationEvent(new ContextClosedEvent(context));
     int published = events.size();
     await().during(Duration.ofMillis(300)).until(() -> events.size() == published);
@@ -192,7 +195,11 @@ class MembersChangedEventTest {
 
   private static MembershipEvent failed(Member member) {
     return new MembershipEvent.Failed(
-        member.with(MemberStatus.DEAD), List.of(), Duration.ofSeconds(1));
+        member.with(MemberStatus.DEAD),
+        List.of(),
+        Duration.ofSeconds(1),
+        Duration.ofSeconds(1),
+        List.of());
   }
 
   private static Membership view() {

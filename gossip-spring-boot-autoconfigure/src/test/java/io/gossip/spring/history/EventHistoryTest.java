@@ -122,7 +122,7 @@ class EventHistoryTest {
       for (int i = 0; i < 30; i++) {
         small.onEvent(failure("m-" + i), VIEW);
         small.onEvent(new MembershipEvent.Updated(AWAY, STOCK), VIEW);
-        small.onEvent(new MembershipEvent.Joined(Members.member("m-" + i, Map.of())), VIEW);
+        small.onEvent(new MembershipEvent.Joined(Members.member("m-" + i, Map.of()), null), VIEW);
       }
       assertThat(small.latest(each -> true, 1_000)).hasSize(capacity);
     }
@@ -196,7 +196,8 @@ class EventHistoryTest {
 
   private Member failedWithState() {
     Member dead = Members.serving("dead", "stock", 80).with(MemberStatus.DEAD);
-    history.onEvent(new MembershipEvent.Failed(dead, List.of(), Duration.ZERO), VIEW);
+    history.onEvent(
+        new MembershipEvent.Failed(dead, List.of(), Duration.ZERO, Duration.ZERO, List.of()), VIEW);
     return dead;
   }
 
@@ -235,7 +236,7 @@ class EventHistoryTest {
   }
 
   private void joined(String id) {
-    history.onEvent(new MembershipEvent.Joined(Members.member(id, Map.of())), VIEW);
+    history.onEvent(new MembershipEvent.Joined(Members.member(id, Map.of()), null), VIEW);
   }
 
   private void left(String id) {
@@ -255,7 +256,7 @@ class EventHistoryTest {
   private static MembershipEvent failure(String id) {
     Member dead = Members.member(id, Map.of()).with(MemberStatus.DEAD);
     List<Accusation> by = List.of(new Accusation("self", Evidence.REFUSED));
-    return new MembershipEvent.Failed(dead, by, Duration.ZERO);
+    return new MembershipEvent.Failed(dead, by, Duration.ZERO, Duration.ZERO, List.of());
   }
 
   private void updated() {

@@ -32,12 +32,13 @@ class TransitionsTest {
   void everyMembershipEventHasItsTransitionType() {
     List<MembershipEvent> all =
         List.of(
-            new MembershipEvent.Joined(STOCK),
+            new MembershipEvent.Joined(STOCK, null),
             new MembershipEvent.Updated(STOCK, Members.with(STOCK, "service.status", "STARTING")),
             new MembershipEvent.Restarted(STOCK, STOCK),
-            new MembershipEvent.Suspected(STOCK, ACCUSED),
-            new MembershipEvent.Recovered(STOCK),
-            new MembershipEvent.Failed(DEAD, ACCUSED, Duration.ofSeconds(1)),
+            new MembershipEvent.Suspected(STOCK, ACCUSED, List.of()),
+            new MembershipEvent.Recovered(STOCK, List.of()),
+            new MembershipEvent.Failed(
+                DEAD, ACCUSED, Duration.ofSeconds(1), Duration.ofSeconds(1), List.of()),
             new MembershipEvent.Left(STOCK.with(MemberStatus.LEFT)),
             new MembershipEvent.Forgotten(DEAD),
             new MembershipEvent.ZoneUnreachable(SELF, "b", List.of(STOCK)),
@@ -63,7 +64,8 @@ class TransitionsTest {
   @Test
   void aFailureHasItsReasonAndItsAccusers() {
     MembershipEvent.Failed failed =
-        new MembershipEvent.Failed(DEAD, ACCUSED, Duration.ofMillis(1500));
+        new MembershipEvent.Failed(
+            DEAD, ACCUSED, Duration.ofMillis(1500), Duration.ofMillis(1500), List.of());
     assertThat(transition(failed))
         .isEqualTo(
             new Transition(
@@ -78,7 +80,7 @@ class TransitionsTest {
 
   @Test
   void aFirstJoinAReturnAndARestartHaveDifferentReasons() {
-    assertThat(transition(new MembershipEvent.Joined(STOCK)).reason())
+    assertThat(transition(new MembershipEvent.Joined(STOCK, null)).reason())
         .isEqualTo("new here, at 127.0.0.1:7946");
     assertThat(transition(new MembershipEvent.Joined(STOCK, DEAD)).reason())
         .isEqualTo("back, at 127.0.0.1:7946");
@@ -119,7 +121,8 @@ class TransitionsTest {
             .mapToObj(i -> new Accusation("a-" + i + "x".repeat(400), Evidence.SILENT))
             .toList();
     Transition transition =
-        transition(new MembershipEvent.Suspected(Members.inZone(STOCK, "z"), accusations));
+        transition(
+            new MembershipEvent.Suspected(Members.inZone(STOCK, "z"), accusations, List.of()));
     assertThat(transition.by())
         .hasSize(8)
         .allSatisfy(name -> assertThat(name).hasSize(255).endsWith("…"));

@@ -51,7 +51,7 @@ class MembershipLogTest {
 
   @Test
   void aFewMembersHaveALineEach() {
-    log.onEvent(new MembershipEvent.Joined(member(1)), VIEW);
+    log.onEvent(new MembershipEvent.Joined(member(1), null), VIEW);
     log.onEvent(new MembershipEvent.Left(member(1).with(MemberStatus.LEFT)), VIEW);
     assertThat(lines())
         .containsExactly("m-1 joined from 127.0.0.1:7946; 1 member", "m-1 left; 1 member");
@@ -118,7 +118,9 @@ class MembershipLogTest {
   private static void fail(MembershipLog log, int count) {
     for (int i = 0; i < count; i++) {
       Member dead = Members.inZone(member(i), "b").with(MemberStatus.DEAD);
-      log.onEvent(new MembershipEvent.Failed(dead, List.of(), Duration.ZERO), VIEW);
+      log.onEvent(
+          new MembershipEvent.Failed(dead, List.of(), Duration.ZERO, Duration.ZERO, List.of()),
+          VIEW);
     }
   }
 

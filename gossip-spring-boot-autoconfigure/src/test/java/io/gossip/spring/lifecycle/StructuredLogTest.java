@@ -107,7 +107,7 @@ class StructuredLogTest {
 
   @Test
   void emptyValuesHaveNoField() {
-    lines.write(new MembershipEvent.Joined(Members.member("jobs-1", Map.of())), VIEW);
+    lines.write(new MembershipEvent.Joined(Members.member("jobs-1", Map.of()), null), VIEW);
     JsonNode gossip = json("ecs").get(0).at("/gossip");
     assertThat(gossip.properties())
         .extracting(Map.Entry::getKey)
@@ -128,7 +128,7 @@ class StructuredLogTest {
 
   private void suspect() {
     List<Accusation> by = List.of(new Accusation("self", Evidence.SILENT));
-    lines.write(new MembershipEvent.Suspected(Members.suspected(STOCK), by), VIEW);
+    lines.write(new MembershipEvent.Suspected(Members.suspected(STOCK), by, List.of()), VIEW);
   }
 
   private void fail() {
@@ -138,7 +138,9 @@ class StructuredLogTest {
             Duration.ofMillis(12), TrailEntry.Step.DEAD, "self", null, 0, -1, null, null, "over");
     Member dead = STOCK.with(MemberStatus.DEAD);
     lines.write(
-        new MembershipEvent.Failed(dead, by, Duration.ofMillis(1500), List.of(death)), VIEW);
+        new MembershipEvent.Failed(
+            dead, by, Duration.ofMillis(1500), Duration.ofMillis(1500), List.of(death)),
+        VIEW);
   }
 
   private List<JsonNode> json(String format) {

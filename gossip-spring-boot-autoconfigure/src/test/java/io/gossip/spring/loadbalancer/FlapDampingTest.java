@@ -116,7 +116,10 @@ class FlapDampingTest {
     Membership now = Members.view(SELF, member);
     Member dead = member.with(MemberStatus.DEAD);
     for (int i = 0; i < 3; i++) {
-      scores.onEvent(new MembershipEvent.Failed(dead, List.of(), Duration.ofSeconds(1)), now);
+      scores.onEvent(
+          new MembershipEvent.Failed(
+              dead, List.of(), Duration.ofSeconds(1), Duration.ofSeconds(1), List.of()),
+          now);
       scores.onEvent(new MembershipEvent.Joined(member, dead), now);
     }
   }

@@ -7,12 +7,13 @@ import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.swim.GossipMode;
 import io.gossip.swim.SwimConfig;
-import io.gossip.swim.SwimSetting;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.mock.env.MockEnvironment;
@@ -108,7 +109,7 @@ class SwimConfigsTest {
             .maxMembers(100)
             .maxTombstones(101)
             .trailLength(9)
-            .set(SwimSetting.PAUSE_WARNING, Duration.ofSeconds(7))
+            .pauseWarning(Duration.ofSeconds(7))
             .build();
     assertThat(config()).isEqualTo(expected);
   }
@@ -122,7 +123,8 @@ class SwimConfigsTest {
             .getResourceAsStream("META-INF/spring-configuration-metadata.json")) {
       metadata = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     }
-    assertThat(SwimSetting.all().stream().filter(SwimConfigs::hasProperty).map(SwimSetting::name))
+    assertThat(Stream.of(SwimConfig.class.getRecordComponents()).map(RecordComponent::getName))
+        .filteredOn(name -> !name.endsWith("Overhead") && !name.equals("rules"))
         .filteredOn(name -> !metadata.contains("\"" + SwimConfigs.property(name) + "\""))
         .as("values to add to GossipSwimProperties")
         .isEmpty();

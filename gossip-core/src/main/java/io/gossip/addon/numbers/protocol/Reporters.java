@@ -35,7 +35,7 @@ final class Reporters {
   }
 
   static boolean includes(Peer peer) {
-    return peer.hasBroadcasts() && peer.member.state().containsKey(NumberNames.KEY);
+    return peer.member.state().containsKey(NumberNames.KEY);
   }
 
   /** Searches the view again, unless that has just been done. */

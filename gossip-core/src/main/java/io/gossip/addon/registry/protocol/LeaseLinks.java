@@ -4,7 +4,6 @@ import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PeerSelector;
-import io.gossip.wire.Protocol;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -110,10 +109,7 @@ final class LeaseLinks {
   }
 
   private boolean canTake(Peer member) {
-    return member.isActive()
-        && Protocol.hasRegistry(member.member.protocol())
-        && list.find(member.handle) == member
-        && trust.trusts(member.member);
+    return member.isActive() && list.find(member.handle) == member && trust.trusts(member.member);
   }
 
   private boolean isFailing(Peer member) {

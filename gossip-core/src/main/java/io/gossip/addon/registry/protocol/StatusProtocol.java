@@ -10,7 +10,6 @@ import io.gossip.swim.members.RecentKeys;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Header;
 import io.gossip.wire.Message;
-import io.gossip.wire.Protocol;
 import io.gossip.wire.SignedBytes;
 import io.gossip.wire.StatusAnswer;
 import io.gossip.wire.StatusRequest;
@@ -62,8 +61,7 @@ public final class StatusProtocol implements Extension {
       result.accept(WriteResult.UNKNOWN);
     } else if (member == context.list().self()) {
       result.accept(application.test(wanted) ? WriteResult.DONE : WriteResult.REFUSED);
-    } else if (!Protocol.hasRegistry(member.member.protocol())) {
-      result.accept(WriteResult.TOO_OLD);
+
     } else if (open.size() >= MOST_OPEN) {
       result.accept(WriteResult.BUSY);
     } else {

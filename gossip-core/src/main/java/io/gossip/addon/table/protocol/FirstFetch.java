@@ -108,7 +108,6 @@ final class FirstFetch {
 
   private boolean mayAsk(Peer peer) {
     return peer != list.self()
-        && peer.hasBroadcasts()
         && !answered.contains(peer)
         && !repair.isAsking(peer)
         && output.trusts(peer.member);

@@ -41,9 +41,7 @@ final class SuccessorSearch {
           List.of(
               new Message.TableRoot(table.name(), table.root()),
               Message.TableRequest.forRoot(table.name(), nonce));
-      for (Peer member :
-          selector.pickRare(
-              ASKED_AT_ONCE, peer -> peer.hasBroadcasts() && output.trusts(peer.member))) {
+      for (Peer member : selector.pickRare(ASKED_AT_ONCE, peer -> output.trusts(peer.member))) {
         outbox.sendTogether(now, member, Share.URGENT_DATA, question);
       }
     }

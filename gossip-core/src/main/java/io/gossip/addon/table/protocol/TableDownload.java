@@ -6,7 +6,6 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
-import io.gossip.wire.Protocol;
 import io.gossip.wire.TableName;
 import java.util.List;
 
@@ -37,10 +36,7 @@ final class TableDownload implements Streams.Owner {
 
   /** Notes that a member has more entries from this hash on. */
   void moreAt(long now, Peer member, long hash) {
-    if (open != 0
-        || attemptsLeft == 0
-        || now < notBefore
-        || !Protocol.hasTableQuestions(member.member.protocol())) {
+    if (open != 0 || attemptsLeft == 0 || now < notBefore) {
       return;
     }
     long stream = streams.next(this);

@@ -256,18 +256,6 @@ class LeaseProtocolTest {
     assertThat(at(4).listed.values()).filteredOn(each -> each.note().equals(FIELDS)).hasSize(1);
   }
 
-  @Test
-  void olderMembersHearNothingOfLeasesAndDoNotHoldThemUp() {
-    start(3);
-    IntStream.range(3, 20).forEach(i -> sim.start(sim.spec(i).ofFirstVersion()));
-    sim.runUntilConverged(ofSeconds(30));
-    register(0, 1, 90);
-
-    assertThat(at(2).listed).hasSize(1);
-    assertThat(sim.nodes().subList(3, 20))
-        .allMatch(each -> each.stats().received(MessageType.LEASE_SUMS) == 0);
-  }
-
   private void start(int members) {
     sim.assembled(members);
     at(0).keep(key -> true);

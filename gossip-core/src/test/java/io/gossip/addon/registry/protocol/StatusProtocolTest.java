@@ -44,15 +44,13 @@ class StatusProtocolTest {
 
   @Test
   void operatorLearnsWhyAMemberDoesNotTakeTheStatus() {
-    SimNode old = sim.start(sim.spec(3).ofFirstVersion());
     sim.node(1).leave();
     sim.run(ofSeconds(5));
     asking.trust.use(7);
-    List.of(old, sim.node(1), target).forEach(each -> asking.ask(each, "DOWN"));
+    List.of(sim.node(1), target).forEach(each -> asking.ask(each, "DOWN"));
     sim.run(ofSeconds(1));
 
-    assertThat(asking.results)
-        .containsExactly(WriteResult.TOO_OLD, WriteResult.UNKNOWN, WriteResult.REFUSED);
+    assertThat(asking.results).containsExactly(WriteResult.UNKNOWN, WriteResult.REFUSED);
     assertThat(target.registry().statuses).isEmpty();
   }
 }

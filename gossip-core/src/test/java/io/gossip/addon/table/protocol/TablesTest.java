@@ -25,7 +25,6 @@ import io.gossip.wire.TableName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -228,19 +227,6 @@ class TablesTest {
     sim.run(ofSeconds(12)).faults().endAll();
     assertThat(sim.node(3).settings().confirmations()).containsExactly(false);
     allHave(sim, Map.of("limit", "5"), ofSeconds(30));
-  }
-
-  @Test
-  void membersOfTheFirstVersionGetNoTablesAndNoNumbers() {
-    Simulation sim = Clusters.grown(1, 2);
-    SimNode old = sim.start(sim.spec(2).ofFirstVersion());
-    sim.runUntilConverged(ofSeconds(5));
-    sim.node(0).settings().write("limit", "5");
-    sim.node(0).numbers().begin();
-    sim.run(ofSeconds(10));
-    assertThat(sim.node(0).settings().confirmations()).containsExactly(true);
-    assertThat(EnumSet.range(MessageType.NUMBER_LIST, MessageType.TABLE_PAGE))
-        .allSatisfy(type -> assertThat(old.stats().received(type)).isZero());
   }
 
   @Test

@@ -122,11 +122,6 @@ public final class StatusChanges {
                   + instance
                   + " was not confirmed in time, but may still take effect. Set it again, or at another member");
       case BUSY, FULL -> new Answer(503, "This node takes no change now. Ask another member");
-      case TOO_OLD ->
-          new Answer(
-              409,
-              instance
-                  + " has an older starter, which cannot hear this. Set the status at its own endpoint gossip, or upgrade it");
       case REFUSED ->
           new Answer(
               409,

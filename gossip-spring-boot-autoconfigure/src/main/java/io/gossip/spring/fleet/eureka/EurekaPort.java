@@ -54,7 +54,7 @@ public final class EurekaPort implements SmartLifecycle, AddOnHealth {
     this.guard = new RequestGuard(password, properties.openReading(), System::nanoTime);
     this.cluster = cluster;
     this.keeper = new LeaseKeeper(node);
-    this.problems = new RegistryProblems(node, keeper);
+    this.problems = new RegistryProblems(keeper);
     this.routes =
         new Routes(
             new ReadRoutes(cluster, () -> node.catchingUp() != null),

@@ -1,9 +1,5 @@
 package io.gossip.spring.fleet.eureka;
 
-import io.gossip.GossipNode;
-import io.gossip.membership.Member;
-import io.gossip.wire.Protocol;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,12 +12,10 @@ final class RegistryProblems {
 
   private static final Logger log = LoggerFactory.getLogger(RegistryProblems.class);
 
-  private final GossipNode node;
   private final LeaseKeeper keeper;
   private Set<String> logged = Set.of();
 
-  RegistryProblems(GossipNode node, LeaseKeeper keeper) {
-    this.node = node;
+  RegistryProblems(LeaseKeeper keeper) {
     this.keeper = keeper;
   }
 
@@ -39,19 +33,6 @@ final class RegistryProblems {
   Map<String, String> current() {
     Map<String, String> problems = new TreeMap<>();
     Optional.ofNullable(keeper.whyReadOnly()).ifPresent(why -> problems.put("eurekaReadOnly", why));
-    List<Member> older =
-        node.leases().all().isEmpty()
-            ? List.of()
-            : node.members().members().stream()
-                .filter(each -> !Protocol.hasRegistry(each.protocol()))
-                .toList();
-    if (!older.isEmpty()) {
-      problems.put(
-          "eurekaOlderMembers",
-          "Members with an older starter do not see the instances that have registered from outside. Upgrade "
-              + older.get(0).id()
-              + (older.size() > 1 ? " and " + (older.size() - 1) + " more" : ""));
-    }
     String keptOverdue = keeper.latelyKeptOverdue();
     if (keptOverdue != null) {
       problems.put(

@@ -230,6 +230,5 @@ export function showMessages(messages) {
     ["unreadable", messages.unreadable || null],
     ["listener failed", messages.listenerFailed || null],
     ["waiting", messages.waiting || null],
-    ["members too old", messages.tooOld || null],
   ]);
 }

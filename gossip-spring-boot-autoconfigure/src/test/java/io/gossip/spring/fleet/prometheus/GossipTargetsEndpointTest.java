@@ -294,7 +294,8 @@ class GossipTargetsEndpointTest {
   private void meet(Member... others) {
     view = Members.view(SELF, others);
     phase = Phase.JOINED;
-    Stream.of(others).forEach(each -> endpoint.onEvent(new MembershipEvent.Joined(each), view));
+    Stream.of(others)
+        .forEach(each -> endpoint.onEvent(new MembershipEvent.Joined(each, null), view));
     now = now.plusSeconds(3);
   }
 

@@ -175,7 +175,7 @@ class FlapScoresTest {
 
   @Test
   void aFailureDoesNotCountUntilTheMemberReturns() {
-    send(new MembershipEvent.Suspected(Members.suspected(A), List.of()));
+    send(new MembershipEvent.Suspected(Members.suspected(A), List.of(), List.of()));
     fail(A);
     assertThat(scores.of(A.id())).isNull();
     join(A);
@@ -184,12 +184,12 @@ class FlapScoresTest {
 
   @Test
   void failuresDuringTheIsolationOfThisNodeDoNotCount() {
-    send(new MembershipEvent.Suspected(Members.suspected(A), List.of()));
+    send(new MembershipEvent.Suspected(Members.suspected(A), List.of(), List.of()));
     send(new MembershipEvent.Isolated(SELF));
     Member b = Members.at(Members.serving("b", "stock", 82), 3);
     fail(b);
     send(new MembershipEvent.Connected(SELF));
-    send(new MembershipEvent.Recovered(A));
+    send(new MembershipEvent.Recovered(A, List.of()));
     join(b);
     assertThat(scores.of(A.id())).isNull();
     assertThat(scores.of(b.id())).isNull();
@@ -197,12 +197,12 @@ class FlapScoresTest {
 
   @Test
   void suspicionsInAnUnreachableZoneDoNotCount() {
-    send(new MembershipEvent.Suspected(Members.suspected(A), List.of()));
+    send(new MembershipEvent.Suspected(Members.suspected(A), List.of(), List.of()));
     send(new MembershipEvent.ZoneUnreachable(SELF, "b", List.of(Members.suspected(A))));
-    send(new MembershipEvent.Recovered(A));
-    send(new MembershipEvent.Suspected(Members.suspected(A), List.of()));
+    send(new MembershipEvent.Recovered(A, List.of()));
+    send(new MembershipEvent.Suspected(Members.suspected(A), List.of(), List.of()));
     send(new MembershipEvent.ZoneReachable(SELF, "b", List.of(A)));
-    send(new MembershipEvent.Recovered(A));
+    send(new MembershipEvent.Recovered(A, List.of()));
     assertThat(scores.of(A.id())).isNull();
   }
 
@@ -260,18 +260,22 @@ class FlapScoresTest {
   }
 
   private void suspectAndRecover(Member member) {
-    send(new MembershipEvent.Suspected(Members.suspected(member), List.of()));
-    send(new MembershipEvent.Recovered(member));
+    send(new MembershipEvent.Suspected(Members.suspected(member), List.of(), List.of()));
+    send(new MembershipEvent.Recovered(member, List.of()));
   }
 
   private void fail(Member member) {
     send(
         new MembershipEvent.Failed(
-            member.with(MemberStatus.DEAD), List.of(), Duration.ofSeconds(1)));
+            member.with(MemberStatus.DEAD),
+            List.of(),
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(1),
+            List.of()));
   }
 
   private void join(Member member) {
-    send(new MembershipEvent.Joined(member));
+    send(new MembershipEvent.Joined(member, null));
   }
 
   private void restart(Member member) {

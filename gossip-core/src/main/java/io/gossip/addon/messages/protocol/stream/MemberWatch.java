@@ -9,7 +9,6 @@ import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.wire.Message;
-import io.gossip.wire.Protocol;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -154,8 +153,7 @@ public final class MemberWatch implements Extension {
 
   private boolean hasDepartedUnheard(long now, StreamMember former) {
     StreamMember present = others.get(former.handle());
-    if (!Protocol.hasMessageStreams(former.member().protocol())
-        || (present != null && present.isActive())) {
+    if (present != null && present.isActive()) {
       return false;
     }
     boolean hasLeft = present != null && present.member().status() == MemberStatus.LEFT;
@@ -166,7 +164,6 @@ public final class MemberWatch implements Extension {
 
   private static boolean isDeadOfSilence(Peer peer) {
     return peer.status() == MemberStatus.DEAD
-        && Protocol.hasMessageStreams(peer.member.protocol())
         && peer.charges().stream().noneMatch(charge -> charge.evidence().showsCrash());
   }
 

@@ -2,7 +2,6 @@ package io.gossip.addon.messages.protocol.stream;
 
 import io.gossip.membership.Member;
 import io.gossip.wire.OwnerKey;
-import io.gossip.wire.Protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ public record StreamMember(long handle, Member member, @Nullable OwnerKey key) {
 
   /** Returns whether a member wants messages over streams. */
   public static boolean listens(Member member) {
-    return Protocol.hasMessageStreams(member.protocol()) && member.state().containsKey(LISTENS);
+    return member.state().containsKey(LISTENS);
   }
 
   boolean isActive() {
