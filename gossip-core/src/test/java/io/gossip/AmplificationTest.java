@@ -4,8 +4,16 @@ import static io.gossip.LoopbackNodes.names;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.PageRequest;
 import io.gossip.wire.Message;
-import io.gossip.wire.Message.DigestEntry;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.RepairMessage.BucketHashes;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.io.IOException;
@@ -64,16 +72,16 @@ class AmplificationTest {
   private static List<Message> questions(long member) {
     DigestEntry entry = new DigestEntry(member, 0, 0);
     return List.of(
-        new Message.Ping(1, 0),
-        new Message.Ping(1, member),
-        new Message.PingReq(1, member),
-        new Message.BucketHashes(1, 0, List.of(1L, 2L)),
-        new Message.Digest(0, -1, List.of()),
-        new Message.Fetch(List.of(entry)),
-        new Message.Offer(List.of(entry)),
+        new Ping(1, 0),
+        new Ping(1, member),
+        new PingReq(1, member),
+        new BucketHashes(1, 0, List.of(1L, 2L)),
+        new Digest(0, -1, List.of()),
+        new Fetch(List.of(entry)),
+        new Offer(List.of(entry)),
         new ViewFilter(1, 0, -1, List.of(0L)),
-        new Message.Join(1, false, Message.Join.SEED),
-        new Message.PageRequest(0),
+        new Join(1, false, Join.SEED),
+        new PageRequest(0),
         new Update.Dead(0xdead, 0, List.of()));
   }
 }

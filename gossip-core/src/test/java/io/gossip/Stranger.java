@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.wire.Header;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -68,7 +69,7 @@ final class Stranger implements AutoCloseable {
   }
 
   static byte[] ping() {
-    return packet(5, new Message.Ping(42, 0));
+    return packet(5, new Ping(42, 0));
   }
 
   static byte[] packet(long sender, Message message) {

@@ -16,7 +16,11 @@ import io.gossip.swim.SwimLoad;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Header;
+import io.gossip.wire.JoinMessage.Join;
 import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.ProbeMessage.Watch;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewHash;
@@ -136,7 +140,7 @@ final class EngineInput {
   private void receiveJoin() {
     long stream = acceptStream();
     List<Message> messages = new ArrayList<>();
-    messages.add(new Message.Join(choices.next(), false, Message.Join.SEED));
+    messages.add(new Join(choices.next(), false, Join.SEED));
     Update.Alive record = plausible.joiner(choices);
     messages.add(record);
     messages.addAll(messages());
@@ -262,13 +266,13 @@ final class EngineInput {
 
   private void rememberNonces(List<Message> messages) {
     for (Message message : messages) {
-      if (message instanceof Message.Ping ping) {
+      if (message instanceof Ping ping) {
         plausible.lastNonce = ping.nonce();
-      } else if (message instanceof Message.PingReq request) {
+      } else if (message instanceof PingReq request) {
         plausible.lastNonce = request.nonce();
-      } else if (message instanceof Message.Join join) {
+      } else if (message instanceof Join join) {
         plausible.lastNonce = join.nonce();
-      } else if (message instanceof Message.Watch watch) {
+      } else if (message instanceof Watch watch) {
         plausible.lastNonce = watch.nonce();
       }
     }

@@ -7,6 +7,14 @@ import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.wire.EntryUse;
 import io.gossip.wire.Fields;
+import io.gossip.wire.JoinMessage.Busy;
+import io.gossip.wire.JoinMessage.Introduction;
+import io.gossip.wire.JoinMessage.IntroductionAnswer;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.JoinAccepted;
+import io.gossip.wire.JoinMessage.JoinRefused;
+import io.gossip.wire.JoinMessage.Page;
+import io.gossip.wire.JoinMessage.PageRequest;
 import io.gossip.wire.LeaseEntry;
 import io.gossip.wire.LeaseRenewals;
 import io.gossip.wire.LeaseSums;
@@ -14,12 +22,31 @@ import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
 import io.gossip.wire.NumberList;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Nack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.ProbeMessage.RelayedAck;
+import io.gossip.wire.ProbeMessage.Watch;
+import io.gossip.wire.ProbeMessage.WrongTarget;
 import io.gossip.wire.Proof;
+import io.gossip.wire.RangeMessage.Range;
+import io.gossip.wire.RangeMessage.RangeAck;
 import io.gossip.wire.RangeStatus;
 import io.gossip.wire.RefusalReason;
+import io.gossip.wire.RepairMessage.BucketHashes;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
 import io.gossip.wire.StatusAnswer;
 import io.gossip.wire.StatusRequest;
 import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableMessage.TableAnswer;
+import io.gossip.wire.TableMessage.TablePage;
+import io.gossip.wire.TableMessage.TableQuestion;
+import io.gossip.wire.TableMessage.TableRequest;
+import io.gossip.wire.TableMessage.TableRoot;
 import io.gossip.wire.TableName;
 import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
@@ -84,14 +111,13 @@ final class PlausibleMessages {
   private Message unsigned(Choices choices) {
     MessageType type = choices.of(MessageType.values());
     return switch (type) {
-      case PING -> new Message.Ping(nonce(choices), choices.below(2) == 0 ? 0 : anyHandle(choices));
-      case ACK -> new Message.Ack(nonce(choices), version(choices));
-      case WRONG_TARGET -> new Message.WrongTarget(nonce(choices), anyHandle(choices));
-      case PING_REQ -> new Message.PingReq(nonce(choices), anyHandle(choices));
-      case RELAYED_ACK ->
-          new Message.RelayedAck(nonce(choices), anyHandle(choices), incarnation(choices));
-      case NACK -> new Message.Nack(nonce(choices), anyHandle(choices));
-      case WATCH -> new Message.Watch(nonce(choices), anyHandle(choices));
+      case PING -> new Ping(nonce(choices), choices.below(2) == 0 ? 0 : anyHandle(choices));
+      case ACK -> new Ack(nonce(choices), version(choices));
+      case WRONG_TARGET -> new WrongTarget(nonce(choices), anyHandle(choices));
+      case PING_REQ -> new PingReq(nonce(choices), anyHandle(choices));
+      case RELAYED_ACK -> new RelayedAck(nonce(choices), anyHandle(choices), incarnation(choices));
+      case NACK -> new Nack(nonce(choices), anyHandle(choices));
+      case WATCH -> new Watch(nonce(choices), anyHandle(choices));
       case ALIVE -> alive(choices);
       case SUSPECT ->
           new Update.Suspect(anyHandle(choices), incarnation(choices), charges(choices, 1));
@@ -101,37 +127,34 @@ final class PlausibleMessages {
       case REFUTED -> new Update.Refuted(anyHandle(choices), incarnation(choices));
       case BUCKET_HASHES -> sums(choices);
       case DIGEST -> digest(choices);
-      case FETCH -> new Message.Fetch(entries(choices, -1));
+      case FETCH -> new Fetch(entries(choices, -1));
       case VIEW_FILTER ->
           new ViewFilter(nonce(choices), 0, anyHandle(choices), List.of(choices.nextLong()));
       case UNREACHABLE_ZONE ->
           new UnreachableZone(choices.of(ZONES), choices.below(8), age(choices));
-      case OFFER -> new Message.Offer(entries(choices, 0));
+      case OFFER -> new Offer(entries(choices, 0));
       case JOIN ->
-          new Message.Join(
-              nonce(choices),
-              false,
-              choices.below(2) == 0 ? Message.Join.SEED : anyHandle(choices));
-      case JOIN_ACCEPTED -> new Message.JoinAccepted(nonce(choices), choices.next());
+          new Join(nonce(choices), false, choices.below(2) == 0 ? Join.SEED : anyHandle(choices));
+      case JOIN_ACCEPTED -> new JoinAccepted(nonce(choices), choices.next());
       case JOIN_REFUSED ->
-          new Message.JoinRefused(
+          new JoinRefused(
               nonce(choices), choices.of(RefusalReason.values()), generation(choices), "");
-      case BUSY -> new Message.Busy(nonce(choices), List.of(address(choices), address(choices)));
-      case PAGE_REQUEST -> new Message.PageRequest(choices.below(3) == 0 ? 0 : anyHandle(choices));
-      case PAGE -> new Message.Page(choices.below(3) == 0 ? 0 : anyHandle(choices));
+      case BUSY -> new Busy(nonce(choices), List.of(address(choices), address(choices)));
+      case PAGE_REQUEST -> new PageRequest(choices.below(3) == 0 ? 0 : anyHandle(choices));
+      case PAGE -> new Page(choices.below(3) == 0 ? 0 : anyHandle(choices));
       case INTRODUCTION ->
-          new Message.Introduction(
+          new Introduction(
               nonce(choices),
               address(choices),
               List.of(anyHandle(choices)),
               List.of(address(choices)));
       case INTRODUCTION_ANSWER ->
-          new Message.IntroductionAnswer(nonce(choices), choices.of(Proof.values()));
+          new IntroductionAnswer(nonce(choices), choices.of(Proof.values()));
       case RANGE ->
-          new Message.Range(
+          new Range(
               nonce(choices), 0, anyHandle(choices), choices.below(3), 100 * choices.below(3));
       case RANGE_ACK ->
-          new Message.RangeAck(nonce(choices), choices.of(RangeStatus.values()), choices.next());
+          new RangeAck(nonce(choices), choices.of(RangeStatus.values()), choices.next());
       case NUMBER_LIST ->
           new NumberList(
               choices.below(2) == 0,
@@ -139,7 +162,7 @@ final class PlausibleMessages {
               age(choices),
               List.of(
                   new NumberList.Line(anyHandle(choices), List.of((short) choices.nextLong()))));
-      case TABLE_ROOT -> new Message.TableRoot(choices.of(TableName.values()), choices.nextLong());
+      case TABLE_ROOT -> new TableRoot(choices.of(TableName.values()), choices.nextLong());
       case TABLE_ENTRY ->
           new TableEntry(
               choices.of(TableName.values()),
@@ -150,11 +173,10 @@ final class PlausibleMessages {
               List.of(),
               null);
       case TABLE_REQUEST ->
-          new Message.TableRequest(
+          new TableRequest(
               choices.of(TableName.values()), nonce(choices), 0, anyHandle(choices), List.of());
       case TABLE_QUESTION ->
-          new Message.TableQuestion(
-              choices.of(TableName.values()), nonce(choices), choices.nextLong());
+          new TableQuestion(choices.of(TableName.values()), nonce(choices), choices.nextLong());
       case LEASE_ENTRY ->
           new LeaseEntry(
               choices.of(NAMES),
@@ -171,13 +193,13 @@ final class PlausibleMessages {
               nonce(choices), anyHandle(choices), nonce(choices), "UP", choices.of(NAMES), null);
       case STATUS_ANSWER -> new StatusAnswer(nonce(choices), nonce(choices), false);
       case TABLE_ANSWER ->
-          new Message.TableAnswer(
+          new TableAnswer(
               choices.of(TableName.values()),
               nonce(choices),
               choices.of(EntryUse.values()),
               choices.of(NAMES));
       case TABLE_PAGE ->
-          new Message.TablePage(
+          new TablePage(
               choices.of(TableName.values()),
               nonce(choices),
               anyHandle(choices),
@@ -270,27 +292,27 @@ final class PlausibleMessages {
     return new Update.State(anyHandle(choices), from, version, target, purged, entries);
   }
 
-  private static Message.BucketHashes sums(Choices choices) {
+  private static BucketHashes sums(Choices choices) {
     int bits = 1 + choices.below(Limits.BUCKET_BITS);
     List<Long> sums = new ArrayList<>();
     for (int i = 0; i < 1 << bits; i++) {
       sums.add(i < 4 ? choices.nextLong() : 0L);
     }
-    return new Message.BucketHashes(bits, 0, sums);
+    return new BucketHashes(bits, 0, sums);
   }
 
-  private Message.Digest digest(Choices choices) {
-    List<Message.DigestEntry> entries = new ArrayList<>(entries(choices, 0));
+  private Digest digest(Choices choices) {
+    List<DigestEntry> entries = new ArrayList<>(entries(choices, 0));
     entries.sort((a, b) -> Long.compareUnsigned(a.handle(), b.handle()));
-    return new Message.Digest(0, -1, entries);
+    return new Digest(0, -1, entries);
   }
 
-  private List<Message.DigestEntry> entries(Choices choices, int least) {
-    Map<Long, Message.DigestEntry> entries = new LinkedHashMap<>();
+  private List<DigestEntry> entries(Choices choices, int least) {
+    Map<Long, DigestEntry> entries = new LinkedHashMap<>();
     for (int i = choices.below(6); i > 0; i--) {
       long handle = anyHandle(choices);
       long version = choices.below(4) == 0 ? least : version(choices);
-      entries.put(handle, new Message.DigestEntry(handle, incarnation(choices), version));
+      entries.put(handle, new DigestEntry(handle, incarnation(choices), version));
     }
     return List.copyOf(entries.values());
   }

@@ -4,8 +4,26 @@ import io.gossip.membership.Evidence;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.wire.Header;
+import io.gossip.wire.JoinMessage.Busy;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.JoinAccepted;
+import io.gossip.wire.JoinMessage.JoinRefused;
+import io.gossip.wire.JoinMessage.Page;
+import io.gossip.wire.JoinMessage.PageRequest;
 import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Nack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.ProbeMessage.RelayedAck;
+import io.gossip.wire.ProbeMessage.Watch;
+import io.gossip.wire.ProbeMessage.WrongTarget;
 import io.gossip.wire.RefusalReason;
+import io.gossip.wire.RepairMessage.BucketHashes;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
 import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
@@ -155,16 +173,16 @@ public final class Seeds {
   private static List<Message> messages() {
     long bob = 0x0B0B000000000002L;
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946);
-    List<Message.DigestEntry> entries = List.of(new Message.DigestEntry(bob, 4, 2));
+    List<DigestEntry> entries = List.of(new DigestEntry(bob, 4, 2));
     List<Update.Charge> charges = List.of(new Update.Charge(7, Evidence.REFUSED));
     return List.of(
-        new Message.Ping(1, bob),
-        new Message.Ack(1, 5),
-        new Message.WrongTarget(1, bob),
-        new Message.PingReq(1, bob),
-        new Message.RelayedAck(1, bob, 200),
-        new Message.Nack(1, bob),
-        new Message.Watch(1, bob),
+        new Ping(1, bob),
+        new Ack(1, 5),
+        new WrongTarget(1, bob),
+        new PingReq(1, bob),
+        new RelayedAck(1, bob, 200),
+        new Nack(1, bob),
+        new Watch(1, bob),
         new Update.Alive(
             new NodeId("shop-k3v9"),
             1_767_225_600_000L,
@@ -178,18 +196,18 @@ public final class Seeds {
         new Update.Left(bob, 4),
         new Update.State(bob, 2, 3, 0, 1, List.of(new Update.Entry("port", 3, "8080"))).withHops(2),
         new Update.Refuted(bob, 5),
-        new Message.BucketHashes(4, 14, List.of(1L, -1L)),
-        new Message.Digest(0, -1, entries),
-        new Message.Fetch(entries),
-        new Message.Offer(entries),
+        new BucketHashes(4, 14, List.of(1L, -1L)),
+        new Digest(0, -1, entries),
+        new Fetch(entries),
+        new Offer(entries),
         new ViewFilter(1, 0, -1, List.of(0L)),
         new UnreachableZone("z1", 3, 0),
-        new Message.Join(1, false, Message.Join.SEED),
-        new Message.JoinAccepted(1, 64),
-        new Message.JoinRefused(1, RefusalReason.CONFLICT, 0, "b is alive"),
-        new Message.Busy(1, List.of(address)),
-        new Message.PageRequest(bob),
-        new Message.Page(bob));
+        new Join(1, false, Join.SEED),
+        new JoinAccepted(1, 64),
+        new JoinRefused(1, RefusalReason.CONFLICT, 0, "b is alive"),
+        new Busy(1, List.of(address)),
+        new PageRequest(bob),
+        new Page(bob));
   }
 
   private static byte[] packet(Message... messages) {

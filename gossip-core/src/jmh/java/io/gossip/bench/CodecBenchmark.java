@@ -7,6 +7,9 @@ import io.gossip.wire.Message;
 import io.gossip.wire.Packet;
 import io.gossip.wire.PacketReader;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.DigestEntry;
 import io.gossip.wire.Update;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -86,12 +89,12 @@ public class CodecBenchmark {
     List<Message> messages = new ArrayList<>();
     long handle = Engine.alive(1, 0).handle();
     switch (content) {
-      case PING -> messages.add(new Message.Ping(7, handle));
+      case PING -> messages.add(new Ping(7, handle));
       case PING_AND_EIGHT_ALIVE -> {
         for (int i = 1; i <= 8; i++) {
           messages.add(Engine.alive(i, i));
         }
-        messages.add(new Message.Ping(7, handle));
+        messages.add(new Ping(7, handle));
       }
       case SERVICE -> {
         messages.add(Engine.alive(1, 0));
@@ -110,12 +113,12 @@ public class CodecBenchmark {
     return new Update.State(handle, 0, entries.size(), 0, 0, entries);
   }
 
-  private static Message.Digest digest() {
-    List<Message.DigestEntry> entries = new ArrayList<>();
+  private static Digest digest() {
+    List<DigestEntry> entries = new ArrayList<>();
     for (int i = 1; i <= 55; i++) {
-      entries.add(new Message.DigestEntry(Engine.alive(i, 0).handle(), i, i));
+      entries.add(new DigestEntry(Engine.alive(i, 0).handle(), i, i));
     }
     entries.sort((a, b) -> Long.compareUnsigned(a.handle(), b.handle()));
-    return new Message.Digest(0, -1, entries);
+    return new Digest(0, -1, entries);
   }
 }

@@ -16,6 +16,9 @@ import io.gossip.wire.MalformedPacketException;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketReader;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Nack;
+import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -72,11 +75,11 @@ final class Engine implements Output {
       swim.receive(0, address(1), packet(0, 1, i == 1 ? List.of(member, ping()) : List.of(member)));
     }
     // When the first member asks for rumors, the engine first pings it to verify the sender.
-    swim.receive(0, address(1), packet(Header.PULL, 1, List.of(new Message.Nack(1, 1))));
+    swim.receive(0, address(1), packet(Header.PULL, 1, List.of(new Nack(1, 1))));
     if (pinged == 0) {
       throw new IllegalStateException("the first member must have been pinged");
     }
-    swim.receive(0, address(1), packet(0, 1, List.of(new Message.Ack(pinged, 0))));
+    swim.receive(0, address(1), packet(0, 1, List.of(new Ack(pinged, 0))));
     listening = false;
   }
 
@@ -96,8 +99,8 @@ final class Engine implements Output {
     return writer.finish();
   }
 
-  Message.Ping ping() {
-    return new Message.Ping(0x0102030405060708L, swim.membership().self().identity().handle());
+  Ping ping() {
+    return new Ping(0x0102030405060708L, swim.membership().self().identity().handle());
   }
 
   /** Datagrams sent since the engine was made. */
@@ -150,7 +153,7 @@ final class Engine implements Output {
   private void listen(ByteBuffer packet) {
     try {
       for (Message message : reader.read(packet).messages()) {
-        if (message instanceof Message.Ping ping) {
+        if (message instanceof Ping ping) {
           pinged = ping.nonce();
         }
       }

@@ -2,6 +2,9 @@ package io.gossip.wire;
 
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,89 +33,103 @@ final class ByteSink {
     return count;
   }
 
-  void int8(int value) {
-    count += 1;
+  ByteSink int8(int value) {
     if (bytes != null) {
       bytes.put((byte) value);
     }
+    count++;
+    return this;
   }
 
-  void int16(int value) {
-    count += Short.BYTES;
-    if (bytes != null) {
-      bytes.putShort((short) value);
-    }
+  ByteSink flag(boolean value) {
+    return int8(value ? 1 : 0);
   }
 
-  void int64(long value) {
-    count += Long.BYTES;
+  ByteSink int16(int value) {
+    return int8(value >> Byte.SIZE).int8(value);
+  }
+
+  ByteSink int64(long value) {
     if (bytes != null) {
       bytes.putLong(value);
     }
+    count += Long.BYTES;
+    return this;
   }
 
-  void varint(long value) {
-    count += Varint.size(value);
+  ByteSink varint(long value) {
     if (bytes != null) {
       Varint.write(value, bytes);
     }
+    count += Varint.size(value);
+    return this;
   }
 
-  void incarnation(int value) {
-    varint(Integer.toUnsignedLong(value));
+  ByteSink incarnation(int value) {
+    return varint(Integer.toUnsignedLong(value));
   }
 
-  void bytes(byte[] value) {
-    count += value.length;
+  ByteSink bytes(byte[] value) {
     if (bytes != null) {
       bytes.put(value);
     }
+    count += value.length;
+    return this;
   }
 
-  void zeros(int length) {
-    count += length;
-    if (bytes != null) {
-      for (int i = 0; i < length; i++) {
-        bytes.put((byte) 0);
-      }
-    }
+  ByteSink zeros(int length) {
+    return bytes(new byte[length]);
   }
 
-  void text(String value) {
-    text(value, 0);
+  ByteSink text(String value) {
+    return text(value, 0);
   }
 
-  /**
-   * Writes a text that may be missing. The length field contains the length plus one, or 0 if there
-   * is no text.
-   */
-  void textOrNull(@Nullable String value) {
-    if (value == null) {
-      varint(0);
-    } else {
-      text(value, 1);
-    }
+  /** Writes the length plus one, or 0 if there is no text. */
+  ByteSink textOrNull(@Nullable String value) {
+    return value == null ? varint(0) : text(value, 1);
   }
 
-  private void text(String value, int added) {
+  private ByteSink text(String value, int added) {
     int length = Utf8.length(value);
     if (length < 0) {
       throw new IllegalArgumentException("half a surrogate pair in '" + value + "'");
     }
     varint(length + added);
-    count += length;
     if (bytes != null) {
-      Utf8.write(value, bytes);
+      bytes.put(value.getBytes(StandardCharsets.UTF_8));
     }
+    count += length;
+    return this;
   }
 
-  void address(InetSocketAddress value) {
+  ByteSink address(InetSocketAddress value) {
     byte[] raw = value.getAddress().getAddress();
-    int8(raw.length);
-    count += raw.length;
-    if (bytes != null) {
-      bytes.put(raw);
+    return int8(raw.length).bytes(raw).int16(value.getPort());
+  }
+
+  /** Writes the signature at the end of a message, if there is one. */
+  ByteSink signature(@Nullable Signature signature) {
+    if (signature != null) {
+      signature.write(int8(Signature.MARKER));
     }
-    int16(value.getPort());
+    return this;
+  }
+
+  /** Writes the number of items, and then each one. */
+  <T> ByteSink list(List<T> items, BiConsumer<T, ByteSink> each) {
+    varint(items.size());
+    for (T item : items) {
+      each.accept(item, this);
+    }
+    return this;
+  }
+
+  ByteSink longs(List<Long> values) {
+    return list(values, (value, to) -> to.int64(value));
+  }
+
+  ByteSink addresses(List<InetSocketAddress> values) {
+    return list(values, (value, to) -> to.address(value));
   }
 }

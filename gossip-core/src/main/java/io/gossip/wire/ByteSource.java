@@ -6,10 +6,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ByteSource {
 
+  /** Reads one item of a list. */
+  interface Item<T> {
+    T read() throws MalformedPacketException;
+  }
+
+  private static final int LEAST_ADDRESS_BYTES = 1 + 4 + 2;
+
   private final ByteBuffer bytes;
-  private @Nullable CharsetDecoder decoder; // created on first use, as few packets need it
 
   /** Reads from the buffer's position on, and moves the position. */
   ByteSource(ByteBuffer bytes) {
@@ -87,6 +94,38 @@ final class ByteSource {
     return count;
   }
 
+  /** Reads the number of items, and then each one. */
+  <T> List<T> list(int max, int leastBytesEach, Item<T> each) throws MalformedPacketException {
+    int count = count(max, leastBytesEach);
+    List<T> items = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      items.add(each.read());
+    }
+    return Collections.unmodifiableList(items);
+  }
+
+  List<Long> longs() throws MalformedPacketException {
+    return list(1 << 16, Long.BYTES, this::int64);
+  }
+
+  List<InetSocketAddress> addresses(int max) throws MalformedPacketException {
+    return list(max, LEAST_ADDRESS_BYTES, this::address);
+  }
+
+  boolean flag() throws MalformedPacketException {
+    return (int8() & 1) != 0;
+  }
+
+  /** Reads the version of a state. */
+  long version() throws MalformedPacketException {
+    return varint(Limits.MAX_STATE_VERSION);
+  }
+
+  /** Reads the signature at the end of a message, if there is one. */
+  @Nullable Signature signature() throws MalformedPacketException {
+    return skipMarker(Signature.MARKER) ? Signature.read(this) : null;
+  }
+
   void skip(int length) throws MalformedPacketException {
     require(length);
     bytes.position(bytes.position() + length);
@@ -108,50 +147,14 @@ final class ByteSource {
     return length == 0 ? null : decode(length - 1);
   }
 
+  /** The JDK replaces what is not UTF-8, so such a text gives other bytes. */
   private String decode(int length) throws MalformedPacketException {
-    require(length);
-    return isAscii(length) ? ascii(length) : utf8(length);
-  }
-
-  private boolean isAscii(int length) {
-    int at = bytes.position();
-    for (int i = at; i < at + length; i++) {
-      if (bytes.get(i) < 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Reads ASCII text, the most frequent kind, with a single copy. */
-  private String ascii(int length) {
-    byte[] from;
-    int at;
-    if (bytes.hasArray()) {
-      from = bytes.array();
-      at = bytes.arrayOffset() + bytes.position();
-    } else {
-      from = new byte[length];
-      at = 0;
-      bytes.get(bytes.position(), from);
-    }
-    bytes.position(bytes.position() + length);
-    return new String(from, at, length, StandardCharsets.US_ASCII);
-  }
-
-  private String utf8(int length) throws MalformedPacketException {
-    if (decoder == null) {
-      decoder = StandardCharsets.UTF_8.newDecoder();
-    }
-    int limit = bytes.limit();
-    CharBuffer chars = CharBuffer.allocate(length);
-    bytes.limit(bytes.position() + length);
-    CoderResult result = decoder.reset().decode(bytes, chars, true);
-    bytes.limit(limit);
-    if (!result.isUnderflow()) {
+    byte[] raw = bytes(length);
+    String text = new String(raw, StandardCharsets.UTF_8);
+    if (!Arrays.equals(raw, text.getBytes(StandardCharsets.UTF_8))) {
       throw malformed("text that is not UTF-8");
     }
-    return chars.flip().toString();
+    return text;
   }
 
   InetSocketAddress address() throws MalformedPacketException {
@@ -159,11 +162,8 @@ final class ByteSource {
     if (length != 4 && length != 16) {
       throw malformed("an address of neither 4 nor 16 bytes");
     }
-    require(length);
-    byte[] raw = new byte[length];
-    bytes.get(raw);
     try {
-      return new InetSocketAddress(InetAddress.getByAddress(raw), int16());
+      return new InetSocketAddress(InetAddress.getByAddress(bytes(length)), int16());
     } catch (UnknownHostException e) {
       throw malformed("an address of no known kind");
     }

@@ -17,10 +17,8 @@ public final class EntryProof {
   public static byte[] of(TableEntry entry) {
     ByteBuffer bytes = ByteBuffer.allocate(MOST_BYTES);
     ByteSink to = ByteSink.into(bytes);
-    to.int8(entry.table().code);
-    to.int64(entry.hash());
-    TableFormat.writeReplaced(entry, to);
-    MessageWriter.signature(entry.signature(), to);
+    to.int8(entry.table().code).int64(entry.hash());
+    to.list(entry.replaced(), TableEntry.Write::write).signature(entry.signature());
     return Arrays.copyOf(bytes.array(), to.count());
   }
 
@@ -36,13 +34,7 @@ public final class EntryProof {
       long hash = in.int64();
       TableEntry entry =
           new TableEntry(
-              table,
-              key,
-              value,
-              stamp,
-              writer,
-              TableFormat.readReplaced(in),
-              MessageReader.signature(in));
+              table, key, value, stamp, writer, TableEntry.Write.readAll(in), in.signature());
       return entry.isValid() && entry.hash() == hash ? entry : null;
     } catch (MalformedPacketException e) {
       return null;

@@ -2,8 +2,6 @@ package io.gossip.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The header of a packet.
@@ -49,13 +47,7 @@ public record Header(
    * over its UTF-8 bytes. Never 0.
    */
   public static long clusterHash(String name) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8));
-      long hash = ByteBuffer.wrap(digest).getLong();
-      return hash == 0 ? 1 : hash;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    long hash = ByteBuffer.wrap(Sha256.of(name.getBytes(StandardCharsets.UTF_8))).getLong();
+    return hash == 0 ? 1 : hash;
   }
 }

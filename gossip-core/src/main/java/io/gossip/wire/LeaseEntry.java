@@ -21,7 +21,7 @@ public record LeaseEntry(
     int seconds,
     Fields fields,
     @Nullable Signature signature)
-    implements Message {
+    implements AddOnMessage {
 
   /** Returns the number that stands for a key in {@link LeaseRenewals}. */
   public static long hashOfKey(String key) {
@@ -64,7 +64,7 @@ public record LeaseEntry(
     return ByteBuffer.wrap(Sha256.of(SignedBytes.leaseEntry(0, this))).getLong();
   }
 
-  /** Returns why members would refuse an entry of this form; {@code null} if they accept it. */
+  @Override
   public @Nullable String violation() {
     if (Math.min(stamp, revision) < 0 || Math.max(stamp, revision) > Limits.MAX_STAMP) {
       return "a stamp or revision out of range";
@@ -78,13 +78,11 @@ public record LeaseEntry(
     return MessageRules.text(key, Limits.LEASE_KEY_BYTES);
   }
 
-  void write(ByteSink to) {
-    to.text(key);
-    to.varint(stamp);
-    to.varint(revision);
-    to.varint(seconds);
+  @Override
+  public void write(ByteSink to) {
+    to.text(key).varint(stamp).varint(revision).varint(seconds);
     fields.write(to);
-    MessageWriter.signature(signature, to);
+    to.signature(signature);
   }
 
   static LeaseEntry read(ByteSource in) throws MalformedPacketException {
@@ -94,6 +92,11 @@ public record LeaseEntry(
         in.varint(Limits.MAX_STAMP),
         (int) in.varint(Limits.LEASE_SECONDS),
         Fields.read(in),
-        MessageReader.signature(in));
+        in.signature());
+  }
+
+  @Override
+  public MessageType type() {
+    return MessageType.LEASE_ENTRY;
   }
 }

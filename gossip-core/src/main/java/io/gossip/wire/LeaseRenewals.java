@@ -7,10 +7,19 @@ import java.util.List;
  *
  * @param keys the {@link LeaseEntry#hashOfKey} of each
  */
-public record LeaseRenewals(List<Long> keys) implements Message {
+public record LeaseRenewals(List<Long> keys) implements AddOnMessage {
 
-  void write(ByteSink to) {
-    to.varint(keys.size());
-    keys.forEach(to::int64);
+  static LeaseRenewals read(ByteSource in) throws MalformedPacketException {
+    return new LeaseRenewals(in.longs());
+  }
+
+  @Override
+  public MessageType type() {
+    return MessageType.LEASE_RENEWALS;
+  }
+
+  @Override
+  public void write(ByteSink to) {
+    to.longs(keys);
   }
 }

@@ -10,17 +10,26 @@ import org.jspecify.annotations.Nullable;
  * @param sums in a question, none or the sum of all leases; in its answer, none if the sums are
  *     equal, or else the sum of each bucket
  */
-public record LeaseSums(int heldSeconds, List<Long> sums) implements Message {
+public record LeaseSums(int heldSeconds, List<Long> sums) implements AddOnMessage {
 
-  @Nullable String violation() {
+  @Override
+  public @Nullable String violation() {
     return heldSeconds < 0 || sums.size() > Limits.LEASE_BUCKETS
         ? "a time or a count out of range"
         : null;
   }
 
-  void write(ByteSink to) {
-    to.varint(heldSeconds);
-    to.varint(sums.size());
-    sums.forEach(to::int64);
+  static LeaseSums read(ByteSource in) throws MalformedPacketException {
+    return new LeaseSums((int) in.varint(Integer.MAX_VALUE), in.longs());
+  }
+
+  @Override
+  public MessageType type() {
+    return MessageType.LEASE_SUMS;
+  }
+
+  @Override
+  public void write(ByteSink to) {
+    to.varint(heldSeconds).longs(sums);
   }
 }

@@ -4,7 +4,7 @@ package io.gossip.wire;
 public final class Limits {
   /**
    * Highest version of a member's state: 2^56 - 1, eight bytes as a varint, so that an {@link
-   * Message.Ack} is never larger than the {@link Message.Ping} it answers.
+   * ProbeMessage.Ack} is never larger than the {@link ProbeMessage.Ping} it answers.
    */
   public static final long MAX_STATE_VERSION = (1L << 56) - 1;
 
@@ -27,12 +27,12 @@ public final class Limits {
   public static final int CHARGES = 5;
 
   /**
-   * The most bits in the bucket numbers of a {@link Message.BucketHashes}. With this limit, the
-   * hashes of all buckets fit into one datagram.
+   * The most bits in the bucket numbers of a {@link RepairMessage.BucketHashes}. With this limit,
+   * the hashes of all buckets fit into one datagram.
    */
   public static final int BUCKET_BITS = 7;
 
-  /** Alternatives named in a {@link Message.Busy}. */
+  /** Alternatives named in a {@link JoinMessage.Busy}. */
   public static final int ALTERNATIVES = 8;
 
   /** The most members, and the most addresses of seeds, in an introduction. */
@@ -50,7 +50,7 @@ public final class Limits {
   /** Smallest budget of a datagram: the largest single message must fit. */
   public static final int MIN_DATAGRAM_BYTES = 1280;
 
-  /** The highest count or time in a {@link Message.Range}: three bytes as a varint. */
+  /** The highest count or time in a {@link RangeMessage.Range}: three bytes as a varint. */
   public static final int MAX_RANGE_NUMBER = (1 << 21) - 1;
 
   /** The highest age or duration on the wire, in milliseconds: 34 years. */
@@ -68,10 +68,10 @@ public final class Limits {
   /** The earlier writes that a {@link TableEntry} lists. */
   public static final int REPLACED_WRITES = 4;
 
-  /** The hashes in a {@link Message.TableRequest}. */
+  /** The hashes in a {@link TableMessage.TableRequest}. */
   public static final int TABLE_HASHES = 48;
 
-  /** Bytes of the detail in a {@link Message.TableAnswer}. */
+  /** Bytes of the detail in a {@link TableMessage.TableAnswer}. */
   public static final int TABLE_DETAIL_BYTES = 900;
 
   /** The numbers of one member. */

@@ -72,52 +72,63 @@ public enum MessageType {
   }
 
   /**
-   * Returns the type of a message. This is the only place that lists the classes of all messages
-   * with their types.
+   * Reads a body of this type. It ignores what later versions may add: bytes after the last known
+   * field, and the message of an unknown table, for which it returns {@code null}.
    */
-  public static MessageType of(Message message) {
-    return switch (message) {
-      case Message.Ping _ -> PING;
-      case Message.Ack _ -> ACK;
-      case Update.Alive _ -> ALIVE;
-      case Update.Suspect _ -> SUSPECT;
-      case Update.Dead _ -> DEAD;
-      case Update.Left _ -> LEFT;
-      case Update.State _ -> STATE;
-      case Update.Refuted _ -> REFUTED;
-      case Message.WrongTarget _ -> WRONG_TARGET;
-      case Message.PingReq _ -> PING_REQ;
-      case Message.RelayedAck _ -> RELAYED_ACK;
-      case Message.Nack _ -> NACK;
-      case Message.Watch _ -> WATCH;
-      case Message.BucketHashes _ -> BUCKET_HASHES;
-      case Message.Digest _ -> DIGEST;
-      case Message.Fetch _ -> FETCH;
-      case Message.Offer _ -> OFFER;
-      case ViewFilter _ -> VIEW_FILTER;
-      case UnreachableZone _ -> UNREACHABLE_ZONE;
-      case Message.Join _ -> JOIN;
-      case Message.JoinAccepted _ -> JOIN_ACCEPTED;
-      case Message.JoinRefused _ -> JOIN_REFUSED;
-      case Message.Busy _ -> BUSY;
-      case Message.PageRequest _ -> PAGE_REQUEST;
-      case Message.Page _ -> PAGE;
-      case Message.Introduction _ -> INTRODUCTION;
-      case Message.IntroductionAnswer _ -> INTRODUCTION_ANSWER;
-      case Message.Range _ -> RANGE;
-      case Message.RangeAck _ -> RANGE_ACK;
-      case NumberList _ -> NUMBER_LIST;
-      case Message.TableRoot _ -> TABLE_ROOT;
-      case TableEntry _ -> TABLE_ENTRY;
-      case Message.TableRequest _ -> TABLE_REQUEST;
-      case Message.TablePage _ -> TABLE_PAGE;
-      case Message.TableQuestion _ -> TABLE_QUESTION;
-      case Message.TableAnswer _ -> TABLE_ANSWER;
-      case LeaseEntry _ -> LEASE_ENTRY;
-      case LeaseSums _ -> LEASE_SUMS;
-      case LeaseRenewals _ -> LEASE_RENEWALS;
-      case StatusRequest _ -> STATUS_REQUEST;
-      case StatusAnswer _ -> STATUS_ANSWER;
+  @Nullable Message read(ByteSource in) throws MalformedPacketException {
+    return switch (this) {
+      case PING -> ProbeMessage.Ping.read(in);
+      case ACK -> ProbeMessage.Ack.read(in);
+      case WRONG_TARGET -> ProbeMessage.WrongTarget.read(in);
+      case PING_REQ -> ProbeMessage.PingReq.read(in);
+      case RELAYED_ACK -> ProbeMessage.RelayedAck.read(in);
+      case NACK -> ProbeMessage.Nack.read(in);
+      case WATCH -> ProbeMessage.Watch.read(in);
+      case ALIVE -> Update.Alive.read(in);
+      case SUSPECT -> Update.Suspect.read(in);
+      case DEAD -> Update.Dead.read(in);
+      case LEFT -> Update.Left.read(in);
+      case STATE -> Update.State.read(in);
+      case REFUTED -> Update.Refuted.read(in);
+      case BUCKET_HASHES -> RepairMessage.BucketHashes.read(in);
+      case DIGEST -> RepairMessage.Digest.read(in);
+      case FETCH -> RepairMessage.Fetch.read(in);
+      case OFFER -> RepairMessage.Offer.read(in);
+      case VIEW_FILTER -> ViewFilter.read(in);
+      case UNREACHABLE_ZONE -> UnreachableZone.read(in);
+      case JOIN -> JoinMessage.Join.read(in);
+      case JOIN_ACCEPTED -> JoinMessage.JoinAccepted.read(in);
+      case JOIN_REFUSED -> JoinMessage.JoinRefused.read(in);
+      case BUSY -> JoinMessage.Busy.read(in);
+      case PAGE_REQUEST -> JoinMessage.PageRequest.read(in);
+      case PAGE -> JoinMessage.Page.read(in);
+      case INTRODUCTION -> JoinMessage.Introduction.read(in);
+      case INTRODUCTION_ANSWER -> JoinMessage.IntroductionAnswer.read(in);
+      case RANGE -> RangeMessage.Range.read(in);
+      case RANGE_ACK -> RangeMessage.RangeAck.read(in);
+      case NUMBER_LIST -> NumberList.read(in);
+      case TABLE_ROOT -> ofTable(in, TableMessage.TableRoot::read);
+      case TABLE_ENTRY -> ofTable(in, TableEntry::read);
+      case TABLE_REQUEST -> ofTable(in, TableMessage.TableRequest::read);
+      case TABLE_PAGE -> ofTable(in, TableMessage.TablePage::read);
+      case TABLE_QUESTION -> ofTable(in, TableMessage.TableQuestion::read);
+      case TABLE_ANSWER -> ofTable(in, TableMessage.TableAnswer::read);
+      case LEASE_ENTRY -> LeaseEntry.read(in);
+      case LEASE_SUMS -> LeaseSums.read(in);
+      case LEASE_RENEWALS -> LeaseRenewals.read(in);
+      case STATUS_REQUEST -> StatusRequest.read(in);
+      case STATUS_ANSWER -> StatusAnswer.read(in);
     };
+  }
+
+  private static @Nullable Message ofTable(ByteSource in, TableFields fields)
+      throws MalformedPacketException {
+    TableName table = TableName.ofCode(in.int8());
+    return table == null ? null : fields.read(table, in);
+  }
+
+  /** Reads the fields of a message that follow its table. */
+  private interface TableFields {
+    Message read(TableName table, ByteSource in) throws MalformedPacketException;
   }
 }

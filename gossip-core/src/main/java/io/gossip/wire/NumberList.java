@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param ageMillis the time since the collector got the first of them
  */
 public record NumberList(boolean isReport, int round, long ageMillis, List<Line> lines)
-    implements Message {
+    implements AddOnMessage {
 
   /** The most bytes of this message without its lines. */
   public static final int OVERHEAD = 3 + 1 + 5 + 6 + 2;
@@ -41,6 +41,14 @@ public record NumberList(boolean isReport, int round, long ageMillis, List<Line>
           index < codes.size() ? Float.intBitsToFloat(codes.get(index) << Short.SIZE) : Float.NaN;
       return Float.isFinite(value) ? value : Double.NaN;
     }
+
+    private static Line read(ByteSource in) throws MalformedPacketException {
+      return new Line(in.int64(), in.list(Limits.NUMBERS, Short.BYTES, () -> (short) in.int16()));
+    }
+
+    private void write(ByteSink to) {
+      to.int64(handle).list(codes, (code, sink) -> sink.int16(code));
+    }
   }
 
   /** Returns this list after more time has passed. */
@@ -49,24 +57,21 @@ public record NumberList(boolean isReport, int round, long ageMillis, List<Line>
         isReport, round, Math.min(Limits.MAX_AGE_MILLIS, ageMillis + nanos / 1_000_000), lines);
   }
 
-  void write(ByteSink to) {
-    to.int8(isReport ? 1 : 0);
-    to.incarnation(round);
-    to.varint(ageMillis);
-    to.varint(lines.size());
-    for (Line line : lines) {
-      to.int64(line.handle);
-      to.varint(line.codes.size());
-      line.codes.forEach(to::int16);
-    }
+  @Override
+  public void write(ByteSink to) {
+    to.flag(isReport).incarnation(round).varint(ageMillis).list(lines, Line::write);
   }
 
   static NumberList read(ByteSource in) throws MalformedPacketException {
     return new NumberList(
-        (in.int8() & 1) != 0, in.incarnation(), in.varint(Limits.MAX_AGE_MILLIS), readLines(in));
+        in.flag(),
+        in.incarnation(),
+        in.varint(Limits.MAX_AGE_MILLIS),
+        in.list(Integer.MAX_VALUE, Long.BYTES + 1, () -> Line.read(in)));
   }
 
-  @Nullable String violation() {
+  @Override
+  public @Nullable String violation() {
     if (lines.isEmpty()
         || (isReport && lines.size() > 1)
         || ageMillis < 0
@@ -78,17 +83,9 @@ public record NumberList(boolean isReport, int round, long ageMillis, List<Line>
         : null;
   }
 
-  private static List<Line> readLines(ByteSource in) throws MalformedPacketException {
-    Line[] lines = new Line[in.count(Integer.MAX_VALUE, Long.BYTES + 1)];
-    for (int i = 0; i < lines.length; i++) {
-      long handle = in.int64();
-      Short[] codes = new Short[in.count(Limits.NUMBERS, Short.BYTES)];
-      for (int j = 0; j < codes.length; j++) {
-        codes[j] = (short) in.int16();
-      }
-      lines[i] = new Line(handle, List.of(codes));
-    }
-    return List.of(lines);
+  @Override
+  public MessageType type() {
+    return MessageType.NUMBER_LIST;
   }
 
   private static short encode(double value) {

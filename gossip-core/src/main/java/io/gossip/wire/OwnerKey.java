@@ -41,9 +41,13 @@ public final class OwnerKey {
     return lasting;
   }
 
+  static OwnerKey read(ByteSource in) throws MalformedPacketException {
+    boolean lasting = in.flag();
+    return new OwnerKey(in.bytes(BYTES), lasting);
+  }
+
   void write(ByteSink to) {
-    to.int8(lasting ? 1 : 0);
-    to.bytes(bytes);
+    to.flag(lasting).bytes(bytes);
   }
 
   @Override

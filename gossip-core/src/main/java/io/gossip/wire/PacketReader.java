@@ -127,7 +127,11 @@ public final class PacketReader {
     }
     int end = source.limitTo((int) source.varint(Limits.FRAME_BYTES));
     MessageType type = MessageType.ofCode(code);
-    Message message = type == null ? null : MessageReader.read(type, source);
+    Message message = type == null ? null : type.read(source);
+    String violation = message == null ? null : message.violation();
+    if (violation != null) {
+      throw malformed(violation);
+    }
     source.restoreLimit(end);
     return message;
   }

@@ -86,7 +86,7 @@ public final class PacketWriter {
    */
   public boolean add(Message message) {
     requireOpen();
-    String violation = MessageRules.violation(message);
+    String violation = message.violation();
     if (violation != null) {
       throw new IllegalArgumentException(violation + " in " + message);
     }
@@ -94,9 +94,9 @@ public final class PacketWriter {
     if (1 + Varint.size(body) + body > buffer.remaining()) {
       return false;
     }
-    sink.int8(MessageType.of(message).code());
+    sink.int8(message.type().code());
     sink.varint(body);
-    MessageWriter.write(message, sink);
+    message.write(sink);
     count++;
     return true;
   }
@@ -121,13 +121,13 @@ public final class PacketWriter {
    *
    * @throws IllegalStateException if no packet was begun
    */
-  public void addPadded(Message.Ping ping) {
+  public void addPadded(ProbeMessage.Ping ping) {
     requireOpen();
     int room = buffer.remaining() - 1;
     int body = room - Varint.size(room);
     sink.int8(MessageType.PING.code());
     sink.varint(body);
-    MessageWriter.write(ping, sink);
+    ping.write(sink);
     sink.zeros(body - bodySize(ping));
     count++;
   }
@@ -168,23 +168,23 @@ public final class PacketWriter {
   /** Returns the number of bytes that an entry takes in an {@link Update.State}. */
   public static int sizeOf(Update.Entry entry) {
     ByteSink counter = ByteSink.counting();
-    MessageWriter.entry(entry, counter);
+    entry.write(counter);
     return counter.count();
   }
 
   /**
-   * Returns the number of bytes that an entry takes in a {@link Message.Digest}, {@link
-   * Message.Fetch} or {@link Message.Offer}.
+   * Returns the number of bytes that an entry takes in a {@link RepairMessage.Digest}, {@link
+   * RepairMessage.Fetch} or {@link RepairMessage.Offer}.
    */
-  public static int sizeOf(Message.DigestEntry entry) {
+  public static int sizeOf(RepairMessage.DigestEntry entry) {
     ByteSink counter = ByteSink.counting();
-    MessageWriter.entry(entry, counter);
+    entry.write(counter);
     return counter.count();
   }
 
   private static int bodySize(Message message) {
     ByteSink counter = ByteSink.counting();
-    MessageWriter.write(message, counter);
+    message.write(counter);
     return counter.count();
   }
 

@@ -2,11 +2,8 @@ package io.gossip.wire;
 
 import java.util.Arrays;
 
-/** The bytes of a published message. Immutable. */
+/** Bytes that are compared by their content. Immutable. */
 public final class Payload {
-
-  /** No bytes. */
-  public static final Payload EMPTY = new Payload(new byte[0]);
 
   private final byte[] bytes;
 
@@ -18,16 +15,6 @@ public final class Payload {
   /** Returns a copy of the bytes. */
   public byte[] bytes() {
     return bytes.clone();
-  }
-
-  /** Returns the number of bytes. */
-  public int size() {
-    return bytes.length;
-  }
-
-  void write(ByteSink to) {
-    to.varint(bytes.length);
-    to.bytes(bytes);
   }
 
   @Override

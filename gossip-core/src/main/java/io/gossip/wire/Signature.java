@@ -8,6 +8,9 @@ public final class Signature {
   /** The length of a signature in bytes. */
   public static final int BYTES = 64;
 
+  /** The byte before the signature at the end of a message. A message without it is not signed. */
+  static final int MARKER = 0x45;
+
   private final byte[] bytes;
 
   /**
@@ -26,6 +29,10 @@ public final class Signature {
   /** Returns a copy of the bytes. */
   public byte[] bytes() {
     return bytes.clone();
+  }
+
+  static Signature read(ByteSource in) throws MalformedPacketException {
+    return new Signature(in.bytes(BYTES));
   }
 
   void write(ByteSink to) {

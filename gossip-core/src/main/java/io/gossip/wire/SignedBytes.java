@@ -22,25 +22,19 @@ public final class SignedBytes {
         cluster,
         sink -> {
           owner.write(sink);
-          sink.text(alive.id().value());
-          sink.varint(alive.generation());
-          sink.incarnation(alive.incarnation());
-          sink.address(alive.address());
-          sink.text(alive.zone());
-          sink.int8(alive.protocol().min());
-          sink.int8(alive.protocol().max());
+          sink.text(alive.id().value())
+              .varint(alive.generation())
+              .incarnation(alive.incarnation())
+              .address(alive.address())
+              .text(alive.zone())
+              .int8(alive.protocol().min())
+              .int8(alive.protocol().max());
         });
   }
 
   /** Returns the statement of a member that it has left. */
   public static byte[] left(long cluster, long handle, int incarnation) {
-    return bytes(
-        "gossip-left-v1",
-        cluster,
-        sink -> {
-          sink.int64(handle);
-          sink.incarnation(incarnation);
-        });
+    return bytes("gossip-left-v1", cluster, sink -> sink.int64(handle).incarnation(incarnation));
   }
 
   /**
@@ -53,11 +47,10 @@ public final class SignedBytes {
         "gossip-state-v1",
         cluster,
         sink -> {
-          sink.int64(handle);
-          sink.varint(version);
+          sink.int64(handle).varint(version);
           for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i).value() != null) {
-              MessageWriter.entry(entries.get(i), sink);
+              entries.get(i).write(sink);
             }
           }
         });
@@ -69,12 +62,11 @@ public final class SignedBytes {
     return bytes(
         "gossip-charge-v1",
         cluster,
-        sink -> {
-          sink.int64(handle);
-          sink.incarnation(incarnation);
-          sink.int64(accuser);
-          sink.int8(EvidenceCode.of(evidence));
-        });
+        sink ->
+            sink.int64(handle)
+                .incarnation(incarnation)
+                .int64(accuser)
+                .int8(EvidenceCode.of(evidence)));
   }
 
   /**
@@ -83,19 +75,12 @@ public final class SignedBytes {
    */
   public static byte[] batch(long cluster, long publisher, long last, Payload hash) {
     return bytes(
-        "gossip-batch-v1",
-        cluster,
-        sink -> {
-          sink.int64(publisher);
-          sink.int64(last);
-          sink.bytes(hash.bytes());
-        });
+        "gossip-batch-v1", cluster, sink -> sink.int64(publisher).int64(last).bytes(hash.bytes()));
   }
 
   /** Returns the statement of an authority that it has written this entry. */
   public static byte[] tableEntry(long cluster, TableEntry entry) {
-    return bytes(
-        "gossip-table-v1", cluster, sink -> TableFormat.write(entry.withSignature(null), sink));
+    return bytes("gossip-table-v1", cluster, entry.withSignature(null)::write);
   }
 
   /** Returns the statement of an authority that it has written this entry. */

@@ -6,11 +6,19 @@ package io.gossip.wire;
  * @param last the nonce of the last request that the member has taken. If that is another one, the
  *     request must be sent again, and name it.
  */
-public record StatusAnswer(long nonce, long last, boolean isRefused) implements Message {
+public record StatusAnswer(long nonce, long last, boolean isRefused) implements AddOnMessage {
 
-  void write(ByteSink to) {
-    to.int64(nonce);
-    to.int64(last);
-    to.int8(isRefused ? 1 : 0);
+  static StatusAnswer read(ByteSource in) throws MalformedPacketException {
+    return new StatusAnswer(in.int64(), in.int64(), in.flag());
+  }
+
+  @Override
+  public MessageType type() {
+    return MessageType.STATUS_ANSWER;
+  }
+
+  @Override
+  public void write(ByteSink to) {
+    to.int64(nonce).int64(last).flag(isRefused);
   }
 }

@@ -18,25 +18,22 @@ public record StatusRequest(
     String status,
     String origin,
     @Nullable Signature signature)
-    implements Message {
+    implements AddOnMessage {
 
   public StatusRequest withSignature(@Nullable Signature other) {
     return new StatusRequest(nonce, target, after, status, origin, other);
   }
 
-  /** Returns why members would refuse a request of this form; {@code null} if they accept it. */
+  @Override
   public @Nullable String violation() {
-    String ofStatus = MessageRules.text(status, Limits.KEY_BYTES);
-    return ofStatus != null ? ofStatus : MessageRules.text(origin, Limits.ORIGIN_BYTES);
+    return MessageRules.first(
+        MessageRules.text(status, Limits.KEY_BYTES),
+        MessageRules.text(origin, Limits.ORIGIN_BYTES));
   }
 
-  void write(ByteSink to) {
-    to.int64(nonce);
-    to.int64(target);
-    to.int64(after);
-    to.text(status);
-    to.text(origin);
-    MessageWriter.signature(signature, to);
+  @Override
+  public void write(ByteSink to) {
+    to.int64(nonce).int64(target).int64(after).text(status).text(origin).signature(signature);
   }
 
   static StatusRequest read(ByteSource in) throws MalformedPacketException {
@@ -46,6 +43,11 @@ public record StatusRequest(
         in.int64(),
         in.text(Limits.KEY_BYTES),
         in.text(Limits.ORIGIN_BYTES),
-        MessageReader.signature(in));
+        in.signature());
+  }
+
+  @Override
+  public MessageType type() {
+    return MessageType.STATUS_REQUEST;
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.membership.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,14 +27,28 @@ public record TableEntry(
     String writer,
     List<Write> replaced,
     @Nullable Signature signature)
-    implements Message {
+    implements TableMessage {
 
   /**
    * An earlier write.
    *
    * @param writer the CRC-32C of its writer's id
    */
-  public record Write(long writer, long stamp) {}
+  public record Write(long writer, long stamp) {
+
+    private static final long MAX_CHECKSUM = 0xFFFF_FFFFL;
+
+    static List<Write> readAll(ByteSource in) throws MalformedPacketException {
+      return in.list(
+          Limits.REPLACED_WRITES,
+          1 + 1,
+          () -> new Write(in.varint(MAX_CHECKSUM), in.varint(Limits.MAX_STAMP)));
+    }
+
+    void write(ByteSink to) {
+      to.varint(writer).varint(stamp);
+    }
+  }
 
   /** Returns the unsigned write that follows this one. */
   public TableEntry next(@Nullable String newValue, long millis, String newWriter) {
@@ -94,7 +109,52 @@ public record TableEntry(
 
   /** Returns whether members accept an entry of this form. */
   public boolean isValid() {
-    return TableFormat.violation(this) == null;
+    return violation() == null;
+  }
+
+  static TableEntry read(TableName table, ByteSource in) throws MalformedPacketException {
+    return new TableEntry(
+        table,
+        in.text(Limits.TABLE_KEY_BYTES),
+        in.textOrNull(Limits.TABLE_ENTRY_BYTES),
+        in.varint(Limits.MAX_STAMP),
+        in.text(NodeId.MAX_BYTES),
+        Write.readAll(in),
+        in.signature());
+  }
+
+  @Override
+  public MessageType type() {
+    return MessageType.TABLE_ENTRY;
+  }
+
+  @Override
+  public void write(ByteSink to) {
+    to.int8(table.code).text(key).textOrNull(value).varint(stamp).text(writer);
+    to.list(replaced, Write::write).signature(signature);
+  }
+
+  @Override
+  public @Nullable String violation() {
+
+    if (key.isEmpty() || !NodeId.isValid(writer)) {
+      return "an empty key or an invalid writer";
+    }
+    if ((value != null && Utf8.length(value) < 0) || size() > Limits.TABLE_ENTRY_BYTES) {
+      return "a value that is no text or too long";
+    }
+    if (stamp < 0 || stamp > Limits.MAX_STAMP || replaced.size() > Limits.REPLACED_WRITES) {
+      return "a stamp or a count out of range";
+    }
+    for (Write write : replaced) {
+      if (write.stamp() < 0
+          || write.stamp() >= stamp
+          || write.writer() < 0
+          || write.writer() > Write.MAX_CHECKSUM) {
+        return "a replaced write out of range";
+      }
+    }
+    return MessageRules.text(key, Limits.TABLE_KEY_BYTES);
   }
 
   private static long checksum(String writer) {

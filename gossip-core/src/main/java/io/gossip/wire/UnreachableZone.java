@@ -19,15 +19,20 @@ public record UnreachableZone(String name, int suspects, long holdMillis) implem
         in.varint(Limits.MAX_AGE_MILLIS));
   }
 
-  void write(ByteSink to) {
-    to.text(name);
-    to.varint(suspects);
-    to.varint(holdMillis);
+  @Override
+  public void write(ByteSink to) {
+    to.text(name).varint(suspects).varint(holdMillis);
   }
 
-  @Nullable String violation() {
+  @Override
+  public @Nullable String violation() {
     return suspects < 0 || holdMillis < 0 || holdMillis > Limits.MAX_AGE_MILLIS
         ? "a count or a time out of range"
         : MessageRules.text(name, Member.MAX_ZONE_BYTES);
+  }
+
+  @Override
+  public MessageType type() {
+    return MessageType.UNREACHABLE_ZONE;
   }
 }

@@ -2,6 +2,7 @@ package io.gossip.wire;
 
 import io.gossip.membership.Evidence;
 import io.gossip.membership.Identity;
+import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import java.net.InetSocketAddress;
@@ -64,16 +65,113 @@ public sealed interface Update extends Message {
     public long handle() {
       return new Identity(id, generation).handle();
     }
+
+    static Alive read(ByteSource in) throws MalformedPacketException {
+      String id = in.text(NodeId.MAX_BYTES);
+      if (!NodeId.isValid(id)) {
+        throw MalformedPacketException.malformed("an invalid id");
+      }
+      long generation = in.varint(Limits.MAX_GENERATION);
+      int incarnation = in.incarnation();
+      InetSocketAddress address = in.address();
+      String zone = in.text(Member.MAX_ZONE_BYTES);
+      int min = in.int8();
+      int max = in.int8();
+      if (!ProtocolRange.isValid(min, max)) {
+        throw MalformedPacketException.malformed("an invalid range of versions");
+      }
+      long stateVersion = in.version();
+      OwnerKey owner = in.skipMarker(Signature.MARKER) ? OwnerKey.read(in) : null;
+      return new Alive(
+          new NodeId(id),
+          generation,
+          incarnation,
+          address,
+          zone,
+          new ProtocolRange(min, max),
+          stateVersion,
+          owner,
+          owner == null ? null : Signature.read(in));
+    }
+
+    @Override
+    public MessageType type() {
+      return MessageType.ALIVE;
+    }
+
+    @Override
+    public void write(ByteSink to) {
+      to.text(id.value()).varint(generation).incarnation(incarnation).address(address);
+      to.text(zone).int8(protocol.min()).int8(protocol.max()).varint(stateVersion);
+      if (owner != null && signature != null) {
+        owner.write(to.int8(Signature.MARKER));
+        signature.write(to);
+      }
+    }
+
+    @Override
+    public @Nullable String violation() {
+      if ((owner == null) != (signature == null)) {
+        return "a key without a signature, or a signature without a key";
+      }
+      return MessageRules.first(
+          MessageRules.generation(generation),
+          MessageRules.address(address),
+          MessageRules.text(zone, Member.MAX_ZONE_BYTES),
+          MessageRules.version(stateVersion));
+    }
   }
 
   /**
    * The suspicion that a member has failed in this incarnation, with the accusations of at least
    * one member.
    */
-  record Suspect(long handle, int incarnation, List<Charge> charges) implements Update {}
+  record Suspect(long handle, int incarnation, List<Charge> charges) implements Update {
+
+    static Suspect read(ByteSource in) throws MalformedPacketException {
+      return new Suspect(in.int64(), in.incarnation(), Charges.read(in));
+    }
+
+    @Override
+    public MessageType type() {
+      return MessageType.SUSPECT;
+    }
+
+    @Override
+    public void write(ByteSink to) {
+      Charges.write(charges, to.int64(handle).incarnation(incarnation));
+    }
+
+    @Override
+    public @Nullable String violation() {
+      return charges.isEmpty()
+          ? "a suspicion without an accuser"
+          : Charges.violation(handle, charges);
+    }
+  }
 
   /** The news that a member was declared dead in this incarnation. */
-  record Dead(long handle, int incarnation, List<Charge> charges) implements Update {}
+  record Dead(long handle, int incarnation, List<Charge> charges) implements Update {
+
+    static Dead read(ByteSource in) throws MalformedPacketException {
+      return new Dead(in.int64(), in.incarnation(), Charges.read(in));
+    }
+
+    @Override
+    public MessageType type() {
+      return MessageType.DEAD;
+    }
+
+    @Override
+    public void write(ByteSink to) {
+      Charges.write(charges, to.int64(handle).incarnation(incarnation));
+    }
+
+    @Override
+    public @Nullable String violation() {
+      return Charges.violation(handle, charges);
+    }
+  }
 
   /**
    * The news that a known member has raised its incarnation and nothing else has changed. It takes
@@ -87,6 +185,25 @@ public sealed interface Update extends Message {
     public Refuted(long handle, int incarnation) {
       this(handle, incarnation, null);
     }
+
+    static Refuted read(ByteSource in) throws MalformedPacketException {
+      return new Refuted(in.int64(), in.incarnation(), in.signature());
+    }
+
+    @Override
+    public MessageType type() {
+      return MessageType.REFUTED;
+    }
+
+    @Override
+    public void write(ByteSink to) {
+      to.int64(handle).incarnation(incarnation).signature(signature);
+    }
+
+    @Override
+    public @Nullable String violation() {
+      return MessageRules.handle(handle);
+    }
   }
 
   /**
@@ -99,6 +216,25 @@ public sealed interface Update extends Message {
     /** Creates this news without a signature. */
     public Left(long handle, int incarnation) {
       this(handle, incarnation, null);
+    }
+
+    static Left read(ByteSource in) throws MalformedPacketException {
+      return new Left(in.int64(), in.incarnation(), in.signature());
+    }
+
+    @Override
+    public MessageType type() {
+      return MessageType.LEFT;
+    }
+
+    @Override
+    public void write(ByteSink to) {
+      to.int64(handle).incarnation(incarnation).signature(signature);
+    }
+
+    @Override
+    public @Nullable String violation() {
+      return MessageRules.handle(handle);
     }
   }
 
@@ -153,6 +289,40 @@ public sealed interface Update extends Message {
 
     /** The highest number of hops that is sent. */
     public static final int MAX_HOPS = 255;
+
+    /** The byte before the number of hops. */
+    private static final int HOPS = 0x48;
+
+    static State read(ByteSource in) throws MalformedPacketException {
+      return new State(
+          in.int64(),
+          in.version(),
+          in.version(),
+          in.version(),
+          in.version(),
+          in.list(Limits.STATE_KEYS, Entry.LEAST_BYTES, () -> Entry.read(in)),
+          in.signature(),
+          in.skipMarker(HOPS) ? in.int8() : 0);
+    }
+
+    @Override
+    public MessageType type() {
+      return MessageType.STATE;
+    }
+
+    @Override
+    public void write(ByteSink sink) {
+      sink.int64(handle).varint(from).varint(to).varint(target).varint(purged);
+      sink.list(entries, Entry::write).signature(signature);
+      if (hops != 0) {
+        sink.int8(HOPS).int8(hops);
+      }
+    }
+
+    @Override
+    public @Nullable String violation() {
+      return StateRules.violation(this);
+    }
   }
 
   /**
@@ -160,7 +330,18 @@ public sealed interface Update extends Message {
    *
    * @param value the value, or {@code null} for a deletion
    */
-  record Entry(String key, long version, @Nullable String value) {}
+  record Entry(String key, long version, @Nullable String value) {
+
+    private static final int LEAST_BYTES = 2 + 1 + 1;
+
+    static Entry read(ByteSource in) throws MalformedPacketException {
+      return new Entry(in.text(Limits.KEY_BYTES), in.version(), in.textOrNull(Limits.VALUE_BYTES));
+    }
+
+    void write(ByteSink to) {
+      to.text(key).varint(version).textOrNull(value);
+    }
+  }
 
   /**
    * The accusation of one member, with its evidence.

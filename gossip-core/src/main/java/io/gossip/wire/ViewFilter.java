@@ -2,17 +2,19 @@ package io.gossip.wire;
 
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for an {@link Message.Offer} of the active members that the sender lacks, or has in another
- * version. It is a Bloom filter of the sender's {@linkplain ViewHash parts of the view hash}, so it
- * hides about one in fifteen differences. With another nonce it hides other ones.
+ * Asks for an {@link RepairMessage.Offer} of the active members that the sender lacks, or has in
+ * another version. It is a Bloom filter of the sender's {@linkplain ViewHash parts of the view
+ * hash}, so it hides about one in fifteen differences. With another nonce it hides other ones.
  *
  * @param from the first handle that it covers
  * @param to the last one; handles are compared as unsigned numbers
  * @param words the bits of the filter; at least one word
  */
-public record ViewFilter(long nonce, long from, long to, List<Long> words) implements Message {
+public record ViewFilter(long nonce, long from, long to, List<Long> words)
+    implements RepairMessage {
   private static final int MEMBERS_PER_WORD = 10;
 
   /** Type, length, nonce, both ends of the range and the number of words. */
@@ -42,6 +44,25 @@ public record ViewFilter(long nonce, long from, long to, List<Long> words) imple
   public boolean lacks(long term) {
     long hash = ViewHash.mix(term + nonce);
     return (~words.get(index(hash, words.size())) & bits(hash)) != 0;
+  }
+
+  static ViewFilter read(ByteSource in) throws MalformedPacketException {
+    return new ViewFilter(in.int64(), in.int64(), in.int64(), in.longs());
+  }
+
+  @Override
+  public MessageType type() {
+    return MessageType.VIEW_FILTER;
+  }
+
+  @Override
+  public void write(ByteSink sink) {
+    sink.int64(nonce).int64(from).int64(to).longs(words);
+  }
+
+  @Override
+  public @Nullable String violation() {
+    return words.isEmpty() ? "a filter without bits" : MessageRules.range(from, to);
   }
 
   private static int index(long hash, int words) {

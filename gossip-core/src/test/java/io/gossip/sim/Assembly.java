@@ -6,6 +6,10 @@ import io.gossip.membership.ProtocolRange;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
 import io.gossip.wire.Header;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.JoinAccepted;
+import io.gossip.wire.JoinMessage.Page;
+import io.gossip.wire.JoinMessage.PageRequest;
 import io.gossip.wire.Limits;
 import io.gossip.wire.MalformedPacketException;
 import io.gossip.wire.Message;
@@ -152,7 +156,7 @@ final class Assembly {
     void read() {
       PagedView book = book(seed);
       node.loop().take(new Input.Frame(stream, accepted(book.header)));
-      while (lastRequest instanceof Message.PageRequest request) {
+      while (lastRequest instanceof PageRequest request) {
         lastRequest = null;
         node.loop().take(new Input.Frame(stream, book.after(request.after())));
       }
@@ -168,7 +172,7 @@ final class Assembly {
 
     private ByteBuffer accepted(Header header) {
       writer.begin(header, Limits.FRAME_BYTES);
-      require(writer.add(new Message.JoinAccepted(nonce, joiners.size())));
+      require(writer.add(new JoinAccepted(nonce, joiners.size())));
       return copy(writer.finish());
     }
 
@@ -189,7 +193,7 @@ final class Assembly {
     @Override
     public void write(long number, ByteBuffer frame) {
       for (Message message : messages(frame)) {
-        if (message instanceof Message.Join join) {
+        if (message instanceof Join join) {
           nonce = join.nonce();
         } else if (message instanceof Update update) {
           record.add(update);
@@ -267,7 +271,7 @@ final class Assembly {
 
   private ByteBuffer page(Header header, long end, List<Message> records) {
     writer.begin(header, Limits.FRAME_BYTES);
-    require(writer.add(new Message.Page(end)));
+    require(writer.add(new Page(end)));
     for (Message record : records) {
       require(writer.add(record));
     }

@@ -7,6 +7,7 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ack;
 import io.gossip.wire.Update;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -263,7 +264,7 @@ final class Loop {
    */
   private boolean hasProvenItself(Input.Datagram datagram) {
     List<Message> messages = checker.messages();
-    return messages.stream().anyMatch(Message.Ack.class::isInstance)
+    return messages.stream().anyMatch(Ack.class::isInstance)
         && messages.stream().noneMatch(Update.Alive.class::isInstance)
         && InvariantChecker.isMemberAt(datagram.from(), swim.membership());
   }

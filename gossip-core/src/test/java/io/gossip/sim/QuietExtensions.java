@@ -11,9 +11,9 @@ import io.gossip.addon.table.protocol.Tables;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.swim.engine.Swim;
-import io.gossip.wire.Message;
 import io.gossip.wire.NumberList;
 import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableMessage.TableAnswer;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,7 @@ public final class QuietExtensions implements TableOutput, NumberOutput, LeaseOu
   public void asked(NodeId asker, long nonce, TableEntry entry) {}
 
   @Override
-  public void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers) {}
+  public void surveyed(long ticket, Map<NodeId, TableAnswer> answers) {}
 
   @Override
   public void leavesAsLastHolder() {}

@@ -8,9 +8,9 @@ import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.swim.SwimReport;
 import io.gossip.wire.EntryUse;
-import io.gossip.wire.Message;
 import io.gossip.wire.SignedBytes;
 import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableMessage.TableAnswer;
 import io.gossip.wire.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class SimTable implements TableOutput {
   private boolean isAnsweredByMember;
   private boolean wasLastHolder;
   private String refusal = "";
-  private final List<Map<NodeId, Message.TableAnswer>> surveys = new ArrayList<>();
+  private final List<Map<NodeId, TableAnswer>> surveys = new ArrayList<>();
 
   SimTable(SimWorld world, SimNode node, TableName name) {
     this.world = world;
@@ -93,7 +93,7 @@ public final class SimTable implements TableOutput {
   }
 
   /** Returns the results of its surveys. */
-  public List<Map<NodeId, Message.TableAnswer>> surveys() {
+  public List<Map<NodeId, TableAnswer>> surveys() {
     return surveys;
   }
 
@@ -170,14 +170,14 @@ public final class SimTable implements TableOutput {
 
   @Override
   public void asked(NodeId asker, long nonce, TableEntry entry) {
-    Message.TableAnswer answer =
-        new Message.TableAnswer(
+    TableAnswer answer =
+        new TableAnswer(
             table.name(), nonce, refusal.isEmpty() ? EntryUse.APPLIED : EntryUse.REFUSED, refusal);
     call((input, now) -> input.answer(now, asker, answer));
   }
 
   @Override
-  public void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers) {
+  public void surveyed(long ticket, Map<NodeId, TableAnswer> answers) {
     surveys.add(answers);
   }
 

@@ -9,7 +9,9 @@ import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.members.Peer;
-import io.gossip.wire.Message;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
 import io.gossip.wire.Update;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -217,10 +219,10 @@ class AddressChangeTest {
 
     c.says(new Update.Refuted(b.handle(), moved));
     c.disagrees = true;
-    c.says(new Message.Offer(List.of(new Message.DigestEntry(b.handle(), moved, 0))));
+    c.says(new Offer(List.of(new DigestEntry(b.handle(), moved, 0))));
 
     assertThat(b.record().incarnation()).isEqualTo(b.incarnation);
-    assertThat(harness.sent(Message.Fetch.class, c))
+    assertThat(harness.sent(Fetch.class, c))
         .anySatisfy(
             fetch -> assertThat(fetch.entries()).anyMatch(entry -> entry.handle() == b.handle()));
   }

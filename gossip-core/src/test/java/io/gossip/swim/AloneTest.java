@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossip.membership.Evidence;
 import io.gossip.membership.MembershipEvent.Failed;
 import io.gossip.swim.SingleNodeHarness.Actor;
-import io.gossip.wire.Message.Ack;
+import io.gossip.wire.ProbeMessage.Ack;
 import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.List;

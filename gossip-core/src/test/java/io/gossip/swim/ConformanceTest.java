@@ -11,7 +11,7 @@ import io.gossip.membership.MembershipEvent.Left;
 import io.gossip.sim.Effect;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.wire.Message.Ping;
+import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.List;

@@ -249,7 +249,8 @@ class IdentityTest {
     b.says(new Update.Alive(self.id(), self.generation() + 1, 0, elsewhere, "", Protocol.RANGE, 0));
     harness.advanceTime(Duration.ofSeconds(3));
     assertThat(
-            harness.sent(io.gossip.wire.Message.Ping.class, harness.new Actor("self", elsewhere)))
+            harness.sent(
+                io.gossip.wire.ProbeMessage.Ping.class, harness.new Actor("self", elsewhere)))
         .isNotEmpty();
     assertThat(harness.swim.phase()).isEqualTo(Phase.JOINED);
     assertThat(harness.swim.membership().self().generation()).isGreaterThan(self.generation() + 1);

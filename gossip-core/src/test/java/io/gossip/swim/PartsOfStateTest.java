@@ -9,7 +9,7 @@ import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.VersionedState;
 import io.gossip.wire.Limits;
-import io.gossip.wire.Message.Fetch;
+import io.gossip.wire.RepairMessage.Fetch;
 import io.gossip.wire.Signature;
 import io.gossip.wire.SignedBytes;
 import io.gossip.wire.Update;

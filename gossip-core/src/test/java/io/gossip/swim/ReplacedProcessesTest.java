@@ -8,7 +8,7 @@ import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
-import io.gossip.wire.Message.JoinRefused;
+import io.gossip.wire.JoinMessage.JoinRefused;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;

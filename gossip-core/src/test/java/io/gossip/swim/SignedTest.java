@@ -8,8 +8,11 @@ import io.gossip.sim.SimSigner;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.suspicion.ConfirmationPolicy;
+import io.gossip.wire.JoinMessage.JoinRefused;
 import io.gossip.wire.Message;
-import io.gossip.wire.Message.JoinRefused;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.WrongTarget;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
 import java.time.Duration;
@@ -40,7 +43,7 @@ class SignedTest {
     harness.swim.reportFailure(harness.now(), insider.id); // this makes the node ping it
     harness.react();
     long nonce = lastPing(insider);
-    insider.says(new Message.Ack(nonce, 0), new Update.Left(victim.handle(), 0));
+    insider.says(new Ack(nonce, 0), new Update.Left(victim.handle(), 0));
 
     assertNamed(insider);
   }
@@ -51,7 +54,7 @@ class SignedTest {
     relays.forEach(relay -> relay.nacks = false);
     victim.answers = false;
     long nonce = harness.requestsFor(victim, relays).get(0).nonce();
-    victim.says(new Message.Ack(nonce, 0), new Update.Left(insider.handle(), 0)); // by a relay
+    victim.says(new Ack(nonce, 0), new Update.Left(insider.handle(), 0)); // by a relay
 
     assertThat(victim.status()).isEqualTo(MemberStatus.ALIVE);
     signing.assertForged();
@@ -78,8 +81,7 @@ class SignedTest {
   }
 
   private long lastPing(Actor to) {
-    List<Message.Ping> pings =
-        SingleNodeHarness.messages(harness.effects(), Message.Ping.class, to.address);
+    List<Ping> pings = SingleNodeHarness.messages(harness.effects(), Ping.class, to.address);
     return pings.get(pings.size() - 1).nonce();
   }
 
@@ -260,8 +262,8 @@ class SignedTest {
     for (Effect effect : harness.effects()) {
       if (effect instanceof Effect.Sent sent && sent.to().equals(victim.address)) {
         for (Message message : sent.messages()) {
-          if (message instanceof Message.Ping ping) {
-            insider.saysFrom(victim.address, new Message.WrongTarget(ping.nonce(), ping.target()));
+          if (message instanceof Ping ping) {
+            insider.saysFrom(victim.address, new WrongTarget(ping.nonce(), ping.target()));
           }
         }
       }

@@ -15,6 +15,7 @@ import io.gossip.wire.Message;
 import io.gossip.wire.PacketReader;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.Protocol;
+import io.gossip.wire.RepairMessage.Digest;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -166,8 +167,7 @@ public final class TwoNodes {
     }
 
     private boolean isLost(List<Message> messages) {
-      return messages.stream().anyMatch(Message.Digest.class::isInstance)
-          && digestsUntilLoss-- == 0;
+      return messages.stream().anyMatch(Digest.class::isInstance) && digestsUntilLoss-- == 0;
     }
 
     @Override

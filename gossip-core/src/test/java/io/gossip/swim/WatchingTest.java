@@ -22,7 +22,7 @@ import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.probe.IncomingWatchLinks;
-import io.gossip.wire.Message.Watch;
+import io.gossip.wire.ProbeMessage.Watch;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

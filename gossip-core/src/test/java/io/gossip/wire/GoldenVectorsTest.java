@@ -41,7 +41,7 @@ class GoldenVectorsTest {
   void messageIsWrittenAndReadAsDocumented(MessageType type) throws MalformedPacketException {
     Message message =
         Samples.oneOfEach().stream()
-            .filter(m -> MessageType.of(m) == type)
+            .filter(m -> m.type() == type)
             .findFirst()
             .orElseThrow(() -> new AssertionError("Add a message of type " + type + " to Samples"));
 

@@ -47,7 +47,7 @@ class MessageRulesTest {
       throws MalformedPacketException {
     Packet packet = reader.read(ByteBuffer.wrap(RawPacket.withBody(type, body)));
 
-    assertThat(packet.messages()).extracting(MessageType::of).containsExactly(type);
+    assertThat(packet.messages()).extracting(Message::type).containsExactly(type);
   }
 
   @ParameterizedTest(name = "{0}: {2}")

@@ -17,7 +17,7 @@ class MessageTypeTest {
     assertThat(samples).extracting(Message::getClass).containsAll(kindsOf(Message.class));
     for (Message sample : samples) {
       String name = sample.getClass().getSimpleName();
-      assertThat(MessageType.of(sample).name())
+      assertThat(sample.type().name())
           .isEqualTo(name.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT));
     }
   }

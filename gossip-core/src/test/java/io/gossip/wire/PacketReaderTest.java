@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.gossip.membership.ProtocolRange;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.Page;
 import io.gossip.wire.MalformedPacketException.Reason;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -17,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class PacketReaderTest {
 
-  private static final Message.Join JOIN = new Message.Join(9, false, Message.Join.SEED);
-  private static final Message.Page PAGE = new Message.Page(7);
+  private static final Join JOIN = new Join(9, false, Join.SEED);
+  private static final Page PAGE = new Page(7);
 
   /** Type 53, length 8, the handle 7: the bytes of {@link #PAGE}. */
   private static final String PAGE_HEX = "35 08 0000000000000007";
@@ -130,7 +132,7 @@ class PacketReaderTest {
       int start = 33 + 1 + Varint.size(plain.length - 33);
       int body = plain.length - start;
       ByteBuffer tail = ByteBuffer.allocate(body + 12);
-      tail.put((byte) MessageType.of(message).code());
+      tail.put((byte) message.type().code());
       Varint.write(body + 2, tail);
       tail.put(plain, start, body).put((byte) 1).put((byte) 2);
 

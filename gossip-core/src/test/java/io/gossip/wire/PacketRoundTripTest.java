@@ -3,6 +3,7 @@ package io.gossip.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.membership.ProtocolRange;
+import io.gossip.wire.JoinMessage.Busy;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -59,13 +60,13 @@ class PacketRoundTripTest {
 
   @Test
   void ipv4MappedAddressBecomesIpv4() throws MalformedPacketException {
-    byte[] ipv4 = RawPacket.of(Samples.HEADER, new Message.Busy(1, List.of(Samples.IPV4)));
+    byte[] ipv4 = RawPacket.of(Samples.HEADER, new Busy(1, List.of(Samples.IPV4)));
     byte[] mapped =
         RawPacket.withBody(
             MessageType.BUSY, "0000000000000001 01 10 00000000000000000000ffffc0000207 1f0a");
 
     assertThat(reader.read(ByteBuffer.wrap(mapped)).messages())
         .isEqualTo(reader.read(ByteBuffer.wrap(ipv4)).messages())
-        .isEqualTo(List.of(new Message.Busy(1, List.of(Samples.IPV4))));
+        .isEqualTo(List.of(new Busy(1, List.of(Samples.IPV4))));
   }
 }

@@ -5,6 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.gossip.membership.ProtocolRange;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.Page;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Nack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.ProbeMessage.RelayedAck;
+import io.gossip.wire.ProbeMessage.WrongTarget;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +57,7 @@ class PacketWriterTest {
 
   @Test
   void pingCanFillItsPacketAndIsReadAsAnyOther() throws Exception {
-    Message.Ping ping = new Message.Ping(1, 2);
+    Ping ping = new Ping(1, 2);
     for (int budget = 200; budget <= 3_000; budget++) {
       writer.begin(Samples.LARGEST_HEADER, budget);
       writer.addPadded(ping);
@@ -64,7 +72,7 @@ class PacketWriterTest {
 
   @Test
   void messageThatFillsTheBudgetToTheLastByteFits() {
-    Message.Ping ping = new Message.Ping(1, 2);
+    Ping ping = new Ping(1, 2);
     writer.begin(Samples.LARGEST_HEADER, PacketWriter.OVERHEAD + PacketWriter.sizeOf(ping));
     assertThat(writer.add(ping)).isTrue();
     assertThat(writer.remaining()).isZero();
@@ -112,19 +120,19 @@ class PacketWriterTest {
   void noAnswerIsLargerThanItsQuestion() {
     int smallest = Samples.HEADER.incarnation();
     Header small = new Header(1, 0, Samples.CLUSTER, Samples.ALICE, smallest, 0);
-    int ping = RawPacket.of(small, new Message.Ping(1, 2)).length;
-    int pingReq = RawPacket.of(small, new Message.PingReq(1, 2)).length;
+    int ping = RawPacket.of(small, new Ping(1, 2)).length;
+    int pingReq = RawPacket.of(small, new PingReq(1, 2)).length;
 
-    assertThat(size(new Message.Ack(1, Limits.MAX_STATE_VERSION))).isLessThanOrEqualTo(ping);
-    assertThat(size(new Message.WrongTarget(1, 2))).isLessThanOrEqualTo(ping);
-    assertThat(size(new Message.RelayedAck(1, 2, -1))).isLessThanOrEqualTo(pingReq);
-    assertThat(size(new Message.Nack(1, 2))).isLessThanOrEqualTo(pingReq);
+    assertThat(size(new Ack(1, Limits.MAX_STATE_VERSION))).isLessThanOrEqualTo(ping);
+    assertThat(size(new WrongTarget(1, 2))).isLessThanOrEqualTo(ping);
+    assertThat(size(new RelayedAck(1, 2, -1))).isLessThanOrEqualTo(pingReq);
+    assertThat(size(new Nack(1, 2))).isLessThanOrEqualTo(pingReq);
   }
 
   @Test
   void pingAndAckDoNotGrow() {
-    assertThat(RawPacket.of(Samples.HEADER, new Message.Ping(1, 2))).hasSize(55);
-    assertThat(RawPacket.of(Samples.HEADER, new Message.Ack(1, 100))).hasSize(44);
+    assertThat(RawPacket.of(Samples.HEADER, new Ping(1, 2))).hasSize(55);
+    assertThat(RawPacket.of(Samples.HEADER, new Ack(1, 100))).hasSize(44);
   }
 
   @Test
@@ -133,18 +141,18 @@ class PacketWriterTest {
     writer.add(Samples.ALIVE);
     writer.finish();
     writer.begin(Samples.LARGEST_HEADER, 400);
-    writer.add(new Message.Join(9, false, Message.Join.SEED));
+    writer.add(new Join(9, false, Join.SEED));
     writer.begin(Samples.HEADER, 300);
-    writer.add(new Message.Page(7));
+    writer.add(new Page(7));
 
     assertThat(reader.read(writer.finish()))
-        .isEqualTo(new Packet(Samples.HEADER, List.of(new Message.Page(7)), 0, 0));
+        .isEqualTo(new Packet(Samples.HEADER, List.of(new Page(7)), 0, 0));
   }
 
   @Test
   void refusedMessageLeavesThePacketAsItWas() throws MalformedPacketException {
     writer.begin(Samples.HEADER, 500);
-    writer.add(new Message.Join(9, false, Message.Join.SEED));
+    writer.add(new Join(9, false, Join.SEED));
     int remaining = writer.remaining();
 
     assertThatIllegalArgumentException()
@@ -153,7 +161,7 @@ class PacketWriterTest {
 
     assertThat(writer.remaining()).isEqualTo(remaining);
     assertThat(reader.read(writer.finish()).messages())
-        .containsExactly(new Message.Join(9, false, Message.Join.SEED));
+        .containsExactly(new Join(9, false, Join.SEED));
   }
 
   @Test
@@ -170,13 +178,11 @@ class PacketWriterTest {
 
   @Test
   void nothingIsAddedOutsideOfAPacket() {
-    assertThatIllegalStateException()
-        .isThrownBy(() -> writer.add(new Message.Join(1, false, Message.Join.SEED)));
+    assertThatIllegalStateException().isThrownBy(() -> writer.add(new Join(1, false, Join.SEED)));
     assertThatIllegalStateException().isThrownBy(writer::finish);
     writer.begin(Samples.HEADER, 100);
     writer.finish();
-    assertThatIllegalStateException()
-        .isThrownBy(() -> writer.add(new Message.Join(1, false, Message.Join.SEED)));
+    assertThatIllegalStateException().isThrownBy(() -> writer.add(new Join(1, false, Join.SEED)));
   }
 
   /** Returns the size of the packet with the largest header there is. */

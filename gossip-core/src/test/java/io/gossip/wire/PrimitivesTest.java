@@ -35,18 +35,15 @@ class PrimitivesTest {
   }
 
   @Test
-  void everyCharacterIsEncodedAsThePlatformDoes() {
+  void everyCharacterIsMeasuredAsThePlatformEncodesIt() {
     for (int point = 0; point <= Character.MAX_CODE_POINT; point += point < 0x900 ? 1 : 61) {
       if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
         continue;
       }
       String text = "a" + Character.toString(point) + "z";
       byte[] expected = text.getBytes(StandardCharsets.UTF_8);
-      ByteBuffer bytes = ByteBuffer.allocate(6);
-      Utf8.write(text, bytes);
 
       assertThat(Utf8.length(text)).as("U+%X", point).isEqualTo(expected.length);
-      assertThat(RawPacket.bytes(bytes.flip())).as("U+%X", point).isEqualTo(expected);
     }
   }
 

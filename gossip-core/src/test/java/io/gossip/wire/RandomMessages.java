@@ -4,6 +4,33 @@ import io.gossip.membership.Evidence;
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.wire.JoinMessage.Busy;
+import io.gossip.wire.JoinMessage.Introduction;
+import io.gossip.wire.JoinMessage.IntroductionAnswer;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.JoinAccepted;
+import io.gossip.wire.JoinMessage.JoinRefused;
+import io.gossip.wire.JoinMessage.Page;
+import io.gossip.wire.JoinMessage.PageRequest;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Nack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.ProbeMessage.RelayedAck;
+import io.gossip.wire.ProbeMessage.Watch;
+import io.gossip.wire.ProbeMessage.WrongTarget;
+import io.gossip.wire.RangeMessage.Range;
+import io.gossip.wire.RangeMessage.RangeAck;
+import io.gossip.wire.RepairMessage.BucketHashes;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
+import io.gossip.wire.TableMessage.TableAnswer;
+import io.gossip.wire.TableMessage.TablePage;
+import io.gossip.wire.TableMessage.TableQuestion;
+import io.gossip.wire.TableMessage.TableRequest;
+import io.gossip.wire.TableMessage.TableRoot;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,13 +68,13 @@ public final class RandomMessages {
   /** Returns a message of this type. */
   public Message message(MessageType type) {
     return switch (type) {
-      case PING -> new Message.Ping(random.nextLong(), random.nextLong());
-      case ACK -> new Message.Ack(random.nextLong(), version());
-      case WRONG_TARGET -> new Message.WrongTarget(random.nextLong(), random.nextLong());
-      case WATCH -> new Message.Watch(random.nextLong(), handle());
-      case PING_REQ -> new Message.PingReq(random.nextLong(), handle());
-      case RELAYED_ACK -> new Message.RelayedAck(random.nextLong(), handle(), incarnation());
-      case NACK -> new Message.Nack(random.nextLong(), handle());
+      case PING -> new Ping(random.nextLong(), random.nextLong());
+      case ACK -> new Ack(random.nextLong(), version());
+      case WRONG_TARGET -> new WrongTarget(random.nextLong(), random.nextLong());
+      case WATCH -> new Watch(random.nextLong(), handle());
+      case PING_REQ -> new PingReq(random.nextLong(), handle());
+      case RELAYED_ACK -> new RelayedAck(random.nextLong(), handle(), incarnation());
+      case NACK -> new Nack(random.nextLong(), handle());
       case ALIVE -> alive();
       case SUSPECT -> new Update.Suspect(handle(), incarnation(), charges(1));
       case DEAD -> new Update.Dead(handle(), incarnation(), charges(0));
@@ -56,7 +83,7 @@ public final class RandomMessages {
       case REFUTED -> new Update.Refuted(handle(), incarnation(), signature());
       case BUCKET_HASHES -> bucketHashes();
       case DIGEST -> digest();
-      case FETCH -> new Message.Fetch(entries(-1));
+      case FETCH -> new Fetch(entries(-1));
       case VIEW_FILTER ->
           new ViewFilter(
               random.nextLong(),
@@ -68,35 +95,33 @@ public final class RandomMessages {
               text(1, Member.MAX_ZONE_BYTES),
               random.nextInt(Integer.MAX_VALUE),
               random.nextLong(Limits.MAX_AGE_MILLIS + 1));
-      case OFFER -> new Message.Offer(entries(0));
-      case JOIN -> new Message.Join(random.nextLong(), random.nextBoolean(), random.nextLong());
-      case JOIN_ACCEPTED -> new Message.JoinAccepted(random.nextLong(), random.nextInt() >>> 1);
+      case OFFER -> new Offer(entries(0));
+      case JOIN -> new Join(random.nextLong(), random.nextBoolean(), random.nextLong());
+      case JOIN_ACCEPTED -> new JoinAccepted(random.nextLong(), random.nextInt() >>> 1);
       case JOIN_REFUSED ->
-          new Message.JoinRefused(
+          new JoinRefused(
               random.nextLong(),
               any(RefusalReason.values()),
               random.nextLong(Limits.MAX_GENERATION + 1),
               text(0, Limits.DETAIL_BYTES));
-      case BUSY -> new Message.Busy(random.nextLong(), addresses());
-      case PAGE_REQUEST -> new Message.PageRequest(random.nextLong());
-      case PAGE -> new Message.Page(random.nextLong());
+      case BUSY -> new Busy(random.nextLong(), addresses());
+      case PAGE_REQUEST -> new PageRequest(random.nextLong());
+      case PAGE -> new Page(random.nextLong());
       case INTRODUCTION ->
-          new Message.Introduction(
+          new Introduction(
               random.nextLong(),
               address(),
               random.longs(random.nextInt(9)).boxed().toList(),
               addresses());
-      case INTRODUCTION_ANSWER ->
-          new Message.IntroductionAnswer(random.nextLong(), any(Proof.values()));
+      case INTRODUCTION_ANSWER -> new IntroductionAnswer(random.nextLong(), any(Proof.values()));
       case RANGE ->
-          new Message.Range(
+          new Range(
               random.nextLong(),
               random.nextLong() >>> 1,
               random.nextLong() | Long.MIN_VALUE,
               rangeNumber(),
               rangeNumber());
-      case RANGE_ACK ->
-          new Message.RangeAck(random.nextLong(), any(RangeStatus.values()), rangeNumber());
+      case RANGE_ACK -> new RangeAck(random.nextLong(), any(RangeStatus.values()), rangeNumber());
       case NUMBER_LIST ->
           new NumberList(
               random.nextBoolean(),
@@ -106,17 +131,16 @@ public final class RandomMessages {
                   NumberList.Line.of(
                       random.nextLong() | 1,
                       random.doubles(random.nextInt(5), -1e9, 1e9).boxed().toList())));
-      case TABLE_ROOT -> new Message.TableRoot(table(), random.nextLong());
+      case TABLE_ROOT -> new TableRoot(table(), random.nextLong());
       case TABLE_ENTRY -> tableEntry();
       case TABLE_REQUEST ->
-          new Message.TableRequest(
+          new TableRequest(
               table(),
               random.nextLong(),
               random.nextLong(),
               -1,
               random.longs(random.nextInt(Limits.TABLE_HASHES + 1)).boxed().toList());
-      case TABLE_QUESTION ->
-          new Message.TableQuestion(table(), random.nextLong(), random.nextLong());
+      case TABLE_QUESTION -> new TableQuestion(table(), random.nextLong(), random.nextLong());
       case LEASE_ENTRY ->
           new LeaseEntry(
               text(1, 64),
@@ -139,13 +163,13 @@ public final class RandomMessages {
       case STATUS_ANSWER ->
           new StatusAnswer(random.nextLong(), random.nextLong(), random.nextBoolean());
       case TABLE_ANSWER ->
-          new Message.TableAnswer(
+          new TableAnswer(
               table(),
               random.nextLong(),
               any(EntryUse.values()),
               "x".repeat(random.nextInt(Limits.TABLE_DETAIL_BYTES + 1)));
       case TABLE_PAGE ->
-          new Message.TablePage(
+          new TablePage(
               table(),
               random.nextLong(),
               random.nextLong(),
@@ -212,33 +236,32 @@ public final class RandomMessages {
         random.nextInt(256));
   }
 
-  private Message.BucketHashes bucketHashes() {
+  private BucketHashes bucketHashes() {
     int bits = random.nextInt(1, Limits.BUCKET_BITS + 1);
     int first = random.nextInt(1 << bits);
     List<Long> sums = new ArrayList<>();
     for (int i = random.nextInt(1, Math.min(64, (1 << bits) - first) + 1); i > 0; i--) {
       sums.add(random.nextLong());
     }
-    return new Message.BucketHashes(bits, first, sums);
+    return new BucketHashes(bits, first, sums);
   }
 
-  private Message.Digest digest() {
-    List<Message.DigestEntry> entries = entries(0);
+  private Digest digest() {
+    List<DigestEntry> entries = entries(0);
     entries.sort((a, b) -> Long.compareUnsigned(a.handle(), b.handle()));
     if (entries.isEmpty()) {
-      return new Message.Digest(5, 5, entries);
+      return new Digest(5, 5, entries);
     }
-    return new Message.Digest(
-        entries.get(0).handle(), entries.get(entries.size() - 1).handle(), entries);
+    return new Digest(entries.get(0).handle(), entries.get(entries.size() - 1).handle(), entries);
   }
 
-  private List<Message.DigestEntry> entries(long leastVersion) {
-    List<Message.DigestEntry> entries = new ArrayList<>();
+  private List<DigestEntry> entries(long leastVersion) {
+    List<DigestEntry> entries = new ArrayList<>();
     for (int i = random.nextInt(60); i > 0; i--) {
       long version = random.nextInt(5) == 0 ? leastVersion : version();
-      entries.add(new Message.DigestEntry(handle(), incarnation(), version));
+      entries.add(new DigestEntry(handle(), incarnation(), version));
     }
-    entries.sort(Comparator.comparingLong(Message.DigestEntry::stateVersion));
+    entries.sort(Comparator.comparingLong(DigestEntry::stateVersion));
     return entries;
   }
 

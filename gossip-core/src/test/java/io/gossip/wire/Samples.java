@@ -3,6 +3,33 @@ package io.gossip.wire;
 import io.gossip.membership.Evidence;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.wire.JoinMessage.Busy;
+import io.gossip.wire.JoinMessage.Introduction;
+import io.gossip.wire.JoinMessage.IntroductionAnswer;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.JoinAccepted;
+import io.gossip.wire.JoinMessage.JoinRefused;
+import io.gossip.wire.JoinMessage.Page;
+import io.gossip.wire.JoinMessage.PageRequest;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Nack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.ProbeMessage.RelayedAck;
+import io.gossip.wire.ProbeMessage.Watch;
+import io.gossip.wire.ProbeMessage.WrongTarget;
+import io.gossip.wire.RangeMessage.Range;
+import io.gossip.wire.RangeMessage.RangeAck;
+import io.gossip.wire.RepairMessage.BucketHashes;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
+import io.gossip.wire.TableMessage.TableAnswer;
+import io.gossip.wire.TableMessage.TablePage;
+import io.gossip.wire.TableMessage.TableQuestion;
+import io.gossip.wire.TableMessage.TableRequest;
+import io.gossip.wire.TableMessage.TableRoot;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -49,13 +76,13 @@ final class Samples {
   /** One of each type, in the order of the types. */
   static List<Message> oneOfEach() {
     return List.of(
-        new Message.Ping(NONCE, BOB),
-        new Message.Ack(NONCE, 5),
-        new Message.WrongTarget(NONCE, BOB),
-        new Message.PingReq(NONCE, BOB),
-        new Message.RelayedAck(NONCE, BOB, 200),
-        new Message.Nack(NONCE, BOB),
-        new Message.Watch(NONCE, BOB),
+        new Ping(NONCE, BOB),
+        new Ack(NONCE, 5),
+        new WrongTarget(NONCE, BOB),
+        new PingReq(NONCE, BOB),
+        new RelayedAck(NONCE, BOB, 200),
+        new Nack(NONCE, BOB),
+        new Watch(NONCE, BOB),
         ALIVE,
         new Update.Suspect(
             BOB,
@@ -76,36 +103,30 @@ final class Samples {
                 new Update.Entry("canary", 5, null),
                 new Update.Entry("label", 6, "größe €"))),
         new Update.Refuted(BOB, 5),
-        new Message.BucketHashes(4, 14, List.of(1L, -1L)),
-        new Message.Digest(
-            0,
-            -1,
-            List.of(new Message.DigestEntry(BOB, 4, 0), new Message.DigestEntry(ALICE, -1, 300))),
-        new Message.Fetch(
-            List.of(new Message.DigestEntry(BOB, 4, 2), new Message.DigestEntry(ALICE, 0, -1))),
-        new Message.Offer(
-            List.of(new Message.DigestEntry(ALICE, 5, 0), new Message.DigestEntry(BOB, 200, 7))),
+        new BucketHashes(4, 14, List.of(1L, -1L)),
+        new Digest(0, -1, List.of(new DigestEntry(BOB, 4, 0), new DigestEntry(ALICE, -1, 300))),
+        new Fetch(List.of(new DigestEntry(BOB, 4, 2), new DigestEntry(ALICE, 0, -1))),
+        new Offer(List.of(new DigestEntry(ALICE, 5, 0), new DigestEntry(BOB, 200, 7))),
         ViewFilter.of(
             NONCE, 0, -1, new long[] {ViewHash.of(ALICE, 5, 0), ViewHash.of(BOB, 200, 7)}),
         new UnreachableZone("eu/c", 9, 120_000),
-        new Message.Join(NONCE, false, Message.Join.SEED),
-        new Message.JoinAccepted(NONCE, 64),
-        new Message.JoinRefused(
-            NONCE, RefusalReason.UNREACHABLE, 0, "no answer from 192.0.2.7:7946"),
-        new Message.Busy(NONCE, List.of(IPV4, IPV6)),
-        new Message.PageRequest(BOB),
-        new Message.Page(ALICE),
-        new Message.Introduction(NONCE, IPV4, List.of(ALICE, BOB), List.of(IPV6)),
-        new Message.IntroductionAnswer(NONCE, Proof.SEED),
-        new Message.Range(NONCE, BOB, ALICE, 7, 3_000),
-        new Message.RangeAck(NONCE, RangeStatus.DONE, 8),
+        new Join(NONCE, false, Join.SEED),
+        new JoinAccepted(NONCE, 64),
+        new JoinRefused(NONCE, RefusalReason.UNREACHABLE, 0, "no answer from 192.0.2.7:7946"),
+        new Busy(NONCE, List.of(IPV4, IPV6)),
+        new PageRequest(BOB),
+        new Page(ALICE),
+        new Introduction(NONCE, IPV4, List.of(ALICE, BOB), List.of(IPV6)),
+        new IntroductionAnswer(NONCE, Proof.SEED),
+        new Range(NONCE, BOB, ALICE, 7, 3_000),
+        new RangeAck(NONCE, RangeStatus.DONE, 8),
         new NumberList(false, 7, 150, List.of(NumberList.Line.of(BOB, List.of(412.0, Double.NaN)))),
-        new Message.TableRoot(TableName.SETTINGS, 9),
+        new TableRoot(TableName.SETTINGS, 9),
         SETTING,
-        new Message.TableRequest(TableName.SETTINGS, 1, 0, -1, List.of(9L)),
-        new Message.TablePage(TableName.REVOCATIONS, 1, -1, 9, true),
-        new Message.TableQuestion(TableName.SETTINGS, 1, 9),
-        new Message.TableAnswer(TableName.SETTINGS, 1, EntryUse.REFUSED, "no"),
+        new TableRequest(TableName.SETTINGS, 1, 0, -1, List.of(9L)),
+        new TablePage(TableName.REVOCATIONS, 1, -1, 9, true),
+        new TableQuestion(TableName.SETTINGS, 1, 9),
+        new TableAnswer(TableName.SETTINGS, 1, EntryUse.REFUSED, "no"),
         LEASE,
         new LeaseSums(60, List.of(LEASE.hash())),
         new LeaseRenewals(List.of(LeaseEntry.hashOfKey("A/1"))),

@@ -5,6 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.gossip.membership.Evidence;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
+import io.gossip.wire.JoinMessage.Busy;
+import io.gossip.wire.JoinMessage.JoinAccepted;
+import io.gossip.wire.JoinMessage.JoinRefused;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.RepairMessage.BucketHashes;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,8 +40,8 @@ class WriterRulesTest {
       six.add(new Update.Charge(i, Evidence.SILENT));
     }
     return Stream.of(
-        new Message.Ack(1, -1),
-        new Message.Ack(1, Limits.MAX_STATE_VERSION + 1),
+        new Ack(1, -1),
+        new Ack(1, Limits.MAX_STATE_VERSION + 1),
         alive("a", -1, Samples.IPV4, "", 0),
         alive("a", Limits.MAX_GENERATION + 1, Samples.IPV4, "", 0),
         alive("a", 1, InetSocketAddress.createUnresolved("host", 1), "", 0),
@@ -52,15 +61,15 @@ class WriterRulesTest {
         new Update.State(1, -1, 1, 0, 0, List.of(new Update.Entry("k", 1, "v"))),
         new Update.State(1, 0, 1, -1, 0, List.of(new Update.Entry("k", 1, "v"))),
         new Update.State(1, 0, 1, 0, -1, List.of(new Update.Entry("k", 1, "v"))),
-        new Message.BucketHashes(4, -1, List.of(1L)),
-        new Message.Fetch(List.of(new Message.DigestEntry(1, 0, -2))),
-        new Message.Digest(0, -1, List.of(new Message.DigestEntry(1, 0, -1))),
-        new Message.Offer(List.of(new Message.DigestEntry(1, 0, -1))),
-        new Message.JoinAccepted(1, -1),
-        new Message.JoinRefused(1, RefusalReason.FULL, -1, ""),
-        new Message.JoinRefused(1, RefusalReason.FULL, 0, "x".repeat(257)),
-        new Message.JoinRefused(1, RefusalReason.FULL, 0, "a\nb"),
-        new Message.Busy(1, Collections.nCopies(9, Samples.IPV4)));
+        new BucketHashes(4, -1, List.of(1L)),
+        new Fetch(List.of(new DigestEntry(1, 0, -2))),
+        new Digest(0, -1, List.of(new DigestEntry(1, 0, -1))),
+        new Offer(List.of(new DigestEntry(1, 0, -1))),
+        new JoinAccepted(1, -1),
+        new JoinRefused(1, RefusalReason.FULL, -1, ""),
+        new JoinRefused(1, RefusalReason.FULL, 0, "x".repeat(257)),
+        new JoinRefused(1, RefusalReason.FULL, 0, "a\nb"),
+        new Busy(1, Collections.nCopies(9, Samples.IPV4)));
   }
 
   private static Message alive(

@@ -1,8 +1,17 @@
 package io.gossip.bench.attack;
 
 import io.gossip.wire.Header;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.PageRequest;
 import io.gossip.wire.Message;
-import io.gossip.wire.Message.DigestEntry;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.ProbeMessage.Watch;
+import io.gossip.wire.RepairMessage.BucketHashes;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.io.IOException;
@@ -113,18 +122,18 @@ final class AmplifyAttack implements Attack {
     List<DigestEntry> entries = handles.stream().map(h -> new DigestEntry(h, 0, 0)).toList();
     Map<String, List<Message>> messages = new LinkedHashMap<>();
     messages.put("nothing", List.of());
-    messages.put("Ping", List.of(new Message.Ping(1, 0)));
-    messages.put("Ping for another", List.of(new Message.Ping(1, other)));
-    messages.put("PingReq", List.of(new Message.PingReq(1, other)));
-    messages.put("Watch", List.of(new Message.Watch(1, 0xabc)));
-    messages.put("Digest of nobody", List.of(new Message.Digest(0, -1, List.of())));
-    messages.put("BucketHashes", List.of(new Message.BucketHashes(1, 0, List.of(1L, 2L))));
-    messages.put("Fetch of all", List.of(new Message.Fetch(entries)));
-    messages.put("Fetch of one", List.of(new Message.Fetch(entries.subList(0, 1))));
+    messages.put("Ping", List.of(new Ping(1, 0)));
+    messages.put("Ping for another", List.of(new Ping(1, other)));
+    messages.put("PingReq", List.of(new PingReq(1, other)));
+    messages.put("Watch", List.of(new Watch(1, 0xabc)));
+    messages.put("Digest of nobody", List.of(new Digest(0, -1, List.of())));
+    messages.put("BucketHashes", List.of(new BucketHashes(1, 0, List.of(1L, 2L))));
+    messages.put("Fetch of all", List.of(new Fetch(entries)));
+    messages.put("Fetch of one", List.of(new Fetch(entries.subList(0, 1))));
     messages.put("ViewFilter", List.of(new ViewFilter(1, 0, -1, List.of(0L))));
-    messages.put("Offer", List.of(new Message.Offer(List.of(new DigestEntry(member, 0, 0)))));
-    messages.put("Join", List.of(new Message.Join(1, false, Message.Join.SEED)));
-    messages.put("PageRequest", List.of(new Message.PageRequest(0)));
+    messages.put("Offer", List.of(new Offer(List.of(new DigestEntry(member, 0, 0)))));
+    messages.put("Join", List.of(new Join(1, false, Join.SEED)));
+    messages.put("PageRequest", List.of(new PageRequest(0)));
     messages.put("Dead of nobody known", List.of(new Update.Dead(0xdead, 0, List.of())));
     Map<String, byte[]> questions = new LinkedHashMap<>();
     messages.forEach((name, list) -> {

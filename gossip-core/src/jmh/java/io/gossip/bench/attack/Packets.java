@@ -6,6 +6,7 @@ import io.gossip.crypto.PacketLimits;
 import io.gossip.wire.Header;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
@@ -30,7 +31,7 @@ final class Packets {
   }
 
   static byte[] ping(long nonce) {
-    return plain(Secrets.CLUSTER, 1, 0, List.of(new Message.Ping(nonce, 0)));
+    return plain(Secrets.CLUSTER, 1, 0, List.of(new Ping(nonce, 0)));
   }
 
   static PacketCipher cipher(int keyNumber, String cluster) {

@@ -7,6 +7,7 @@ import io.gossip.wire.Header;
 import io.gossip.wire.MalformedPacketException;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketReader;
+import io.gossip.wire.ProbeMessage.Ack;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -96,7 +97,7 @@ final class PingLoad implements AutoCloseable {
         ByteBuffer plain = opened(ByteBuffer.wrap(packet.getData(), 0, packet.getLength()));
         if (plain != null) {
           for (Message message : reader.read(plain).messages()) {
-            if (message instanceof Message.Ack ack) {
+            if (message instanceof Ack ack) {
               answeredAt.set((int) (ack.nonce() - 1), System.nanoTime());
             }
           }

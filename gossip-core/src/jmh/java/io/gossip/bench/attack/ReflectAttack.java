@@ -1,7 +1,11 @@
 package io.gossip.bench.attack;
 
 import io.gossip.wire.Header;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.JoinMessage.PageRequest;
 import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.RepairMessage.Digest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -49,10 +53,10 @@ final class ReflectAttack implements Attack {
     List<byte[]> questions = new ArrayList<>();
     List<Message> messages =
         List.of(
-            new Message.Ping(1, 0),
-            new Message.Join(2, false, Message.Join.SEED),
-            new Message.PageRequest(0),
-            new Message.Digest(0, -1, List.of()));
+            new Ping(1, 0),
+            new Join(2, false, Join.SEED),
+            new PageRequest(0),
+            new Digest(0, -1, List.of()));
     for (Message message : messages) {
       questions.add(Packets.plain(Secrets.CLUSTER, 1, Header.PULL, List.of(message)));
       byte[] packet = Packets.plain(Secrets.CLUSTER, 1, 0, List.of(message));

@@ -11,6 +11,7 @@ import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class RepairQueue implements PendingPings.Sender {
     if (!to.isEchoed() && waiting.stream().noneMatch(other -> other.to == to)) {
       pings.add(nonce, this);
       timers.whileMember(
-          now + 1, then -> outbox.sendBare(then, to.address(), new Message.Ping(nonce, to.handle)));
+          now + 1, then -> outbox.sendBare(then, to.address(), new Ping(nonce, to.handle)));
     }
     waiting.add(new Waiting(to, subject, now, nonce, content));
     arm(now + 1);

@@ -18,10 +18,10 @@ import io.gossip.setting.SettingRefusedException.Reason;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.wire.Header;
 import io.gossip.wire.Limits;
-import io.gossip.wire.Message;
 import io.gossip.wire.Signature;
 import io.gossip.wire.SignedBytes;
 import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableMessage.TableAnswer;
 import io.gossip.wire.TableName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -248,7 +248,7 @@ public final class TableCopy implements TableOutput {
   }
 
   @Override
-  public void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers) {
+  public void surveyed(long ticket, Map<NodeId, TableAnswer> answers) {
     questions.surveyed(ticket, answers);
   }
 

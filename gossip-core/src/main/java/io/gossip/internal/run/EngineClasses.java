@@ -27,8 +27,8 @@ final class EngineClasses {
       swim.spread.Broadcasts swim.suspicion.CrashQuorum swim.suspicion.LocalMember
       swim.suspicion.Reconciler swim.suspicion.ReturnChecks swim.transmit.BandwidthShares
       swim.transmit.RepliesToDeparted wire.EntryUse wire.EvidenceCode wire.MalformedPacketException
-      wire.MessageReader wire.MessageRules wire.MessageType wire.MessageWriter wire.Notice
-      wire.NumberList wire.Payload wire.Proof wire.Protocol wire.RangeStatus wire.RefusalReason
+      wire.MessageType wire.Notice
+      wire.NumberList wire.Proof wire.Protocol wire.RangeStatus wire.RefusalReason
       wire.TableName wire.Fields swim.join.SourceContact
       """;
 

@@ -3,8 +3,8 @@ package io.gossip.swim.engine;
 import io.gossip.swim.join.Proofs;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.wire.Message;
-import io.gossip.wire.Message.Ping;
 import io.gossip.wire.Packet;
+import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
 
 /**

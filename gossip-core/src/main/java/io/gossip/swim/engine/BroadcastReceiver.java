@@ -11,6 +11,9 @@ import io.gossip.swim.spread.Newcomers;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.spread.UrgentNews;
 import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.RangeMessage.Range;
+import io.gossip.wire.RangeMessage.RangeAck;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -44,8 +47,8 @@ final class BroadcastReceiver {
   }
 
   boolean handles(Message message) {
-    return message instanceof Message.Range
-        || message instanceof Message.RangeAck
+    return message instanceof Range
+        || message instanceof RangeAck
         || extensions.ownerOf(message) != null;
   }
 
@@ -53,7 +56,7 @@ final class BroadcastReceiver {
   boolean isOnlyNews(List<Message> packet) {
     return !packet.isEmpty()
         && handles(packet.get(packet.size() - 1))
-        && packet.stream().noneMatch(Message.Ping.class::isInstance);
+        && packet.stream().noneMatch(Ping.class::isInstance);
   }
 
   /** Handles a packet after its updates have been applied. */
@@ -76,7 +79,7 @@ final class BroadcastReceiver {
   boolean confirmUnknownLeave(long now, InetSocketAddress from, List<Message> messages) {
     if (messages.size() == 2
         && messages.get(0) instanceof Update.Left left
-        && messages.get(1) instanceof Message.Range range
+        && messages.get(1) instanceof Range range
         && list.find(left.handle()) == null) {
       broadcasts.decline(now, from, range);
       return true;
@@ -85,13 +88,13 @@ final class BroadcastReceiver {
   }
 
   private void fromMember(long now, Peer sender, List<Message> messages) {
-    Message.Range range = null;
+    Range range = null;
 
     for (int i = 0; i < messages.size(); i++) {
       Message message = messages.get(i);
-      if (message instanceof Message.Range given) {
+      if (message instanceof Range given) {
         range = given;
-      } else if (message instanceof Message.RangeAck ack) {
+      } else if (message instanceof RangeAck ack) {
         broadcasts.answered(now, sender, ack);
       }
     }

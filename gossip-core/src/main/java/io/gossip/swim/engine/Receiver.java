@@ -15,18 +15,17 @@ import io.gossip.swim.suspicion.IdConflictCheck;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.sync.Reconnecting;
 import io.gossip.wire.Header;
+import io.gossip.wire.JoinMessage.JoinRefused;
 import io.gossip.wire.MalformedPacketException;
 import io.gossip.wire.Message;
-import io.gossip.wire.Message.Ack;
-import io.gossip.wire.Message.JoinRefused;
-import io.gossip.wire.Message.Nack;
-import io.gossip.wire.Message.Ping;
-import io.gossip.wire.Message.PingReq;
-import io.gossip.wire.Message.RelayedAck;
-import io.gossip.wire.Message.WrongTarget;
-import io.gossip.wire.MessageType;
 import io.gossip.wire.Packet;
 import io.gossip.wire.PacketReader;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Nack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
+import io.gossip.wire.ProbeMessage.RelayedAck;
+import io.gossip.wire.ProbeMessage.WrongTarget;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.UnreachableZone;
@@ -111,7 +110,7 @@ final class Receiver {
       stats.add(Counter.MESSAGES_SKIPPED, packet.skipped());
       stats.add(Counter.MESSAGES_LOST, packet.lost());
       for (int i = 0; i < packet.messages().size(); i++) {
-        stats.received(MessageType.of(packet.messages().get(i)), 1);
+        stats.received(packet.messages().get(i).type(), 1);
       }
       return packet;
     } catch (MalformedPacketException malformed) {

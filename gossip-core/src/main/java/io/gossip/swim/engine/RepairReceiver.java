@@ -6,6 +6,10 @@ import io.gossip.swim.sync.CatchUp;
 import io.gossip.swim.sync.CatchUpAnswers;
 import io.gossip.wire.Header;
 import io.gossip.wire.Message;
+import io.gossip.wire.RepairMessage.BucketHashes;
+import io.gossip.wire.RepairMessage.Digest;
+import io.gossip.wire.RepairMessage.Fetch;
+import io.gossip.wire.RepairMessage.Offer;
 import io.gossip.wire.ViewFilter;
 
 /** Passes the messages with which members compare their views to the classes that handle them. */
@@ -26,13 +30,13 @@ final class RepairReceiver {
       catchUpAnswers.asked(now, sender, header.viewHash(), filter);
     } else if (!sender.isEchoed()) {
       antiEntropy.requestedByUnverified(now, sender);
-    } else if (message instanceof Message.BucketHashes hashes) {
+    } else if (message instanceof BucketHashes hashes) {
       antiEntropy.bucketHashes(now, sender, hashes);
-    } else if (message instanceof Message.Digest digest) {
+    } else if (message instanceof Digest digest) {
       antiEntropy.digest(now, sender, digest);
-    } else if (message instanceof Message.Fetch fetch) {
+    } else if (message instanceof Fetch fetch) {
       antiEntropy.fetch(now, sender, fetch);
-    } else if (message instanceof Message.Offer offer) {
+    } else if (message instanceof Offer offer) {
       catchUp.found(antiEntropy.offer(now, sender, offer));
     } else {
       return false;

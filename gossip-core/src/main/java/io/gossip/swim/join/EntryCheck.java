@@ -2,7 +2,7 @@ package io.gossip.swim.join;
 
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.RecentKeys;
-import io.gossip.wire.Message.Join;
+import io.gossip.wire.JoinMessage.Join;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

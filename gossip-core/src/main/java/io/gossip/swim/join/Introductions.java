@@ -7,7 +7,7 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.transmit.Outbox;
-import io.gossip.wire.Message.IntroductionAnswer;
+import io.gossip.wire.JoinMessage.IntroductionAnswer;
 import io.gossip.wire.Proof;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;

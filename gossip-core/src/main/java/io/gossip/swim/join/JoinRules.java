@@ -10,7 +10,7 @@ import io.gossip.swim.suspicion.DepartedCleanup;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.suspicion.MemberRecords;
 import io.gossip.swim.transmit.Signatures;
-import io.gossip.wire.Message.Join;
+import io.gossip.wire.JoinMessage.Join;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;

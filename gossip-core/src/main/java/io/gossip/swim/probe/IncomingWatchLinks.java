@@ -9,8 +9,9 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.StreamProxy;
-import io.gossip.wire.Message;
-import io.gossip.wire.Message.Watch;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Watch;
+import io.gossip.wire.ProbeMessage.WrongTarget;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,7 +82,7 @@ public final class IncomingWatchLinks {
    */
   public void watchRequested(long now, long stream, Watch watch, long sender) {
     if (watch.target() != list.self().handle) {
-      outbox.frame(now, stream, List.of(new Message.WrongTarget(watch.nonce(), watch.target())));
+      outbox.frame(now, stream, List.of(new WrongTarget(watch.nonce(), watch.target())));
       return;
     }
     closeDeparted();
@@ -98,7 +99,7 @@ public final class IncomingWatchLinks {
     }
     incomingLinks.put(stream, watcher);
     output.keep(stream);
-    outbox.frame(now, stream, List.of(new Message.Ack(watch.nonce(), 0)));
+    outbox.frame(now, stream, List.of(new Ack(watch.nonce(), 0)));
     if (self.isLeaving()) {
       sendLeft(now, stream);
     }

@@ -8,8 +8,8 @@ import io.gossip.swim.members.PeerSelector;
 import io.gossip.swim.suspicion.PartitionHold;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.StreamPings;
-import io.gossip.wire.Message.Ping;
-import io.gossip.wire.Message.PingReq;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
 import io.gossip.wire.Update;
 import java.util.List;
 

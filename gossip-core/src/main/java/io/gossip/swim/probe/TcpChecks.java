@@ -6,7 +6,7 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.transmit.Outbox;
-import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ public final class TcpChecks {
     }
     check.isAnswered = false;
     context.pings().add(check.nonce, check);
-    outbox.sendBare(now, member.address(), new Message.Ping(check.nonce, member.handle));
+    outbox.sendBare(now, member.address(), new Ping(check.nonce, member.handle));
   }
 
   /** Ends the check of a member, because a connection has reached it or none is needed. */

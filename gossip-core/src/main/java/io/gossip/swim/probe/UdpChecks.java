@@ -7,7 +7,7 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.transmit.Outbox;
-import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +151,7 @@ public final class UdpChecks {
       if (check.steps++ == PINGS) {
         prober.accept(member, now);
       } else {
-        outbox.sendBare(now, member.address(), new Message.Ping(check.nonce, member.handle));
+        outbox.sendBare(now, member.address(), new Ping(check.nonce, member.handle));
       }
     }
     planStep(now, check);

@@ -15,7 +15,7 @@ import io.gossip.swim.members.Trails;
 import io.gossip.swim.suspicion.PartitionHold;
 import io.gossip.swim.suspicion.SuspicionTerms;
 import io.gossip.swim.transmit.Outbox;
-import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Watch;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -276,7 +276,7 @@ public final class WatchLinks implements Streams.Owner {
     if (link != null) {
       link.askedAt = now;
       output.keep(stream);
-      outbox.frame(now, stream, List.of(new Message.Watch(link.nonce, link.target.handle)));
+      outbox.frame(now, stream, List.of(new Watch(link.nonce, link.target.handle)));
     }
   }
 

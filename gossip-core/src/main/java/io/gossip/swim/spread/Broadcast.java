@@ -11,7 +11,8 @@ import io.gossip.swim.transmit.BandwidthShares;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
-import io.gossip.wire.Message.RangeAck;
+import io.gossip.wire.RangeMessage.Range;
+import io.gossip.wire.RangeMessage.RangeAck;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -300,7 +301,7 @@ public final class Broadcast {
     Ranges.Range range = part.range;
 
     long waitMillis = isCounted ? Math.max(1, (deadline - now) / 1_000_000) : 0;
-    return new Message.Range(
+    return new Range(
         part.nonce,
         range.from(),
         range.to(),

@@ -11,8 +11,9 @@ import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
-import io.gossip.wire.Message.RangeAck;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.RangeMessage.Range;
+import io.gossip.wire.RangeMessage.RangeAck;
 import io.gossip.wire.RangeStatus;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public final class Broadcasts {
   private static final int OVERHEAD =
       PacketWriter.OVERHEAD
           + PacketWriter.sizeOf(
-              new Message.Range(0, 0, 0, Limits.MAX_RANGE_NUMBER, Limits.MAX_RANGE_NUMBER));
+              new Range(0, 0, 0, Limits.MAX_RANGE_NUMBER, Limits.MAX_RANGE_NUMBER));
 
   private static final int MOST_PARTS = 8;
 
@@ -120,7 +121,7 @@ public final class Broadcasts {
    * @param news the news as this node has it now; {@code null} if it has not accepted it. So no
    *     member passes on what it has not checked
    */
-  public void received(long now, Peer sender, Message.Range range, @Nullable News news) {
+  public void received(long now, Peer sender, Range range, @Nullable News news) {
     Broadcast broadcast = taken.get(range.nonce());
     if (broadcast != null) {
       report(now, sender, range, broadcast);
@@ -158,13 +159,13 @@ public final class Broadcasts {
   }
 
   /** Answers a range without passing it on. */
-  public void endHere(long now, Peer sender, Message.Range range) {
+  public void endHere(long now, Peer sender, Range range) {
     stats.add(Counter.BROADCASTS_CAPPED);
     answer(now, sender, range, RangeStatus.DONE, 1);
   }
 
   /** Answers that this node needs the news no longer, and does not pass it on. */
-  public void decline(long now, InetSocketAddress sender, Message.Range range) {
+  public void decline(long now, InetSocketAddress sender, Range range) {
     outbox.sendBare(now, sender, new RangeAck(range.nonce(), RangeStatus.DECLINED, 1));
   }
 
@@ -193,8 +194,7 @@ public final class Broadcasts {
         && OVERHEAD + news.bytes(now + LONGEST_WAIT_NANOS) <= outbox.largestPacket();
   }
 
-  private void passOn(
-      long now, Peer sender, Message.Range range, News news, List<Ranges.Range> parts) {
+  private void passOn(long now, Peer sender, Range range, News news, List<Ranges.Range> parts) {
     Broadcast broadcast =
         run(now, news, Math.min(LONGEST_WAIT_NANOS, range.waitMillis() * 1_000_000L), parts);
     taken.put(range.nonce(), broadcast);
@@ -214,7 +214,7 @@ public final class Broadcasts {
     return broadcast;
   }
 
-  private void report(long now, Peer sender, Message.Range range, Broadcast broadcast) {
+  private void report(long now, Peer sender, Range range, Broadcast broadcast) {
     boolean isDone = range.waitMillis() == 0 || broadcast.isDone();
     answer(
         now,
@@ -224,7 +224,7 @@ public final class Broadcasts {
         Math.min(1 + broadcast.reached(), Limits.MAX_RANGE_NUMBER));
   }
 
-  private void answer(long now, Peer sender, Message.Range range, RangeStatus status, int reached) {
+  private void answer(long now, Peer sender, Range range, RangeStatus status, int reached) {
     outbox.sendBare(now, sender.address(), new RangeAck(range.nonce(), status, reached));
   }
 

@@ -4,7 +4,7 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.transmit.Outbox;
-import io.gossip.wire.Message.Ping;
+import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.util.random.RandomGenerator;

@@ -12,7 +12,7 @@ import io.gossip.swim.members.Tombstones;
 import io.gossip.swim.members.Tombstones.Tombstone;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.swim.transmit.StreamPings;
-import io.gossip.wire.Message.Ping;
+import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -10,8 +10,11 @@ import io.gossip.swim.members.Storm;
 import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
-import io.gossip.wire.Message.DigestEntry;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.RepairMessage.DigestEntry;
+import io.gossip.wire.RepairMessage.Offer;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.util.ArrayList;
@@ -80,7 +83,7 @@ public final class CatchUpAnswers implements PendingPings.Sender {
       long nonce = random.nextLong();
       waiting.put(nonce, new Question(from, filter));
       pings.add(nonce, this);
-      outbox.sendBare(now, from.address(), new Message.Ping(nonce, from.handle));
+      outbox.sendBare(now, from.address(), new Ping(nonce, from.handle));
     }
   }
 
@@ -117,9 +120,8 @@ public final class CatchUpAnswers implements PendingPings.Sender {
     Collections.rotate(missing, random.nextInt(missing.size()));
     List<DigestEntry> offered = affordable(now, missing);
     List<Message> messages = new ArrayList<>();
-    messages.add(new Message.Ack(filter.nonce(), to.state.version()));
-    Digests.slices(offered, outbox.room(to))
-        .forEach(slice -> messages.add(new Message.Offer(slice)));
+    messages.add(new Ack(filter.nonce(), to.state.version()));
+    Digests.slices(offered, outbox.room(to)).forEach(slice -> messages.add(new Offer(slice)));
     outbox.sendAll(now, to, messages, MAX_PACKETS);
   }
 

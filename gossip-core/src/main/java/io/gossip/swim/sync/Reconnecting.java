@@ -8,7 +8,7 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.probe.Prober;
 import io.gossip.swim.transmit.Outbox;
-import io.gossip.wire.Message.Ping;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Timers;
-import io.gossip.wire.Message.Fetch;
+import io.gossip.wire.RepairMessage.Fetch;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -15,6 +15,7 @@ import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
@@ -145,12 +146,12 @@ public final class Outbox {
       room = least > room ? packetSizes.large() : room;
     }
     begin(false, room);
-    addressee = message instanceof Message.Ping ? 0 : to.handle; // a ping names its target itself
+    addressee = message instanceof Ping ? 0 : to.handle; // a ping names its target itself
     if (news != null) {
       put(news);
     }
     put(message);
-    if (message instanceof Message.Ping) {
+    if (message instanceof Ping) {
       attachments.addTo(attach);
     }
     // Another cluster may have the address of a dead member by now. The rumors would count as sent.
@@ -171,7 +172,7 @@ public final class Outbox {
   }
 
   /** Sends a ping and nothing else, in a datagram of the full size. */
-  void sendFilled(long now, InetSocketAddress to, Message.Ping ping) {
+  void sendFilled(long now, InetSocketAddress to, Ping ping) {
     begin(false, packetSizes.large());
     writer.addPadded(ping);
     stats.sent(MessageType.PING, 1);
@@ -190,7 +191,7 @@ public final class Outbox {
     if (packet.remaining() > bytes) {
       return false;
     }
-    stats.sent(MessageType.of(message), 1);
+    stats.sent(message.type(), 1);
     send(now, to, packet);
     return true;
   }
@@ -338,7 +339,7 @@ public final class Outbox {
       if (!frames.add(message)) {
         throw new IllegalStateException("messages must fit a frame: " + message);
       }
-      stats.sent(MessageType.of(message), 1);
+      stats.sent(message.type(), 1);
     }
     ByteBuffer frame = frames.finish();
     stats.add(Counter.FRAMES_SENT);
@@ -410,7 +411,7 @@ public final class Outbox {
     if (!writer.add(message)) {
       return false;
     }
-    stats.sent(MessageType.of(message), 1);
+    stats.sent(message.type(), 1);
     return true;
   }
 

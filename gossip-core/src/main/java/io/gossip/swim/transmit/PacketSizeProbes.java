@@ -10,7 +10,7 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.RoundTrips;
 import io.gossip.swim.members.Timers;
-import io.gossip.wire.Message.Ping;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;

@@ -8,6 +8,7 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Tombstones;
 import io.gossip.swim.members.Tombstones.Tombstone;
+import io.gossip.wire.JoinMessage.JoinRefused;
 import io.gossip.wire.Message;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
@@ -108,7 +109,7 @@ public final class RepliesToDeparted {
   }
 
   private Message staleGeneration(NodeId id) {
-    return new Message.JoinRefused(0, RefusalReason.STALE_GENERATION, newestGeneration(id), "");
+    return new JoinRefused(0, RefusalReason.STALE_GENERATION, newestGeneration(id), "");
   }
 
   /** Returns whether a newer process has replaced this one. */

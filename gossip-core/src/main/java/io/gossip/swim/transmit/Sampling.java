@@ -5,7 +5,7 @@ import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.PendingPings;
 import io.gossip.swim.members.Timers;
-import io.gossip.wire.Message.Ping;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.gossip.swim.StreamEnd;
 import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.members.Timers;
-import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,7 +105,7 @@ public final class StreamPings implements Streams.Owner {
     Attempt attempt = attempts.get(stream);
     if (attempt != null) {
       attempt.reached = true;
-      outbox.frame(now, stream, List.of(new Message.Ping(attempt.nonce, attempt.target)));
+      outbox.frame(now, stream, List.of(new Ping(attempt.nonce, attempt.target)));
     }
   }
 

@@ -27,6 +27,8 @@ import io.gossip.wire.Header;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.Watch;
 import io.netty.channel.epoll.Epoll;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -169,7 +171,7 @@ class ShellTest {
     SwimReport report = shell.report().get(5, TimeUnit.SECONDS);
     long handle = report.members().get(0).member().identity().handle();
     Socket watcher = connect();
-    exchange(watcher, frame(new Message.Watch(42, handle)));
+    exchange(watcher, frame(new Watch(42, handle)));
     Socket other = connect();
     exchange(other, ping());
 
@@ -386,7 +388,7 @@ class ShellTest {
   }
 
   private static byte[] ping() {
-    return frame(new Message.Ping(42, 0));
+    return frame(new Ping(42, 0));
   }
 
   private static byte[] frame(Message message) {

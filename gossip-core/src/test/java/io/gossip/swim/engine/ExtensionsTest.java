@@ -7,6 +7,9 @@ import io.gossip.swim.TwoNodes;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.members.Peer;
 import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.TableMessage.TableRoot;
 import io.gossip.wire.TableName;
 import java.util.List;
 import java.util.Map;
@@ -23,18 +26,18 @@ class ExtensionsTest {
 
     @Override
     public boolean handles(Message message) {
-      return message instanceof Message.TableRoot;
+      return message instanceof TableRoot;
     }
 
     @Override
     public void addToPing(Consumer<Message> ping) {
-      ping.accept(new Message.TableRoot(TableName.SETTINGS, own));
+      ping.accept(new TableRoot(TableName.SETTINGS, own));
     }
 
     @Override
     public void packet(long now, Peer sender, List<Message> messages) {
       for (Message message : messages) {
-        if (message instanceof Message.TableRoot count) {
+        if (message instanceof TableRoot count) {
           byMember.put(sender.member.id().value(), count.sum());
         }
       }
@@ -64,8 +67,8 @@ class ExtensionsTest {
 
     nodes.a.pings();
 
-    assertThat(nodes.a.said(Message.TableRoot.class)).isNotEmpty();
-    assertThat(nodes.b.said(Message.Ack.class)).hasSameSizeAs(nodes.a.said(Message.Ping.class));
+    assertThat(nodes.a.said(TableRoot.class)).isNotEmpty();
+    assertThat(nodes.b.said(Ack.class)).hasSameSizeAs(nodes.a.said(Ping.class));
   }
 
   @Test

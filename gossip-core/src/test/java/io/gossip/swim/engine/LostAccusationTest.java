@@ -11,7 +11,8 @@ import io.gossip.swim.Sharing;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.members.Peer;
-import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ping;
+import io.gossip.wire.ProbeMessage.PingReq;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.net.InetAddress;
@@ -62,7 +63,7 @@ class LostAccusationTest {
 
     runUntil(7 * SECOND);
 
-    assertThat(output.takeMessages(Message.Ping.class, suspect.address())).hasSize(1);
+    assertThat(output.takeMessages(Ping.class, suspect.address())).hasSize(1);
   }
 
   @ParameterizedTest
@@ -91,7 +92,7 @@ class LostAccusationTest {
     accuseInPoorHealth(1);
     runUntil(9 * SECOND);
     Peer relay = members.get(3);
-    for (Message.PingReq asked : output.takeMessages(Message.PingReq.class, relay.address())) {
+    for (PingReq asked : output.takeMessages(PingReq.class, relay.address())) {
       node.prober.nacked(now, asked.nonce(), relay);
     }
 

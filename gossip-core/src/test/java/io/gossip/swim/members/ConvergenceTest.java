@@ -10,6 +10,7 @@ import io.gossip.swim.SingleNodeHarness;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.wire.Message;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,7 +138,7 @@ class ConvergenceTest {
   private static boolean holdsPing(List<Message> messages, List<SingleNodeHarness.Actor> targets) {
     return messages.stream()
         .anyMatch(message ->
-            message instanceof Message.Ping ping
+            message instanceof Ping ping
                 && targets.stream().anyMatch(each -> each.handle() == ping.target()));
   }
 

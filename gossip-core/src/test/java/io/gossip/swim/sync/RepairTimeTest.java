@@ -10,7 +10,7 @@ import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.TwoNodes;
-import io.gossip.wire.Message.Ping;
+import io.gossip.wire.ProbeMessage.Ping;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

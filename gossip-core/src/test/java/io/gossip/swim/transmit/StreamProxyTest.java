@@ -10,7 +10,7 @@ import io.gossip.sim.Effect;
 import io.gossip.swim.SingleNodeHarness;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.StreamEnd;
-import io.gossip.wire.Message.Watch;
+import io.gossip.wire.ProbeMessage.Watch;
 import io.gossip.wire.Update;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -11,7 +11,9 @@ import io.gossip.swim.SingleNodeHarness;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats.Drop;
-import io.gossip.wire.Message;
+import io.gossip.wire.JoinMessage.Join;
+import io.gossip.wire.ProbeMessage.Ack;
+import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -54,8 +56,7 @@ class VerificationBudgetTest {
   }
 
   private long lastPing(Actor to) {
-    List<Message.Ping> pings =
-        SingleNodeHarness.messages(harness.effects(), Message.Ping.class, to.address);
+    List<Ping> pings = SingleNodeHarness.messages(harness.effects(), Ping.class, to.address);
     assertThat(pings).as("pings to %s", to.id).isNotEmpty();
     return pings.get(pings.size() - 1).nonce();
   }
@@ -104,7 +105,7 @@ class VerificationBudgetTest {
     victim.says(news);
     assertThat(members.get(2).record().state()).isEmpty();
 
-    victim.says(new Message.Ack(lastPing(victim), 0), news);
+    victim.says(new Ack(lastPing(victim), 0), news);
     assertThat(members.get(2).record().state()).containsEntry("color", "blue");
   }
 
@@ -116,8 +117,7 @@ class VerificationBudgetTest {
       harness.react();
       long nonce = lastPing(insider);
       insider.says(
-          new Message.Ack(nonce, 0),
-          new Update.Refuted(victim.handle(), 1, insider.alive().signature()));
+          new Ack(nonce, 0), new Update.Refuted(victim.handle(), 1, insider.alive().signature()));
     }
     assertThat(signer.verifications).isEqualTo(VerificationBudget.EACH);
     assertThat(harness.effects())
@@ -152,7 +152,7 @@ class VerificationBudgetTest {
       harness.accepts(stream, insider.address);
       joiner.writes(
           stream,
-          new Message.Join(i, false, Message.Join.SEED),
+          new Join(i, false, Join.SEED),
           new Update.Alive(
               joiner.id,
               joiner.generation,
@@ -167,7 +167,7 @@ class VerificationBudgetTest {
     assertThat(signer.verifications).isEqualTo(VerificationBudget.EACH);
 
     harness.accepts(-1_000, joiner.address);
-    joiner.writes(-1_000, new Message.Join(7, false, Message.Join.SEED), joiner.alive());
+    joiner.writes(-1_000, new Join(7, false, Join.SEED), joiner.alive());
     harness.advanceTime(Duration.ofSeconds(1));
     assertThat(joiner.status()).isEqualTo(MemberStatus.ALIVE);
   }

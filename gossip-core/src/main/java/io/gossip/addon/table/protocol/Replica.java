@@ -10,6 +10,11 @@ import io.gossip.swim.members.Peer;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableMessage.TableAnswer;
+import io.gossip.wire.TableMessage.TablePage;
+import io.gossip.wire.TableMessage.TableQuestion;
+import io.gossip.wire.TableMessage.TableRequest;
+import io.gossip.wire.TableMessage.TableRoot;
 import io.gossip.wire.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +35,7 @@ final class Replica implements TableInput {
   private final TableDownload download;
   private final Surveys surveys;
   final SuccessorSearch successor;
-  private Message.@Nullable TableRoot announcedRoot;
+  private @Nullable TableRoot announcedRoot;
 
   Replica(ExtensionHost host, TableName name, TableOutput output) {
     EngineContext context = host.context();
@@ -71,28 +76,28 @@ final class Replica implements TableInput {
   }
 
   @Override
-  public void answer(long now, NodeId asker, Message.TableAnswer answer) {
+  public void answer(long now, NodeId asker, TableAnswer answer) {
     surveys.answer(now, asker, answer);
   }
 
   /** Handles the messages of a packet that are for this table. */
   void packet(long now, Peer sender, List<Message> messages) {
     TableName name = table.name();
-    if (messages.get(messages.size() - 1) instanceof Message.TablePage page
+    if (messages.get(messages.size() - 1) instanceof TablePage page
         && repair.expects(sender, page.nonce())) {
       checks.markProven();
     }
     entriesReceived(now, sender, messages);
     for (Message message : messages) {
-      if (message instanceof Message.TableRoot root && root.table() == name) {
+      if (message instanceof TableRoot root && root.table() == name) {
         rootReceived(now, sender, root.sum());
-      } else if (message instanceof Message.TableRequest request && request.table() == name) {
+      } else if (message instanceof TableRequest request && request.table() == name) {
         requestReceived(now, sender, request);
-      } else if (message instanceof Message.TablePage page && page.table() == name) {
+      } else if (message instanceof TablePage page && page.table() == name) {
         pageReceived(now, sender, page, messages.size() > 1);
-      } else if (message instanceof Message.TableQuestion question && question.table() == name) {
+      } else if (message instanceof TableQuestion question && question.table() == name) {
         surveys.questionReceived(now, sender, question);
-      } else if (message instanceof Message.TableAnswer answer && answer.table() == name) {
+      } else if (message instanceof TableAnswer answer && answer.table() == name) {
         surveys.answerReceived(sender, answer);
       }
     }
@@ -101,12 +106,10 @@ final class Replica implements TableInput {
   /** Handles a frame if it belongs to a download of this table, and returns whether it has. */
   boolean frame(long now, long stream, Peer sender, List<Message> messages) {
     Message last = messages.get(messages.size() - 1);
-    if (stream < 0
-        && last instanceof Message.TableRequest request
-        && request.table() == table.name()) {
+    if (stream < 0 && last instanceof TableRequest request && request.table() == table.name()) {
       return pages.requestedOnStream(now, stream, request, firstFetch.isWhole(now));
     }
-    if (!download.owns(stream) || !(last instanceof Message.TablePage page)) {
+    if (!download.owns(stream) || !(last instanceof TablePage page)) {
       return false;
     }
     entriesReceived(now, sender, messages);
@@ -137,7 +140,7 @@ final class Replica implements TableInput {
     return publisher.isNeeded() || pages.isNeeded(now);
   }
 
-  private void requestReceived(long now, Peer sender, Message.TableRequest request) {
+  private void requestReceived(long now, Peer sender, TableRequest request) {
     if (request.isForRoot()) {
       successor.requested(now, sender, request);
     } else {
@@ -145,7 +148,7 @@ final class Replica implements TableInput {
     }
   }
 
-  private void pageReceived(long now, Peer sender, Message.TablePage page, boolean hasEntries) {
+  private void pageReceived(long now, Peer sender, TablePage page, boolean hasEntries) {
     if (successor.pageReceived(sender, page)) {
       repair.hurry();
       rootReceived(now, sender, page.sum());
@@ -190,13 +193,13 @@ final class Replica implements TableInput {
     if (announcedRoot != null) {
       ping.accept(announcedRoot);
     } else if (evenIfEmpty) {
-      ping.accept(new Message.TableRoot(table.name(), table.root()));
+      ping.accept(new TableRoot(table.name(), table.root()));
     }
   }
 
   private boolean merge(TableEntry entry) {
     boolean isNew = table.merge(entry);
-    announcedRoot = new Message.TableRoot(table.name(), table.root());
+    announcedRoot = new TableRoot(table.name(), table.root());
     return isNew;
   }
 }

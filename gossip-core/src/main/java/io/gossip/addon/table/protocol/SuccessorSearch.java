@@ -6,6 +6,9 @@ import io.gossip.swim.members.PeerSelector;
 import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.swim.transmit.Outbox;
 import io.gossip.wire.Message;
+import io.gossip.wire.TableMessage.TablePage;
+import io.gossip.wire.TableMessage.TableRequest;
+import io.gossip.wire.TableMessage.TableRoot;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -39,8 +42,7 @@ final class SuccessorSearch {
       nonce = nonce == 0 ? random.nextLong() : nonce;
       List<Message> question =
           List.of(
-              new Message.TableRoot(table.name(), table.root()),
-              Message.TableRequest.forRoot(table.name(), nonce));
+              new TableRoot(table.name(), table.root()), TableRequest.forRoot(table.name(), nonce));
       for (Peer member : selector.pickRare(ASKED_AT_ONCE, peer -> output.trusts(peer.member))) {
         outbox.sendTogether(now, member, Share.URGENT_DATA, question);
       }
@@ -49,17 +51,17 @@ final class SuccessorSearch {
   }
 
   /** Answers the search of a member. Two that leave together must not rely on each other. */
-  void requested(long now, Peer member, Message.TableRequest request) {
+  void requested(long now, Peer member, TableRequest request) {
     if (!hasBegun) {
       outbox.sendBare(
           now,
           member.address(),
-          new Message.TablePage(table.name(), request.nonce(), 0, table.root(), false));
+          new TablePage(table.name(), request.nonce(), 0, table.root(), false));
     }
   }
 
   /** Handles a page, and returns whether it answers this search. */
-  boolean pageReceived(Peer member, Message.TablePage page) {
+  boolean pageReceived(Peer member, TablePage page) {
     boolean isAnswer = hasBegun && page.nonce() == nonce;
     if (isAnswer && member.isActive() && page.sum() == table.root()) {
       confirmedRoot = page.sum();

@@ -5,7 +5,8 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Peer;
 import io.gossip.swim.members.Streams;
 import io.gossip.swim.transmit.Outbox;
-import io.gossip.wire.Message;
+import io.gossip.wire.TableMessage.TablePage;
+import io.gossip.wire.TableMessage.TableRequest;
 import io.gossip.wire.TableName;
 import java.util.List;
 
@@ -57,7 +58,7 @@ final class TableDownload implements Streams.Owner {
     ask(now);
   }
 
-  void pageReceived(long now, Message.TablePage page) {
+  void pageReceived(long now, TablePage page) {
     if (page.last() == -1) {
       attemptsLeft = 0;
       close(open);
@@ -87,7 +88,7 @@ final class TableDownload implements Streams.Owner {
   }
 
   private void ask(long now) {
-    outbox.frame(now, open, List.of(new Message.TableRequest(name, 0, nextHash, -1, List.of())));
+    outbox.frame(now, open, List.of(new TableRequest(name, 0, nextHash, -1, List.of())));
   }
 
   private void close(long stream) {

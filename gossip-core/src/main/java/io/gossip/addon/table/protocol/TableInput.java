@@ -1,8 +1,8 @@
 package io.gossip.addon.table.protocol;
 
 import io.gossip.membership.NodeId;
-import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableMessage.TableAnswer;
 import java.util.List;
 
 /** The inputs of the state machine for one table. Their entries must be valid and genuine. */
@@ -23,5 +23,5 @@ public interface TableInput {
   void survey(long now, long ticket, long hash, List<NodeId> members, long timeoutNanos);
 
   /** Answers {@link TableOutput#asked}. */
-  void answer(long now, NodeId asker, Message.TableAnswer answer);
+  void answer(long now, NodeId asker, TableAnswer answer);
 }

@@ -2,8 +2,8 @@ package io.gossip.addon.table.protocol;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.NodeId;
-import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableMessage.TableAnswer;
 import java.util.List;
 import java.util.Map;
 
@@ -38,7 +38,7 @@ public interface TableOutput {
   void asked(NodeId asker, long nonce, TableEntry entry);
 
   /** Answers {@link TableInput#survey} with the last answer of each member that has given one. */
-  void surveyed(long ticket, Map<NodeId, Message.TableAnswer> answers);
+  void surveyed(long ticket, Map<NodeId, TableAnswer> answers);
 
   /** Reports that this node leaves, and no member that stays is known to hold its table. */
   void leavesAsLastHolder();

@@ -13,6 +13,11 @@ import io.gossip.wire.EntryUse;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
 import io.gossip.wire.TableEntry;
+import io.gossip.wire.TableMessage;
+import io.gossip.wire.TableMessage.TableAnswer;
+import io.gossip.wire.TableMessage.TablePage;
+import io.gossip.wire.TableMessage.TableQuestion;
+import io.gossip.wire.TableMessage.TableRequest;
 import io.gossip.wire.TableName;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -51,12 +56,7 @@ public final class Tables implements LastingData {
 
   @Override
   public boolean handles(Message message) {
-    return message instanceof Message.TableRoot
-        || message instanceof TableEntry
-        || message instanceof Message.TableRequest
-        || message instanceof Message.TablePage
-        || message instanceof Message.TableQuestion
-        || message instanceof Message.TableAnswer;
+    return message instanceof TableMessage;
   }
 
   @Override
@@ -79,20 +79,18 @@ public final class Tables implements LastingData {
     for (Message message : messages) {
       if (message instanceof TableEntry entry && !replicas.containsKey(entry.table())) {
         context.stats().drop(Drop.FILTERED);
-      } else if (message instanceof Message.TableRequest request
+      } else if (message instanceof TableRequest request
           && !replicas.containsKey(request.table())
           && messages.size() == 1) {
         outbox.sendBare(
-            now,
-            sender.address(),
-            new Message.TablePage(request.table(), request.nonce(), -1, 0, false));
-      } else if (message instanceof Message.TableQuestion question
+            now, sender.address(), new TablePage(request.table(), request.nonce(), -1, 0, false));
+      } else if (message instanceof TableQuestion question
           && !replicas.containsKey(question.table())
           && messages.size() == 1) {
         outbox.sendBare(
             now,
             sender.address(),
-            new Message.TableAnswer(question.table(), question.nonce(), EntryUse.UNUSED, ""));
+            new TableAnswer(question.table(), question.nonce(), EntryUse.UNUSED, ""));
       }
     }
   }

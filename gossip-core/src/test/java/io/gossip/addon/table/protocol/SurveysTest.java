@@ -10,7 +10,7 @@ import io.gossip.sim.SimTable;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.Clusters;
 import io.gossip.wire.EntryUse;
-import io.gossip.wire.Message;
+import io.gossip.wire.TableMessage.TableAnswer;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -21,12 +21,12 @@ class SurveysTest {
     Simulation sim =
         new Simulation(1).assembled(300).run(ofSeconds(3)).links(Link.lan().withLoss(0.02));
     sim.node(7).settings().refuse("too high");
-    Map<NodeId, Message.TableAnswer> answers = writeAndAsk(sim);
+    Map<NodeId, TableAnswer> answers = writeAndAsk(sim);
     assertThat(answers.values())
         .filteredOn(answer -> answer.use() == EntryUse.APPLIED)
         .hasSize(298);
     assertThat(answers.get(sim.node(7).id()))
-        .extracting(Message.TableAnswer::use, Message.TableAnswer::detail)
+        .extracting(TableAnswer::use, TableAnswer::detail)
         .containsExactly(EntryUse.REFUSED, "too high");
   }
 
@@ -37,7 +37,7 @@ class SurveysTest {
     assertThat(writeAndAsk(sim)).containsOnlyKeys(sim.node(1).id());
   }
 
-  private static Map<NodeId, Message.TableAnswer> writeAndAsk(Simulation sim) {
+  private static Map<NodeId, TableAnswer> writeAndAsk(Simulation sim) {
     SimTable writer = sim.node(0).settings();
     writer.write("limit", "5");
     writer.survey("limit", sim.nodes());

@@ -20,6 +20,7 @@ import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
 import io.gossip.wire.PacketWriter;
+import io.gossip.wire.RangeMessage.Range;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import java.time.Duration;
@@ -291,7 +292,7 @@ class TablesTest {
             Collections.nCopies(
                 Limits.REPLACED_WRITES, new TableEntry.Write(0xFFFF_FFFFL, Limits.MAX_STAMP - 1)),
             SimSigner.of("a").sign(new byte[0]));
-    Message range = new Message.Range(0, 0, 0, Limits.MAX_RANGE_NUMBER, Limits.MAX_RANGE_NUMBER);
+    Message range = new Range(0, 0, 0, Limits.MAX_RANGE_NUMBER, Limits.MAX_RANGE_NUMBER);
     assertThat(PacketWriter.OVERHEAD + PacketWriter.sizeOf(largest) + PacketWriter.sizeOf(range))
         .isLessThanOrEqualTo(Limits.MIN_DATAGRAM_BYTES);
     assertThat(Setting.of(largest).toEntry()).contains(largest);
