@@ -29,7 +29,6 @@ import io.gossip.swim.members.EngineContext;
 import io.gossip.swim.members.Isolation;
 import io.gossip.swim.members.LastMinuteStats;
 import io.gossip.swim.members.LocalHealth;
-import io.gossip.swim.members.MeasurementRandom;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.PacketOrigin;
 import io.gossip.swim.members.Peer;
@@ -202,14 +201,13 @@ public final class Components {
     EngineContext context =
         new EngineContext(
             config, list, rumors, pendingEvents, stats, random, timers, new PendingPings(), output);
-    EngineContext measuring = context.withRandom(new MeasurementRandom(handle));
     ConfirmationPolicy confirmationPolicy = new ConfirmationPolicy(signatures, list);
     Storm storm = new Storm(context);
     convergence = new Convergence(list, rumors);
 
     packetSizes = new PacketSizes(config);
     outbox = new Outbox(context, packetSizes, health, extensions::addToPing);
-    sampling = new Sampling(measuring, outbox);
+    sampling = new Sampling(context, outbox);
     self = new LocalMember(context, writer, health, signatures, convergence, sampling);
     selector = new PeerSelector(context);
 
@@ -218,7 +216,10 @@ public final class Components {
     inheritedHolds = new InheritedHolds(context, hold);
     CrashQuorum crashQuorum = new CrashQuorum(list, isolation, confirmationPolicy);
     proxy = new StreamProxy(list, output);
-    SuspicionTerms terms = new SuspicionTerms(config, list, isolation, crashQuorum, proxy);
+    streams = new Streams(output);
+    streamPings = new StreamPings(context, proxy, streams, outbox);
+    SuspicionTerms terms =
+        new SuspicionTerms(config, list, isolation, crashQuorum, proxy, streamPings);
     suspicions =
         new Suspicions(
             context,
@@ -233,8 +234,6 @@ public final class Components {
             confirmationPolicy);
     idConflict = new IdConflictCheck(context, self, outbox, this::resume);
     RepliesToDeparted repliesToDeparted = new RepliesToDeparted(config, list, tombstones, outbox);
-    streams = new Streams(output);
-    streamPings = new StreamPings(context, proxy, streams, terms::streamsWork, outbox);
     returns = new ReturnChecks(context, source, tombstones, streamPings, outbox);
     departedCleanup = new DepartedCleanup(context, tombstones);
     records =
@@ -268,9 +267,8 @@ public final class Components {
     RoundTrips roundTrips = new RoundTrips(config);
     ProbeTimeouts times = new ProbeTimeouts(config, list, terms, isolation, health, roundTrips);
     packetSizeProbes = new PacketSizeProbes(context, packetSizes, roundTrips, outbox);
-    EngineContext checking = context.withRandom(new MeasurementRandom(~handle));
-    UdpChecks udpChecks = new UdpChecks(checking, outbox);
-    TcpChecks tcpChecks = new TcpChecks(checking, outbox);
+    UdpChecks udpChecks = new UdpChecks(context, outbox);
+    TcpChecks tcpChecks = new TcpChecks(context, outbox);
     JoinParts joins =
         new JoinParts(
             context, storm, seeds, self, idConflict, tombstones, signatures, streams, outbox);
@@ -284,7 +282,6 @@ public final class Components {
             storm,
             new ProbeTurns(context, order, hold),
             suspicions,
-            terms,
             crashQuorum,
             trails,
             hold,
@@ -302,7 +299,7 @@ public final class Components {
     formerMembers = new FormerMembers(context, streamPings, joining);
     antiEntropy =
         new AntiEntropy(
-            measuring,
+            context,
             storm,
             tombstones,
             repliesToDeparted,
@@ -337,7 +334,7 @@ public final class Components {
             context,
             hold,
             prober,
-            terms,
+            streamPings,
             trails,
             roundTrips,
             incomingLinks,

@@ -351,16 +351,15 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   }
 
   @Override
-  public boolean ended(long now, StreamPings.Outcome outcome) {
+  public void ended(long now, StreamPings.Outcome outcome) {
     for (Map.Entry<Long, Joiner> entry : joiners.entrySet()) {
       if (entry.getValue().checkNonce == outcome.nonce()) {
         if (outcome.evidence() == null) {
           admit(now, entry.getKey(), entry.getValue());
         }
-        return true;
+        return;
       }
     }
-    return false;
   }
 
   private void admit(long now, long stream, Joiner joiner) {

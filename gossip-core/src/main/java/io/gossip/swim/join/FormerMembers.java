@@ -41,7 +41,6 @@ public final class FormerMembers {
             if (outcome.evidence() == null && context.list().activeCount() == 1) {
               joining.askMember(then, member.address(), member.identity().handle());
             }
-            return true;
           });
     }
   }

@@ -123,7 +123,6 @@ final class ProcessSearch {
         (then, outcome) -> {
           underWay--;
           pingEnded(then, process, outcome);
-          return true;
         });
   }
 

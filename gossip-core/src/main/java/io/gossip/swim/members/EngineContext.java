@@ -15,11 +15,4 @@ public record EngineContext(
     RandomGenerator random,
     Timers timers,
     PendingPings pings,
-    Output output) {
-
-  /** Returns the same with other random numbers: for parts that only measure. */
-  public EngineContext withRandom(RandomGenerator other) {
-    return new EngineContext(
-        config, list, rumors, pendingEvents, stats, other, timers, pings, output);
-  }
-}
+    Output output) {}

@@ -20,7 +20,6 @@ import io.gossip.swim.members.Trails;
 import io.gossip.swim.suspicion.CrashQuorum;
 import io.gossip.swim.suspicion.FinalProbes;
 import io.gossip.swim.suspicion.PartitionHold;
-import io.gossip.swim.suspicion.SuspicionTerms;
 import io.gossip.swim.suspicion.Suspicions;
 import io.gossip.swim.transmit.PacketSizeProbes;
 import io.gossip.swim.transmit.StreamPings;
@@ -53,7 +52,6 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   private final MembershipList list;
   private final ProbeTurns turns;
   private final Suspicions suspicions;
-  private final SuspicionTerms terms;
   private final CrashQuorum crashQuorum;
   private final Trails trails;
   private final PartitionHold hold;
@@ -73,7 +71,6 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
       Storm storm,
       ProbeTurns turns,
       Suspicions suspicions,
-      SuspicionTerms terms,
       CrashQuorum crashQuorum,
       Trails trails,
       PartitionHold hold,
@@ -87,7 +84,6 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
     this.list = context.list();
     this.turns = turns;
     this.suspicions = suspicions;
-    this.terms = terms;
     this.crashQuorum = crashQuorum;
     this.trails = trails;
     this.hold = hold;
@@ -306,19 +302,15 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller, Fi
   }
 
   @Override
-  public boolean ended(long now, StreamPings.Outcome outcome) {
+  public void ended(long now, StreamPings.Outcome outcome) {
     Probe probe = find(outcome.nonce());
     if (probe != null) {
       streamEnded(now, probe, outcome);
     }
-    return probe != null;
   }
 
   private void streamEnded(long now, Probe probe, StreamPings.Outcome outcome) {
     Evidence evidence = outcome.evidence();
-    if (evidence != Evidence.SILENT) {
-      terms.streamsWork();
-    }
     if (evidence != null && evidence != Evidence.REFUSED && outcome.isHostThere()) {
       hold.answered(now, probe.target); // at least its host did
     }

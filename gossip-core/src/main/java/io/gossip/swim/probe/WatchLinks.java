@@ -13,8 +13,8 @@ import io.gossip.swim.members.Suspicion;
 import io.gossip.swim.members.Timers;
 import io.gossip.swim.members.Trails;
 import io.gossip.swim.suspicion.PartitionHold;
-import io.gossip.swim.suspicion.SuspicionTerms;
 import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.transmit.StreamPings;
 import io.gossip.wire.ProbeMessage.Watch;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public final class WatchLinks implements Streams.Owner {
   private final MembershipList list;
   private final PartitionHold hold;
   private final Prober prober;
-  private final SuspicionTerms terms;
+  private final StreamPings streamPings;
   private final Trails trails;
   private final RoundTrips roundTrips;
   private final IncomingWatchLinks incomingLinks;
@@ -110,7 +110,7 @@ public final class WatchLinks implements Streams.Owner {
       EngineContext context,
       PartitionHold hold,
       Prober prober,
-      SuspicionTerms terms,
+      StreamPings streamPings,
       Trails trails,
       RoundTrips roundTrips,
       IncomingWatchLinks incomingLinks,
@@ -122,7 +122,7 @@ public final class WatchLinks implements Streams.Owner {
     this.list = context.list();
     this.hold = hold;
     this.prober = prober;
-    this.terms = terms;
+    this.streamPings = streamPings;
     this.trails = trails;
     this.roundTrips = roundTrips;
     this.incomingLinks = incomingLinks;
@@ -291,7 +291,7 @@ public final class WatchLinks implements Streams.Owner {
       link.upSince = now;
 
       roundTrips.sample(link.target, now - link.askedAt);
-      terms.streamsWork();
+      streamPings.tcpWorks();
     } else {
       end(now, stream);
       streams.close(stream);

@@ -151,12 +151,11 @@ public final class ReturnChecks implements PendingPings.Sender, StreamPings.Call
   }
 
   @Override
-  public boolean ended(long now, StreamPings.Outcome outcome) {
+  public void ended(long now, StreamPings.Outcome outcome) {
     Update.Alive record = outcome.evidence() == null ? remove(outcome.nonce()) : null;
     if (record != null) {
       takeBack(now, record);
     }
-    return record != null;
   }
 
   private Update.@Nullable Alive remove(long nonce) {

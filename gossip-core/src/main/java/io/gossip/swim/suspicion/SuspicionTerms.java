@@ -6,6 +6,7 @@ import io.gossip.swim.SwimConfig;
 import io.gossip.swim.members.Isolation;
 import io.gossip.swim.members.MembershipList;
 import io.gossip.swim.members.Suspicion;
+import io.gossip.swim.transmit.StreamPings;
 import io.gossip.swim.transmit.StreamProxy;
 import io.gossip.wire.Update;
 import java.util.List;
@@ -25,7 +26,6 @@ public final class SuspicionTerms {
    */
   private static final long PROXIED_FLOOR = 6_000_000_000L;
 
-  private static final int BLOCKED_TCP_SIGNS = 3;
   private static final long DOUBT_NANOS = 30_000_000_000L;
 
   private final SwimConfig config;
@@ -33,11 +33,7 @@ public final class SuspicionTerms {
   private final Isolation isolation;
   private final CrashQuorum crashQuorum;
   private final StreamProxy proxy;
-
-  /**
-   * The number of times in a row that TCP found silence at a member that then proved to be alive.
-   */
-  private int falseSilentStreams;
+  private final StreamPings streamPings;
 
   private long lastFalse = Long.MIN_VALUE / 2;
 
@@ -46,7 +42,9 @@ public final class SuspicionTerms {
       MembershipList list,
       Isolation isolation,
       CrashQuorum crashQuorum,
-      StreamProxy proxy) {
+      StreamProxy proxy,
+      StreamPings streamPings) {
+    this.streamPings = streamPings;
     this.proxy = proxy;
     this.config = config;
     this.list = list;
@@ -66,7 +64,7 @@ public final class SuspicionTerms {
         config.suspicionMultiplier()
             * Math.max(1, Math.log10(members))
             * config.probeInterval().toNanos();
-    if (falseSilentStreams >= BLOCKED_TCP_SIGNS) {
+    if (streamPings.seemBlocked()) {
       min = Math.max(min, BLOCKED_TCP_FLOOR);
     }
     long floor = config.unresponsiveFloor().toNanos();
@@ -84,13 +82,8 @@ public final class SuspicionTerms {
   void suspicionWasWrong(long now, Suspicion refuted) {
     lastFalse = now;
     if (foundSilentStream(refuted)) {
-      falseSilentStreams++;
+      streamPings.silenceWasFalse();
     }
-  }
-
-  /** Records that TCP works: it has reached another host. */
-  public void streamsWork() {
-    falseSilentStreams = 0;
   }
 
   /**

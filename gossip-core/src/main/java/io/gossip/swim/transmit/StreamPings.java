@@ -29,9 +29,10 @@ public final class StreamPings implements Streams.Owner {
 
   /** A part of this node that sends such pings. */
   public interface Caller {
-    /** Handles the end of a ping. Returns whether the ping was still awaited. */
-    boolean ended(long now, Outcome outcome);
+    void ended(long now, Outcome outcome);
   }
+
+  private static final int BLOCKED_SIGNS = 3;
 
   private static final class Attempt {
     final Caller caller;
@@ -50,16 +51,18 @@ public final class StreamPings implements Streams.Owner {
 
   private final StreamProxy proxy;
   private final Streams streams;
-  private final Runnable tcpWorks;
   private final Outbox outbox;
   private final Timers timers;
   private final Map<Long, Attempt> attempts = new LinkedHashMap<>();
 
-  public StreamPings(
-      EngineContext context, StreamProxy proxy, Streams streams, Runnable tcpWorks, Outbox outbox) {
+  /**
+   * The number of times in a row that TCP found silence at a member that then proved to be alive.
+   */
+  private int falseSilences;
+
+  public StreamPings(EngineContext context, StreamProxy proxy, Streams streams, Outbox outbox) {
     this.proxy = proxy;
     this.streams = streams;
-    this.tcpWorks = tcpWorks;
     this.outbox = outbox;
     this.timers = context.timers();
   }
@@ -67,6 +70,21 @@ public final class StreamPings implements Streams.Owner {
   /** Returns the number of pings that are under way. */
   public int underWay() {
     return attempts.size();
+  }
+
+  /** Records that TCP has reached another host. */
+  public void tcpWorks() {
+    falseSilences = 0;
+  }
+
+  /** Records that a member is alive although TCP has found silence there. */
+  public void silenceWasFalse() {
+    falseSilences++;
+  }
+
+  /** Returns whether silence means little, because a firewall seems to drop TCP. */
+  public boolean seemBlocked() {
+    return falseSilences >= BLOCKED_SIGNS;
   }
 
   /** Starts a ping with one deadline for the connection and the answer. */
@@ -148,9 +166,10 @@ public final class StreamPings implements Streams.Owner {
   }
 
   private void end(long now, Attempt attempt, Outcome outcome) {
-    if (!attempt.caller.ended(now, outcome) && outcome.evidence != Evidence.SILENT) {
-      tcpWorks.run();
+    if (outcome.evidence != Evidence.SILENT) {
+      tcpWorks();
     }
+    attempt.caller.ended(now, outcome);
   }
 
   /**
