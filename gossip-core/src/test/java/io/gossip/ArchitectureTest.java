@@ -37,17 +37,7 @@ class ArchitectureTest {
    * The packages of the engine below {@code io.gossip.swim}. Each one uses only those before it.
    */
   private static final List<String> ENGINE =
-      List.of(
-          "members",
-          "transmit",
-          "suspicion",
-          "join",
-          "probe",
-          "sync",
-          "spread",
-          "extension",
-          "diagnosis",
-          "engine");
+      List.of("view", "kernel", "detect", "join", "spread", "extension", "explain", "engine");
 
   @ArchTest
   static final ArchRule packagesAreFreeOfCycles =
@@ -198,7 +188,7 @@ class ArchitectureTest {
               "io.gossip.internal..",
               "io.gossip.netty",
               "io.gossip.swim.engine",
-              "io.gossip.swim.diagnosis");
+              "io.gossip.swim.explain");
 
   @ArchTest
   static final ArchRule theStateMachineKnowsNoIoAndNoThreads =

@@ -8,7 +8,7 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.Rule;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.swim.members.RecentKeys;
+import io.gossip.swim.view.RecentKeys;
 import io.gossip.wire.Message;
 import io.gossip.wire.ProbeMessage.Ack;
 import io.gossip.wire.ProbeMessage.Ping;

@@ -8,7 +8,7 @@ import io.gossip.membership.Problem;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.RepairMessage.DigestEntry;
 import io.gossip.wire.RepairMessage.Fetch;
 import io.gossip.wire.RepairMessage.Offer;

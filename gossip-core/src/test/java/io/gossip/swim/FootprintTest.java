@@ -11,14 +11,13 @@ import io.gossip.membership.NodeId;
 import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.RecordingOutput;
 import io.gossip.sim.Simulation;
-import io.gossip.swim.engine.Components;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.detect.BareDetector;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jol.info.GraphLayout;
@@ -34,33 +33,33 @@ class FootprintTest {
 
   @Test
   void tenThousandMembersThatWereAllHeardTakeLessThanFourMebibytes() {
-    Components components = components();
+    BareDetector node = node();
     for (int i = 1; i < MEMBERS; i++) {
       Update.Alive news = alive(i);
-      components.records.apply(0, news, false);
-      Peer peer = components.list.find(news.id());
+      node.detector.records.apply(0, news, false);
+      Peer peer = node.kernel.list.find(news.id());
       assertTrue(peer != null);
       peer.heard(0, 1, 0);
     }
-    Membership view = components.list.snapshot();
+    Membership view = node.kernel.list.snapshot();
     assertEquals(MEMBERS, view.members().size());
 
     long bytes =
-        GraphLayout.parseInstance(components.list).totalSize()
-            + GraphLayout.parseInstance(components.order).totalSize();
+        GraphLayout.parseInstance(node.kernel.list).totalSize()
+            + GraphLayout.parseInstance(node.probeOrder()).totalSize();
 
     assertTrue(bytes < 4 << 20, () -> bytes + " bytes");
   }
 
   @Test
   void aViewAfterOneChangeSharesNearlyAllWithTheOneBefore() {
-    Components components = components();
+    BareDetector node = node();
     for (int i = 1; i < MEMBERS; i++) {
-      components.records.apply(0, alive(i), false);
+      node.detector.records.apply(0, alive(i), false);
     }
-    Membership before = components.list.snapshot();
-    components.records.apply(0, alive(MEMBERS), false);
-    Membership after = components.list.snapshot();
+    Membership before = node.kernel.list.snapshot();
+    node.detector.records.apply(0, alive(MEMBERS), false);
+    Membership after = node.kernel.list.snapshot();
 
     long one = GraphLayout.parseInstance(before).totalSize();
     long both = GraphLayout.parseInstance(before, after).totalSize();
@@ -70,21 +69,21 @@ class FootprintTest {
 
   @Test
   void fullTrailsOfAHundredMembersTakeLessThan48Kibibytes() {
-    Components components = components();
+    BareDetector node = node();
     List<Peer> accused = new ArrayList<>();
     for (int i = 1; i <= 100; i++) {
-      Peer peer = components.records.apply(0, alive(i), false);
+      Peer peer = node.detector.records.apply(0, alive(i), false);
       assertTrue(peer != null);
       accused.add(peer);
     }
     for (Peer peer : accused) {
       for (int entry = 0; entry < 20; entry++) {
-        components.trails.linkLost(entry, peer, entry);
+        node.kernel.trails.linkLost(entry, peer, entry);
       }
     }
     List<Object> trails = new ArrayList<>();
     accused.forEach(peer -> trails.add(peer.trail()));
-    String shared = components.list.self().member.id().value();
+    String shared = node.kernel.list.self().member.id().value();
 
     long bytes =
         GraphLayout.parseInstance(trails.toArray())
@@ -94,7 +93,7 @@ class FootprintTest {
     assertTrue(bytes < 48 << 10, () -> bytes + " bytes");
   }
 
-  private static Components components() {
+  private static BareDetector node() {
     Update.Alive own = alive(0);
     Member self =
         new Member(
@@ -107,18 +106,9 @@ class FootprintTest {
             PROTOCOL,
             0,
             Map.of());
-    Components components =
-        new Components(
-            self,
-            SwimConfig.lan(),
-            List.of(),
-            new SplittableRandom(1),
-            new RecordingOutput("default"),
-            Sharing.NONE,
-            null,
-            new SwimStats());
-    components.self.start(0);
-    return components;
+    BareDetector node = new BareDetector(self, SwimConfig.lan(), new RecordingOutput("default"));
+    node.detector.self.start(0);
+    return node;
   }
 
   /** A record that shares no object with another one, as if read from a packet. */

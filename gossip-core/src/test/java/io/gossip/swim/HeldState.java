@@ -1,7 +1,7 @@
 package io.gossip.swim;
 
-import io.gossip.swim.members.StateWriter;
-import io.gossip.swim.members.VersionedState;
+import io.gossip.swim.view.StateWriter;
+import io.gossip.swim.view.VersionedState;
 import io.gossip.wire.Update;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.gossip.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.swim.engine.Components;
-import io.gossip.swim.members.Convergence;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelectorTest;
+import io.gossip.swim.detect.BareDetector;
+import io.gossip.swim.view.Convergence;
+import io.gossip.swim.view.Peer;
+import io.gossip.swim.view.PeerSelectorTest;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,14 +17,14 @@ class LagTest {
 
   private static final long MILLI = 1_000_000L;
 
-  private final Components components = PeerSelectorTest.components("");
-  private final Convergence convergence = components.convergence;
-  private final Peer member = PeerSelectorTest.member(components);
+  private final BareDetector node = PeerSelectorTest.node("");
+  private final Convergence convergence = node.kernel.convergence;
+  private final Peer member = PeerSelectorTest.member(node);
   private long changedAt;
 
   private void change() {
     changedAt += Duration.ofMinutes(1).toNanos();
-    components.self.write(changedAt, Map.of("at", String.valueOf(changedAt)));
+    node.detector.self.write(changedAt, Map.of("at", String.valueOf(changedAt)));
   }
 
   private void sample(long millis, boolean holds) {

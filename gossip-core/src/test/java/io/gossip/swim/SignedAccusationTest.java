@@ -7,7 +7,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.sim.SimSigner;
 import io.gossip.swim.SingleNodeHarness.Actor;
-import io.gossip.swim.suspicion.ConfirmationPolicy;
+import io.gossip.swim.detect.ConfirmationPolicy;
 import io.gossip.wire.Update;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.gossip.sim.Effect;
 import io.gossip.sim.SimSigner;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.SwimStats.Drop;
-import io.gossip.swim.suspicion.ConfirmationPolicy;
+import io.gossip.swim.detect.ConfirmationPolicy;
 import io.gossip.wire.JoinMessage.JoinRefused;
 import io.gossip.wire.Message;
 import io.gossip.wire.ProbeMessage.Ack;

@@ -2,7 +2,7 @@ package io.gossip.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Header;
 import io.gossip.wire.Limits;
 import io.gossip.wire.PacketWriter;

@@ -1,10 +1,10 @@
 package io.gossip.swim;
 
-import static io.gossip.swim.members.StateWriterTest.changes;
-import static io.gossip.swim.members.StateWriterTest.map;
+import static io.gossip.swim.view.StateWriterTest.changes;
+import static io.gossip.swim.view.StateWriterTest.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossip.swim.members.VersionedState.Applied;
+import io.gossip.swim.view.VersionedState.Applied;
 import io.gossip.wire.Header;
 import io.gossip.wire.Limits;
 import io.gossip.wire.PacketWriter;

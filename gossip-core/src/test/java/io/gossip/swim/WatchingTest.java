@@ -21,7 +21,7 @@ import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SingleNodeHarness.Actor;
-import io.gossip.swim.probe.IncomingWatchLinks;
+import io.gossip.swim.detect.IncomingWatchLinks;
 import io.gossip.wire.ProbeMessage.Watch;
 import java.time.Duration;
 import java.util.List;

@@ -1,14 +1,12 @@
 package io.gossip.addon.shared;
 
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PendingPings;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.transmit.BandwidthShares;
-import io.gossip.swim.transmit.BandwidthShares.Share;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.BandwidthShares;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Outbox;
+import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.ProbeMessage.Ping;
@@ -16,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongFunction;
-import java.util.random.RandomGenerator;
 
 /**
  * The packets of repairs that wait for bandwidth, or for the proof that their receiver is at its
@@ -36,20 +33,12 @@ public final class RepairQueue implements PendingPings.Sender {
       long nonce,
       LongFunction<List<? extends Message>> content) {}
 
-  private final Timers timers;
-  private final PendingPings pings;
-  private final RandomGenerator random;
-  private final SwimStats stats;
-  private final Outbox outbox;
+  private final Kernel kernel;
   private final List<Waiting> waiting = new ArrayList<>();
   private long timerDue = Long.MAX_VALUE;
 
-  public RepairQueue(EngineContext context, Outbox outbox) {
-    this.timers = context.timers();
-    this.pings = context.pings();
-    this.random = context.random();
-    this.stats = context.stats();
-    this.outbox = outbox;
+  public RepairQueue(Kernel kernel) {
+    this.kernel = kernel;
   }
 
   /** Queues messages, in place of those that wait for the same member with the same subject. */
@@ -62,14 +51,14 @@ public final class RepairQueue implements PendingPings.Sender {
       }
     }
     if (waiting.size() == MOST_WAITING) {
-      stats.drop(Drop.LIMIT);
+      kernel.stats.drop(Drop.LIMIT);
       return;
     }
-    long nonce = random.nextLong();
+    long nonce = kernel.random.nextLong();
     if (!to.isEchoed() && waiting.stream().noneMatch(other -> other.to == to)) {
-      pings.add(nonce, this);
-      timers.whileMember(
-          now + 1, then -> outbox.sendBare(then, to.address(), new Ping(nonce, to.handle)));
+      kernel.pings.add(nonce, this);
+      kernel.timers.whileMember(
+          now + 1, then -> kernel.outbox.sendBare(then, to.address(), new Ping(nonce, to.handle)));
     }
     waiting.add(new Waiting(to, subject, now, nonce, content));
     arm(now + 1);
@@ -90,7 +79,7 @@ public final class RepairQueue implements PendingPings.Sender {
   private void arm(long due) {
     if (due < timerDue) {
       timerDue = due;
-      timers.whileMember(due, this::sendWaiting);
+      kernel.timers.whileMember(due, this::sendWaiting);
     }
   }
 
@@ -106,9 +95,9 @@ public final class RepairQueue implements PendingPings.Sender {
       } else if (now - next.since < WAIT_NANOS) {
         continue;
       } else if (next.to.isEchoed()) {
-        stats.drop(Drop.LIMIT);
+        kernel.stats.drop(Drop.LIMIT);
       }
-      pings.remove(next.nonce);
+      kernel.pings.remove(next.nonce);
       each.remove();
     }
     if (!waiting.isEmpty()) {
@@ -119,13 +108,13 @@ public final class RepairQueue implements PendingPings.Sender {
   private void send(long now, Peer to, List<? extends Message> messages) {
     List<? extends Message> rest = messages;
     for (int i = 0; i < MOST_PACKETS && !rest.isEmpty() && (i < 2 || hasRoom(now)); i++) {
-      int count = Outbox.countFitting(rest, outbox.room(to) - PacketWriter.OVERHEAD);
-      outbox.sendTogether(now, to, Share.DATA, rest.subList(0, count));
+      int count = Outbox.countFitting(rest, kernel.outbox.room(to) - PacketWriter.OVERHEAD);
+      kernel.outbox.sendTogether(now, to, Share.DATA, rest.subList(0, count));
       rest = rest.subList(count, rest.size());
     }
   }
 
   private boolean hasRoom(long now) {
-    return outbox.shares().room(now, Share.DATA) > 0;
+    return kernel.outbox.shares().room(now, Share.DATA) > 0;
   }
 }

@@ -19,14 +19,14 @@ final class EngineClasses {
       membership.TrailEntry swim.GossipMode swim.Merge swim.Misconduct swim.Rule swim.SeedText
       swim.Sharing swim.StreamEnd swim.SwimReport swim.SwimStats
       swim.engine.Addressing swim.engine.Receiver swim.join.Admission swim.join.Proofs
-      swim.members.CompactTrailEntry swim.members.Convergence swim.members.HashTree
-      swim.members.LastMinuteStats swim.members.MembershipList swim.members.PacketOrigin
-      swim.members.PendingPings swim.members.RoundTrip swim.members.Rumor swim.members.StateCopy
-      swim.members.StateWriter swim.members.Suspicion swim.members.Timers swim.members.Trail
-      swim.members.VersionedState swim.members.Zone swim.probe.Probe swim.spread.Broadcast
-      swim.spread.Broadcasts swim.suspicion.CrashQuorum swim.suspicion.LocalMember
-      swim.suspicion.Reconciler swim.suspicion.ReturnChecks swim.transmit.BandwidthShares
-      swim.transmit.RepliesToDeparted wire.EntryUse wire.EvidenceCode wire.MalformedPacketException
+      swim.view.CompactTrailEntry swim.view.Convergence swim.view.HashTree
+      swim.explain.LastMinuteStats swim.view.MembershipList swim.view.PacketOrigin
+      swim.kernel.PendingPings swim.view.RoundTrip swim.view.Rumor swim.view.StateCopy
+      swim.view.StateWriter swim.view.Suspicion swim.kernel.Timers swim.view.Trail
+      swim.view.VersionedState swim.view.Zone swim.detect.Probe swim.spread.Broadcast
+      swim.spread.Broadcasts swim.detect.CrashQuorum swim.detect.LocalMember
+      swim.detect.Reconciler swim.detect.ReturnChecks swim.kernel.BandwidthShares
+      swim.detect.RepliesToDeparted wire.EntryUse wire.EvidenceCode wire.MalformedPacketException
       wire.MessageType wire.Notice
       wire.NumberList wire.Proof wire.Protocol wire.RangeStatus wire.RefusalReason
       wire.TableName wire.Fields swim.join.SourceContact

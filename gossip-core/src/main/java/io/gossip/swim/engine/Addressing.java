@@ -1,11 +1,11 @@
 package io.gossip.swim.engine;
 
 import io.gossip.swim.join.Proofs;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.wire.Message;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.wire.Packet;
 import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the news in a datagram was meant for this process. Members of another cluster may
@@ -24,11 +24,11 @@ final class Addressing {
     FOR_ANOTHER
   }
 
-  private final MembershipList list;
+  private final Kernel kernel;
   private final Proofs proofs;
 
-  Addressing(MembershipList list, Proofs proofs) {
-    this.list = list;
+  Addressing(Kernel kernel, Proofs proofs) {
+    this.kernel = kernel;
     this.proofs = proofs;
   }
 
@@ -38,22 +38,17 @@ final class Addressing {
       return true;
     }
     return !(update instanceof Update.Alive)
-        && (meant == Meant.UNSTATED || update.handle() == list.self().handle);
+        && (meant == Meant.UNSTATED || update.handle() == kernel.list.self().handle);
   }
 
-  Meant check(Packet packet) {
+  Meant check(Packet packet, @Nullable Ping ping) {
     if (proofs.knows(packet.header().sender())) {
       return Meant.FOR_THIS_NODE;
     }
-    long named = packet.addressee();
-    for (Message message : packet.messages()) {
-      if (message instanceof Ping ping && ping.target() != 0) {
-        named = ping.target();
-      }
-    }
+    long named = ping != null && ping.target() != 0 ? ping.target() : packet.addressee();
     if (named == 0) {
       return Meant.UNSTATED;
     }
-    return named == list.self().handle ? Meant.FOR_THIS_NODE : Meant.FOR_ANOTHER;
+    return named == kernel.list.self().handle ? Meant.FOR_THIS_NODE : Meant.FOR_ANOTHER;
   }
 }

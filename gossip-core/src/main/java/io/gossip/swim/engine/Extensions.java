@@ -2,7 +2,7 @@ package io.gossip.swim.engine;
 
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.LastingData;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package io.gossip.swim.engine;
 
 import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.detect.LocalMember;
 import io.gossip.swim.extension.LastingData;
 import io.gossip.swim.join.Joining;
 import io.gossip.swim.join.SeedList;
-import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.spread.Leaving;
-import io.gossip.swim.suspicion.LocalMember;
-import io.gossip.swim.sync.Reconnecting;
+import io.gossip.swim.spread.Reconnecting;
 import java.util.List;
 
 /**
@@ -19,7 +19,7 @@ final class Handover {
   private static final long ROUND_NANOS = 100_000_000L;
   private static final int ROUNDS_PER_SEARCH = 4;
 
-  private final EngineContext context;
+  private final Kernel kernel;
   private final LocalMember self;
   private final List<LastingData> data;
   private final SeedList seeds;
@@ -30,14 +30,14 @@ final class Handover {
   private long since;
 
   Handover(
-      EngineContext context,
+      Kernel kernel,
       LocalMember self,
       List<LastingData> data,
       SeedList seeds,
       Joining joining,
       Reconnecting reconnecting,
       Leaving leaving) {
-    this.context = context;
+    this.kernel = kernel;
     this.self = self;
     this.data = data;
     this.seeds = seeds;
@@ -59,7 +59,7 @@ final class Handover {
     if (isUnderWay && (!lacksSuccessor() || now - since >= patienceNanos())) {
       isUnderWay = false;
       data.forEach(LastingData::endSuccessorSearch);
-      leaving.begin(now, Math.max(now, since + context.config().leaveTimeout().toNanos()));
+      leaving.begin(now, Math.max(now, since + kernel.config.leaveTimeout().toNanos()));
     }
   }
 
@@ -73,7 +73,7 @@ final class Handover {
         seeds.begin(now);
         reconnecting.tryAll(now);
       }
-      context.timers().always(now + ROUND_NANOS, then -> ask(then, round + 1));
+      kernel.timers.always(now + ROUND_NANOS, then -> ask(then, round + 1));
     }
   }
 
@@ -83,13 +83,13 @@ final class Handover {
 
   /** The last third of the leave time-out is for the leave itself. */
   private long patienceNanos() {
-    long third = context.config().leaveTimeout().toNanos() / 3;
+    long third = kernel.config.leaveTimeout().toNanos() / 3;
     if (self.isInConflict()) {
       return 0;
     }
-    if (context.list().activeCount() > 1 || joining.isConnected()) {
+    if (kernel.list.activeCount() > 1 || joining.isConnected()) {
       return 2 * third;
     }
-    return self.phase() == Phase.ALONE && context.list().departedCount() == 0 ? 0 : third;
+    return self.phase() == Phase.ALONE && kernel.list.departedCount() == 0 ? 0 : third;
   }
 }

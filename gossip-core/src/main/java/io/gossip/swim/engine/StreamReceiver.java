@@ -1,32 +1,18 @@
 package io.gossip.swim.engine;
 
 import io.gossip.membership.AddressText;
-import io.gossip.swim.Output;
 import io.gossip.swim.StreamEnd;
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.detect.Detector;
 import io.gossip.swim.extension.Extension;
-import io.gossip.swim.join.Admission;
-import io.gossip.swim.join.IntroductionAnswers;
-import io.gossip.swim.join.Introductions;
-import io.gossip.swim.join.Joining;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.PacketOrigin;
-import io.gossip.swim.members.Streams;
-import io.gossip.swim.probe.IncomingWatchLinks;
-import io.gossip.swim.probe.WatchLinks;
-import io.gossip.swim.transmit.Outbox;
-import io.gossip.swim.transmit.StreamPings;
-import io.gossip.wire.Header;
-import io.gossip.wire.JoinMessage.Busy;
+import io.gossip.swim.join.Joins;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.wire.AddOnMessage;
+import io.gossip.wire.JoinMessage;
 import io.gossip.wire.JoinMessage.Introduction;
-import io.gossip.wire.JoinMessage.IntroductionAnswer;
 import io.gossip.wire.JoinMessage.Join;
-import io.gossip.wire.JoinMessage.JoinAccepted;
 import io.gossip.wire.JoinMessage.JoinRefused;
 import io.gossip.wire.JoinMessage.Page;
-import io.gossip.wire.JoinMessage.PageRequest;
 import io.gossip.wire.Message;
 import io.gossip.wire.Packet;
 import io.gossip.wire.ProbeMessage.Ack;
@@ -38,9 +24,7 @@ import io.gossip.wire.UnreachableZone;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles what happens on streams. Pings, introductions, joins, exchanges of extensions and watch
@@ -48,91 +32,39 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamReceiver {
 
-  private final MembershipList list;
-  private final Receiver receiver;
-  private final MemberNews news;
-  private final Streams streams;
-  private final StreamPings streamPings;
-  private final Joining joining;
-  private final Admission admission;
-  private final Introductions introductions;
-  private final IntroductionAnswers introductionAnswers;
-  private final WatchLinks links;
-  private final IncomingWatchLinks incomingLinks;
+  private final Kernel kernel;
+  private final Detector detector;
+  private final Joins joins;
   private final Extensions extensions;
-  private final Outbox outbox;
-  private final PacketOrigin source;
-  private final SwimStats stats;
-  private final Output output;
+  private final Receiver receiver;
 
   StreamReceiver(
-      EngineContext context,
-      Receiver receiver,
-      MemberNews news,
-      Streams streams,
-      StreamPings streamPings,
-      JoinParts joins,
-      Admission admission,
-      WatchLinks links,
-      IncomingWatchLinks incomingLinks,
-      Extensions extensions,
-      Outbox outbox,
-      PacketOrigin source) {
-    this.list = context.list();
-    this.receiver = receiver;
-    this.news = news;
-    this.streams = streams;
-    this.streamPings = streamPings;
-    this.joining = joins.joining;
-    this.introductions = joins.introductions;
-    this.introductionAnswers = joins.introductionAnswers;
-    this.admission = admission;
-    this.links = links;
-    this.incomingLinks = incomingLinks;
+      Kernel kernel, Detector detector, Joins joins, Extensions extensions, Receiver receiver) {
+    this.kernel = kernel;
+    this.detector = detector;
+    this.joins = joins;
     this.extensions = extensions;
-    this.outbox = outbox;
-    this.source = source;
-    this.stats = context.stats();
-    this.output = context.output();
+    this.receiver = receiver;
   }
 
   void frame(long now, long stream, ByteBuffer bytes) {
     Packet packet = receiver.read(bytes, true);
     if (packet == null) {
-      // A frame that cannot be read gets no answer, and its stream is closed.
-      closed(now, stream, StreamEnd.CLOSED);
-      output.close(stream);
+      close(now, stream, StreamEnd.CLOSED); // a frame that cannot be read gets no answer
       return;
     }
-    source.frame(now, output.otherEnd(stream), packet.header().sender());
+    long sender = packet.header().sender();
     List<Message> messages = packet.messages();
-    if (!messages.isEmpty() && messages.get(0) instanceof Join join) {
-      if (isFreeFor(stream, incomingLinks.owns(stream))) {
-        join(now, stream, packet.header(), join, messages);
-      }
-      return;
+    kernel.origin.frame(now, kernel.output.otherEnd(stream), sender);
+    if (!messages.isEmpty() && !handleFrame(now, stream, sender, messages)) {
+      kernel.stats.drop(Drop.UNEXPECTED);
+      close(now, stream, StreamEnd.FAILED);
     }
-    Extension owner = messages.isEmpty() ? null : extensions.ownerOf(messages.get(0));
-    if (owner != null) {
-      if (!owner.frame(now, stream, packet.header().sender(), messages)) {
-        stats.drop(Drop.UNEXPECTED);
-        closed(now, stream, StreamEnd.FAILED);
-        output.close(stream);
-      }
-      return;
-    }
-    if (!messages.isEmpty() && messages.get(0) instanceof Page) {
-      joining.pageArrived(now, stream, packet.header().sender(), messages);
-    }
-    for (int i = 0; i < messages.size(); i++) {
-      handle(now, stream, packet.header(), messages.get(i));
-    }
-    answerPages(now, stream, messages);
   }
 
   /** Handles a frame while another process has this node's id: only a joiner gets an answer. */
   void whileSilent(long now, long stream, ByteBuffer bytes, InetSocketAddress otherProcess) {
-    stats.drop(Drop.SILENT);
+    kernel.stats.drop(Drop.SILENT);
     Packet packet = receiver.read(bytes, false);
     if (packet != null
         && stream < 0
@@ -141,8 +73,67 @@ final class StreamReceiver {
       String detail =
           "this seed is silent, because another process has its id, at "
               + AddressText.of(otherProcess);
-      outbox.frame(
+      kernel.outbox.frame(
           now, stream, List.of(new JoinRefused(join.nonce(), RefusalReason.IDENTITY, 0, detail)));
+    }
+  }
+
+  void closed(long now, long stream, StreamEnd end) {
+    if (!kernel.streams.closed(now, stream, end)) {
+      joins.closed(stream);
+      detector.incomingLinks.closed(now, stream, end);
+    }
+  }
+
+  /** Returns whether the stream may stay open. */
+  private boolean handleFrame(long now, long stream, long sender, List<Message> messages) {
+    switch (messages.getFirst()) {
+      case Join join -> {
+        return !isFreeFor(stream, detector.incomingLinks.owns(stream))
+            || joins.requested(now, stream, sender, join, messages);
+      }
+      case AddOnMessage first -> {
+        Extension owner = extensions.ownerOf(first);
+        return owner != null && owner.frame(now, stream, sender, messages);
+      }
+      case Page page -> { // it is complete only when the updates behind it have been applied
+        joins.joining.pageArrived(now, stream, sender, messages);
+        messages.subList(1, messages.size()).forEach(each -> handle(now, stream, sender, each));
+        handle(now, stream, sender, page);
+      }
+      default -> messages.forEach(each -> handle(now, stream, sender, each));
+    }
+    return true;
+  }
+
+  private void handle(long now, long stream, long sender, Message message) {
+    switch (message) {
+      case Update update when joins.joining.owns(stream) -> detector.news.page(now, update);
+      case Update update when detector.links.owns(stream) ->
+          detector.news.update(now, null, update);
+      case Update.Left left when joins.withdraw(stream, left.handle()) ->
+          detector.news.leftWhileJoining(now, left);
+      case UnreachableZone zone when joins.joining.owns(stream) ->
+          detector.news.unreachable(now, zone);
+      case Ping(long nonce, long target) -> {
+        boolean isMeant = target == 0 || target == kernel.list.self().handle;
+        kernel.outbox.frame(
+            now, stream, List.of(isMeant ? new Ack(nonce, 0) : new WrongTarget(nonce, target)));
+      }
+      case Ack(long nonce, _) -> answered(now, stream, nonce, sender);
+      case WrongTarget(long nonce, _) -> answered(now, stream, nonce, sender);
+      case Watch watch -> {
+        if (isFreeFor(stream, joins.admits(stream))) {
+          detector.incomingLinks.watchRequested(now, stream, watch, sender);
+        }
+      }
+      case Introduction introduction -> {
+        if (isFreeFor(stream, joins.admits(stream) || detector.incomingLinks.owns(stream))) {
+          joins.handle(now, stream, sender, introduction);
+        }
+      }
+      case JoinMessage other -> joins.handle(now, stream, sender, other);
+      default -> kernel.stats.drop(Drop.UNEXPECTED);
     }
   }
 
@@ -154,109 +145,19 @@ final class StreamReceiver {
   private boolean isFreeFor(long stream, boolean hasOtherUse) {
     boolean isFree = stream < 0 && !hasOtherUse;
     if (!isFree) {
-      stats.drop(Drop.UNEXPECTED);
+      kernel.stats.drop(Drop.UNEXPECTED);
     }
     return isFree;
   }
 
-  /**
-   * Handles the frame of a joining node. Its record and state are used only after this node has
-   * reached it.
-   */
-  private void join(long now, long stream, Header header, Join join, List<Message> messages) {
-    Update.@Nullable Alive record = null;
-    List<Update> state = new ArrayList<>();
-    for (int i = 1; i < messages.size(); i++) {
-      Message message = messages.get(i);
-      if (message instanceof Update.Alive alive && record == null) {
-        record = alive;
-      } else if (message instanceof Update.State run) {
-        state.add(run);
-      }
-    }
-    if (record == null || record.handle() != header.sender()) {
-      stats.drop(Drop.UNEXPECTED);
-      closed(now, stream, StreamEnd.FAILED);
-      output.close(stream);
-      return;
-    }
-    admission.requested(now, stream, header.sender(), join, record, state);
-  }
-
-  private void handle(long now, long stream, Header header, Message message) {
-    if (message instanceof Update update) {
-      if (joining.owns(stream)) {
-        news.page(now, update);
-      } else if (links.owns(stream)) {
-        news.update(now, null, update);
-      } else if (update instanceof Update.Left && admission.withdraw(stream, update.handle())) {
-        news.leftWhileJoining(now, update);
-      } else {
-        stats.drop(Drop.UNEXPECTED);
-      }
-    } else if (message instanceof UnreachableZone zone && joining.owns(stream)) {
-      news.unreachable(now, zone);
-    } else if (message instanceof Ping ping) {
-      pinged(now, stream, ping);
-    } else if (message instanceof Watch watch) {
-      if (isFreeFor(stream, admission.owns(stream))) {
-        incomingLinks.watchRequested(now, stream, watch, header.sender());
-      }
-    } else if (message instanceof Ack ack) {
-      answered(now, stream, ack.nonce(), header.sender());
-    } else if (message instanceof WrongTarget wrong) {
-      answered(now, stream, wrong.nonce(), header.sender());
-    } else if (message instanceof JoinAccepted accepted) {
-      joining.accepted(now, stream, header.sender(), accepted);
-    } else if (message instanceof JoinRefused refused) {
-      joining.refused(now, stream, header.sender(), refused);
-    } else if (message instanceof Busy busy) {
-      joining.busy(now, stream, header.sender(), busy);
-    } else if (message instanceof Introduction introduction) {
-      if (isFreeFor(stream, admission.owns(stream) || incomingLinks.owns(stream))) {
-        introductionAnswers.requested(now, stream, header.sender(), introduction);
-      }
-    } else if (message instanceof IntroductionAnswer answer) {
-      introductions.answered(now, stream, header.sender(), answer);
-    } else if (!(message instanceof Page || message instanceof PageRequest)) {
-      stats.drop(Drop.UNEXPECTED);
-    }
-  }
-
   private void answered(long now, long stream, long nonce, long sender) {
-    if (!links.answered(now, stream, nonce, sender)) {
-      streamPings.answered(now, stream, nonce, sender);
+    if (!detector.links.answered(now, stream, nonce, sender)) {
+      kernel.streamPings.answered(now, stream, nonce, sender);
     }
   }
 
-  /**
-   * Handles the pages and page requests of a frame. A page comes first in its frame, but it is
-   * complete only when the updates after it have been applied.
-   */
-  private void answerPages(long now, long stream, List<Message> messages) {
-    for (int i = 0; i < messages.size(); i++) {
-      Message message = messages.get(i);
-      if (message instanceof Page page) {
-        joining.page(now, stream, page);
-      } else if (message instanceof PageRequest request) {
-        admission.pageRequested(now, stream, request.after());
-      }
-    }
-  }
-
-  private void pinged(long now, long stream, Ping ping) {
-    boolean meant = ping.target() == 0 || ping.target() == list.self().handle;
-
-    outbox.frame(
-        now,
-        stream,
-        List.of(meant ? new Ack(ping.nonce(), 0) : new WrongTarget(ping.nonce(), ping.target())));
-  }
-
-  void closed(long now, long stream, StreamEnd end) {
-    if (!streams.closed(now, stream, end)) {
-      admission.closed(stream);
-      incomingLinks.closed(now, stream, end);
-    }
+  private void close(long now, long stream, StreamEnd end) {
+    closed(now, stream, end);
+    kernel.output.close(stream);
   }
 }

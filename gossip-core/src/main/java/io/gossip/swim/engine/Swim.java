@@ -16,12 +16,19 @@ import io.gossip.swim.SwimReport;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
+import io.gossip.swim.detect.Detector;
+import io.gossip.swim.explain.Diagnosis;
+import io.gossip.swim.explain.Reporter;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.join.Introductions;
+import io.gossip.swim.join.Joins;
 import io.gossip.swim.join.SourceContact;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.StateLimits;
-import io.gossip.swim.members.Timers;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
+import io.gossip.swim.spread.Spreader;
+import io.gossip.swim.view.Peer;
+import io.gossip.swim.view.StateLimits;
 import io.gossip.wire.Limits;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -43,11 +50,18 @@ import org.jspecify.annotations.Nullable;
 public final class Swim {
 
   private static final int MAX_TIMERS_PER_TURN = 1_000;
+  private static final long SWEEP_NANOS = 5_000_000_000L;
 
-  private final SwimConfig config;
-  private final Output output;
-  private final SwimStats stats = new SwimStats();
-  private final Components components;
+  private final Kernel kernel;
+  private final Detector detector;
+  private final Joins joins;
+  private final Spreader spreader;
+  private final Extensions extensions = new Extensions();
+  private final Handover handover;
+  private final Reporter reporter;
+  private final Diagnosis diagnosis;
+  private final Receiver receiver;
+  private final StreamReceiver streamReceiver;
   private boolean started;
 
   /**
@@ -78,9 +92,24 @@ public final class Swim {
       Output output,
       Sharing sharing,
       @Nullable Signer signer) {
-    this.config = config;
-    this.output = output;
-    this.components = new Components(self, config, seeds, random, output, sharing, signer, stats);
+    Findings findings = new Findings();
+    kernel = new Kernel(self, config, random, output, sharing, signer, extensions::addToPing);
+    detector = new Detector(kernel, findings);
+    joins = new Joins(kernel, detector, seeds, findings);
+    spreader = new Spreader(kernel, detector, joins);
+    handover =
+        new Handover(
+            kernel,
+            detector.self,
+            extensions.lasting,
+            joins.seeds,
+            joins.joining,
+            spreader.reconnecting,
+            spreader.leaving);
+    reporter = new Reporter(kernel, detector, joins.seeds);
+    diagnosis = new Diagnosis(kernel, detector, joins);
+    receiver = new Receiver(kernel, detector, joins, spreader, extensions, diagnosis);
+    streamReceiver = new StreamReceiver(kernel, detector, joins, extensions, receiver);
   }
 
   /** Adds an extension before the start, and returns it. */
@@ -88,8 +117,11 @@ public final class Swim {
     if (started) {
       throw new IllegalStateException("extensions must be added before the start");
     }
-    E extension = factory.apply(components.host);
-    components.extensions.add(extension);
+    E extension =
+        factory.apply(
+            new ExtensionHost(
+                kernel, detector.self, joins.joining::expectsMembers, spreader.broadcasts));
+    extensions.add(extension);
     return extension;
   }
 
@@ -99,8 +131,7 @@ public final class Swim {
     if (started) {
       throw new IllegalStateException("sources must be added before the start");
     }
-    return components.seeds.addSource(
-        name, requests, kind, components.streamPings, components.entries);
+    return joins.addSource(name, requests, kind);
   }
 
   // Inputs
@@ -111,13 +142,14 @@ public final class Swim {
       throw new IllegalStateException("the state machine must be started only once");
     }
     started = true;
-    components.lastMinute.read(now);
-    components.self.start(now);
-    components.inheritedHolds.start(now);
-    components.self.enter(components.seeds.phaseAlone());
-    components.isolation.paused(now);
-    components.prober.start(now + config.probeInterval().toNanos() / 2);
-    components.begin(now, config);
+    reporter.readCounters(now);
+    diagnosis.begin(now);
+    detector.self.enter(joins.seeds.phaseAlone());
+    spreader.reconnecting.arm(now);
+    detector.start(now);
+    planSweep(now);
+    extensions.tell(Extension::start, now);
+    joins.start(now);
     settle(now);
   }
 
@@ -129,9 +161,9 @@ public final class Swim {
    */
   public void expire(long now, boolean inputWaiting) {
     enter(now);
-    components.suspicions.inputWaiting(inputWaiting);
+    detector.inputWaiting(inputWaiting);
     for (int i = 0; i < MAX_TIMERS_PER_TURN; i++) {
-      Timers.Timer timer = components.timers.poll(now);
+      Timers.Timer timer = kernel.timers.poll(now);
       if (timer == null) {
         break;
       }
@@ -148,13 +180,14 @@ public final class Swim {
 
   /** Handles a datagram. Never throws because of its content. */
   public void receive(long now, InetSocketAddress from, ByteBuffer packet) {
-    stats.add(Counter.DATAGRAMS_RECEIVED);
-    stats.add(Counter.DATAGRAM_BYTES_RECEIVED, packet.remaining() + config.datagramOverhead());
+    kernel.stats.add(Counter.DATAGRAMS_RECEIVED);
+    kernel.stats.add(
+        Counter.DATAGRAM_BYTES_RECEIVED, packet.remaining() + kernel.config.datagramOverhead());
     enter(now);
-    if (components.self.isInConflict()) {
-      components.receiver.whileSilent(from, packet);
+    if (detector.self.isInConflict()) {
+      receiver.whileSilent(from, packet);
     } else {
-      components.receiver.datagram(now, from, packet);
+      receiver.datagram(now, from, packet);
     }
     settle(now);
   }
@@ -165,14 +198,14 @@ public final class Swim {
    */
   public void reached(long now, long stream) {
     enter(now);
-    components.streams.reached(stream);
+    kernel.streams.reached(stream);
     settle(now);
   }
 
   /** Handles the opening of a stream that {@link Output#connect} asked for. */
   public void connected(long now, long stream) {
     enter(now);
-    components.streams.connected(now, stream);
+    kernel.streams.connected(now, stream);
     settle(now);
   }
 
@@ -184,14 +217,15 @@ public final class Swim {
 
   /** Handles a frame from a stream. Never throws because of its content. */
   public void received(long now, long stream, ByteBuffer frame) {
-    stats.add(Counter.FRAMES_RECEIVED);
-    stats.add(Counter.FRAME_BYTES_RECEIVED, frame.remaining() + config.frameOverhead());
+    kernel.stats.add(Counter.FRAMES_RECEIVED);
+    kernel.stats.add(
+        Counter.FRAME_BYTES_RECEIVED, frame.remaining() + kernel.config.frameOverhead());
     enter(now);
-    InetSocketAddress otherProcess = components.self.otherProcess();
+    InetSocketAddress otherProcess = detector.self.otherProcess();
     if (otherProcess != null) {
-      components.streamReceiver.whileSilent(now, stream, frame, otherProcess);
+      streamReceiver.whileSilent(now, stream, frame, otherProcess);
     } else {
-      components.streamReceiver.frame(now, stream, frame);
+      streamReceiver.frame(now, stream, frame);
     }
     settle(now);
   }
@@ -199,29 +233,29 @@ public final class Swim {
   /** Handles the reason why the other end has refused a stream. {@link #closed} follows. */
   public void declined(long now, long stream, String reason) {
     enter(now);
-    components.joining.declined(now, stream, reason);
+    joins.joining.declined(now, stream, reason);
     settle(now);
   }
 
   /** Handles the end of a stream, or a stream that could not be opened. */
   public void closed(long now, long stream, StreamEnd end) {
     enter(now);
-    components.streamReceiver.closed(now, stream, end);
+    streamReceiver.closed(now, stream, end);
     settle(now);
   }
 
   /** Handles the result of a seed look-up; there are no addresses if it failed. */
   public void resolved(long now, Seed seed, List<InetSocketAddress> addresses) {
     enter(now);
-    components.seeds.resolved(now, seed, addresses);
+    joins.seeds.resolved(now, seed, addresses);
     settle(now);
   }
 
   /** Changes the address at which other members reach this process, and tells them. */
   public void moved(long now, InetSocketAddress address) {
     enter(now);
-    components.self.moved(now, address);
-    components.seeds.begin(now); // sources need the new address, and names may differ from there
+    detector.self.moved(now, address);
+    joins.seeds.begin(now); // sources need the new address, and names may differ from there
     settle(now);
   }
 
@@ -229,10 +263,10 @@ public final class Swim {
   public void clockSet(long now, long millis) {
     enter(now);
     // The monotonic clock of a suspended machine stands still.
-    long ahead = Math.min(millis - components.self.wallMillis(now), Limits.MAX_AGE_MILLIS);
-    components.extensions.paused(now, Math.max(0, ahead) * 1_000_000);
-    if (components.self.clockSet(now, millis)) {
-      components.seeds.begin(now);
+    long ahead = Math.min(millis - detector.self.wallMillis(now), Limits.MAX_AGE_MILLIS);
+    extensions.paused(now, Math.max(0, ahead) * 1_000_000);
+    if (detector.self.clockSet(now, millis)) {
+      joins.seeds.begin(now);
     }
     settle(now);
   }
@@ -245,8 +279,8 @@ public final class Swim {
    */
   public void update(long now, Map<String, @Nullable String> changes) {
     enter(now);
-    components.self.write(now, changes);
-    components.extensions.tell(Extension::stateChanged, now);
+    detector.self.write(now, changes);
+    extensions.tell(Extension::stateChanged, now);
     settle(now);
   }
 
@@ -257,7 +291,7 @@ public final class Swim {
    */
   public void reportFailure(long now, NodeId id) {
     enter(now);
-    components.failureReports.add(now, components.list.find(id));
+    detector.reportFailure(now, id);
     settle(now);
   }
 
@@ -274,9 +308,9 @@ public final class Swim {
    */
   public void forget(long now, NodeId id) {
     enter(now);
-    Peer peer = components.list.find(id);
-    if (peer != null && !peer.isActive() && peer != components.list.self()) {
-      components.departedCleanup.forget(now, peer);
+    Peer peer = kernel.list.find(id);
+    if (peer != null && !peer.isActive() && peer != kernel.list.self()) {
+      detector.departedCleanup.forget(now, peer);
     }
     settle(now);
   }
@@ -284,14 +318,14 @@ public final class Swim {
   /** Asks the seeds again now. */
   public void rejoin(long now) {
     enter(now);
-    components.seeds.begin(now);
+    joins.seeds.begin(now);
     settle(now);
   }
 
   /** Joins through members that the failed run before this one knew, if they still run. */
   public void returnTo(long now, List<Member> former) {
     enter(now);
-    components.formerMembers.returnTo(now, former);
+    joins.returnTo(now, former);
     settle(now);
   }
 
@@ -301,7 +335,7 @@ public final class Swim {
    */
   public void spread(long now) {
     enter(now);
-    components.stateBroadcast.begin(now, components.list.self().newestState(1));
+    spreader.announcement.begin(now, kernel.list.self().newestState(1));
     settle(now);
   }
 
@@ -312,7 +346,7 @@ public final class Swim {
    */
   public void leave(long now) {
     enter(now);
-    components.handover.begin(now);
+    handover.begin(now);
     settle(now);
   }
 
@@ -320,87 +354,82 @@ public final class Swim {
 
   /** Before an input: if this process was paused, the answers it missed count against no member. */
   private void enter(long now) {
-    long pause = components.isolation.pause(components.timers.next(), now);
+    long pause = kernel.isolation.pause(kernel.timers.next(), now);
     if (pause > 0) {
-      components.diagnosis.paused(now, pause);
-      components.extensions.paused(now, pause);
-      stats.add(Counter.PAUSES);
-      components.isolation.paused(now);
-      components.health.add(1);
-      components.prober.discardAll(now);
-      components.packetSizeProbes.discard();
+      diagnosis.paused(now, pause);
+      extensions.paused(now, pause);
+      kernel.stats.add(Counter.PAUSES);
+      kernel.health.add(1);
+      detector.paused(now);
     }
   }
 
   /** Ends an input: starts the probes that it led to, sets timers and publishes events. */
   private void settle(long now) {
-    components.handover.proceed(now);
-    for (Peer asked : components.hold.takeQuestions()) {
-      if (asked.isEchoed()) {
-        components.prober.verify(now, asked);
-      } else { // perhaps the sender of this packet: its answer must not be longer than the packet
-        long handle = asked.handle;
-        components.timers.whileStaying(now + 1, then -> components.prober.checkAgain(then, handle));
-      }
+    handover.proceed(now);
+    detector.settle(now);
+    spreader.settle(now);
+    if (detector.self.isLeaving() && !extensions.delayLeave(now)) {
+      spreader.leaving.endIfKnown();
     }
-    if (components.self.isInConflict()) {
-      components.broadcasts.cancelAll();
-      components.idConflict.watch(now);
-    } else {
-      components.urgentNews.arm(now);
-      components.rounds.arm(now);
-      components.catchUp.arm(now);
-      components.links.arm(now);
-      components.zoneContact.arm(now);
-    }
-    if (components.self.isLeaving() && !components.extensions.delayLeave(now)) {
-      components.leaving.endIfKnown();
-    }
-    components.reporter.updatePhase(now);
-    components.extensions.tell(Extension::settle, now);
-    components.seedSearch.proceed(now);
-    components.pendingEvents.flush(output);
+    reporter.updatePhase(now);
+    extensions.tell(Extension::settle, now);
+    joins.settle(now);
+    kernel.events.flush(kernel.output);
   }
 
   private void run(long now, Timers.Timer timer) {
-    if (timer.scope() != Timers.Scope.ALWAYS && components.self.isInConflict()) {
-      long later = now + config.probeInterval().toNanos();
-      components.timers.at(later, timer.scope(), timer.action());
-    } else if (timer.scope() != Timers.Scope.WHILE_STAYING || !components.self.isLeaving()) {
+    if (timer.scope() != Timers.Scope.ALWAYS && detector.self.isInConflict()) {
+      long later = now + kernel.config.probeInterval().toNanos();
+      kernel.timers.at(later, timer.scope(), timer.action());
+    } else if (timer.scope() != Timers.Scope.WHILE_STAYING || !detector.self.isLeaving()) {
       timer.action().run(now);
     }
+  }
+
+  private void planSweep(long now) {
+    long pause = Math.min(kernel.config.departedRetention().toNanos() / 4 + 1, SWEEP_NANOS);
+    kernel.timers.always(now + pause, this::sweep);
+  }
+
+  /** Removes what is too old, and does the other periodic checks. */
+  private void sweep(long now) {
+    planSweep(now);
+    reporter.readCounters(now);
+    detector.sweep(now);
+    extensions.tell(Extension::sweep, now);
   }
 
   // Queries
 
   /** Returns when {@link #expire} must be called next; {@link Long#MAX_VALUE} for never. */
   public long nextDeadline() {
-    return components.timers.next();
+    return kernel.timers.next();
   }
 
   /** Returns the view; the same object until it changes. */
   public Membership membership() {
-    return components.list.snapshot();
+    return kernel.list.snapshot();
   }
 
   /** Returns the phase of this node. */
   public Phase phase() {
-    return components.self.phase();
+    return detector.self.phase();
   }
 
   /** Returns whether this node is among its own seeds, a source lists it, or it has no seeds. */
   public boolean isSeed() {
-    return components.seeds.isSeed();
+    return joins.seeds.isSeed();
   }
 
   /** Returns whether a member has shown the same view since this time, or there is no other. */
   public boolean isViewConfirmedSince(long time) {
-    return components.reporter.isViewConfirmedSince(time);
+    return reporter.isViewConfirmedSince(time);
   }
 
   /** Returns a full report on this node, as of {@code now}. */
   public SwimReport report(long now) {
-    return components.reporter.report(now);
+    return reporter.report(now);
   }
 
   /**
@@ -408,28 +437,36 @@ public final class Swim {
    * known or was never accused, and has at most {@link SwimConfig#trailLength} entries.
    */
   public List<TrailEntry> trail(long now, NodeId id) {
-    Peer peer = components.list.find(id);
-    return peer == null ? List.of() : components.trails.entriesOf(now, peer);
+    Peer peer = kernel.list.find(id);
+    return peer == null ? List.of() : kernel.trails.entriesOf(now, peer);
   }
 
   /** Returns how many objects the state machine holds now. */
   public SwimLoad load() {
-    return components.load();
+    return new SwimLoad(
+        kernel.rumors.size(),
+        detector.prober.underWay(),
+        detector.relayed(),
+        kernel.list.suspicions(),
+        kernel.streamPings.underWay() + joins.underWay(),
+        detector.links.size() + detector.incomingLinks.size(),
+        kernel.timers.size(),
+        kernel.tombstones.size());
   }
 
   /** Returns whether the last {@link #spread} is still under way. */
   public boolean isSpreading() {
-    return components.stateBroadcast.isUnderWay();
+    return spreader.announcement.isUnderWay();
   }
 
   /** Returns how many members are known to have the state of the last {@link #spread}. */
   public int spreadConfirmed() {
-    return components.stateBroadcast.confirmed();
+    return spreader.announcement.confirmed();
   }
 
   /** Returns the number of members that have confirmed that this one leaves. */
   public int leaveConfirmed() {
-    return components.leaving.confirmed();
+    return spreader.leaving.confirmed();
   }
 
   /**
@@ -446,11 +483,30 @@ public final class Swim {
    * compares with the last call. The protocol does not depend on it.
    */
   public List<Problem> problems(long now) {
-    return components.diagnosis.check(now);
+    return diagnosis.check(now);
   }
 
   /** Returns the counters; always the same object. */
   public SwimStats stats() {
-    return stats;
+    return kernel.stats;
+  }
+
+  /** Passes what a part has found to a part that is built on it. */
+  private final class Findings implements Detector.Listener, Joins.Listener {
+
+    @Override
+    public void foundNewProcess(long now, InetSocketAddress address) {
+      joins.introductions.foundNewProcess(now, address, Introductions.UNKNOWN);
+    }
+
+    @Override
+    public void resumed(long now) {
+      joins.seeds.begin(now);
+    }
+
+    @Override
+    public void admitted(long now, Peer joiner, boolean asSeed, boolean isAdditional) {
+      spreader.admitted(now, joiner, asSeed, isAdditional);
+    }
   }
 }

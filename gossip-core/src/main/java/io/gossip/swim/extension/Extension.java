@@ -1,7 +1,7 @@
 package io.gossip.swim.extension;
 
-import io.gossip.swim.members.Peer;
 import io.gossip.swim.spread.News;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import java.util.List;
 import java.util.function.Consumer;

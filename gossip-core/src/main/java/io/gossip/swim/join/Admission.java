@@ -2,22 +2,15 @@ package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
 import io.gossip.membership.MemberStatus;
-import io.gossip.swim.Output;
-import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.members.PendingPings;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.members.Tombstones;
-import io.gossip.swim.suspicion.MemberRecords;
-import io.gossip.swim.suspicion.Reconciler;
-import io.gossip.swim.transmit.Outbox;
-import io.gossip.swim.transmit.Signatures;
-import io.gossip.swim.transmit.StreamPings;
+import io.gossip.swim.detect.MemberRecords;
+import io.gossip.swim.detect.Reconciler;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.StreamPings;
+import io.gossip.swim.view.Peer;
+import io.gossip.swim.view.Tombstones;
 import io.gossip.wire.JoinMessage.Busy;
 import io.gossip.wire.JoinMessage.Join;
 import io.gossip.wire.JoinMessage.JoinAccepted;
@@ -32,7 +25,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,17 +45,6 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       "this member finds no entry of your node in its own table of seeds. If your database is a copy"
           + " of another environment's, that is right, and the copied rows expire in two minutes."
           + " Otherwise let both nodes use the same table, and write to it";
-
-  /** Gets the members that have joined through this node. */
-  public interface Listener {
-    /**
-     * Handles a member that was news here.
-     *
-     * @param asSeed whether this node is a seed, and not just any member
-     * @param isAdditional whether the joiner has asked another node first
-     */
-    void admitted(long now, Peer joiner, boolean asSeed, boolean isAdditional);
-  }
 
   /** A joiner that has a stream to this node. */
   private static final class Joiner {
@@ -98,75 +79,49 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     }
   }
 
-  private final Listener listener;
-  private final SwimConfig config;
-  private final MembershipList list;
-  private final Tombstones tombstones;
+  private final Joins.Listener listener;
+  private final Kernel kernel;
   private final JoinRules rules;
   private final EntryCheck entries;
-  private final Signatures signatures;
   private final MemberRecords records;
   private final Reconciler reconciler;
-  private final PeerSelector selector;
   private final Pages pages;
-  private final StreamPings streamPings;
-  private final Outbox outbox;
-  private final Timers timers;
-  private final PendingPings pings;
-  private final RandomGenerator random;
-  private final SwimStats stats;
-  private final Output output;
   private final Map<Long, Joiner> joiners = new LinkedHashMap<>();
 
   public Admission(
-      EngineContext context,
-      Listener listener,
+      Kernel kernel,
+      Joins.Listener listener,
       SeedList seeds,
-      Tombstones tombstones,
       JoinRules rules,
       EntryCheck entries,
-      Signatures signatures,
       MemberRecords records,
-      Reconciler reconciler,
-      PeerSelector selector,
-      StreamPings streamPings,
-      Outbox outbox) {
+      Reconciler reconciler) {
+    this.kernel = kernel;
     this.listener = listener;
-    this.config = context.config();
-    this.list = context.list();
-    this.tombstones = tombstones;
     this.rules = rules;
     this.entries = entries;
-    this.signatures = signatures;
     this.records = records;
     this.reconciler = reconciler;
-    this.selector = selector;
-    this.pages = new Pages(seeds, context.list(), selector, context.stats());
-    this.streamPings = streamPings;
-    this.outbox = outbox;
-    this.timers = context.timers();
-    this.pings = context.pings();
-    this.random = context.random();
-    this.stats = context.stats();
-    this.output = context.output();
+    this.pages = new Pages(kernel, seeds);
   }
 
   /** Handles a request to join. */
   public void requested(
       long now, long stream, long sender, Join join, Update.Alive record, List<Update> state) {
-    if (sender == list.self().handle) {
-      outbox.frame(now, stream, List.of(new JoinAccepted(join.nonce(), list.activeCount())));
+    if (sender == kernel.list.self().handle) {
+      kernel.outbox.frame(
+          now, stream, List.of(new JoinAccepted(join.nonce(), kernel.list.activeCount())));
       return;
     }
     if (owns(stream)) {
-      stats.drop(SwimStats.Drop.UNEXPECTED);
+      kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
     if (!rules.belongs(join)) { // before a Busy, which would name other members
       refuse(now, stream, new JoinRefused(join.nonce(), RefusalReason.STRANGER, 0, STRANGER));
       return;
     }
-    Joiner joiner = new Joiner(join, record, state, random.nextLong());
+    Joiner joiner = new Joiner(join, record, state, kernel.random.nextLong());
     if (entries.lacksEntry(now, join, record.handle())) {
       entries.await(
           now,
@@ -186,25 +141,25 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   }
 
   private void serve(long now, long stream, Joiner joiner) {
-    if (joiners.size() >= config.maxJoins()
-        || !signatures.budget().allowsCheck()
+    if (joiners.size() >= kernel.config.maxJoins()
+        || !kernel.signatures.budget().allowsCheck()
         || !pages.hasRoom(now)
         || isSentOn(now, stream, joiner.record)) {
-      outbox.frame(now, stream, List.of(new Busy(joiner.request.nonce(), alternatives())));
-      stats.add(Counter.JOINERS_REFUSED);
+      kernel.outbox.frame(now, stream, List.of(new Busy(joiner.request.nonce(), alternatives())));
+      kernel.stats.add(Counter.JOINERS_REFUSED);
       return;
     }
     joiners.put(stream, joiner);
-    pings.add(joiner.checkNonce, this);
+    kernel.pings.add(joiner.checkNonce, this);
     if (refuseAtOnce(now, stream, joiner)) {
       return;
     }
-    output.askedToJoin(stream);
+    kernel.output.askedToJoin(stream);
     for (int i = 0; i < PING_AT_NANOS.length; i++) {
       int step = i;
-      timers.whileMember(now + PING_AT_NANOS[i], then -> check(then, stream, step));
+      kernel.timers.whileMember(now + PING_AT_NANOS[i], then -> check(then, stream, step));
     }
-    timers.whileMember(now + REACH_NANOS, then -> check(then, stream, PING_AT_NANOS.length));
+    kernel.timers.whileMember(now + REACH_NANOS, then -> check(then, stream, PING_AT_NANOS.length));
   }
 
   /** This node cannot admit its own successor, but another member can. */
@@ -215,7 +170,8 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   private boolean refuseAtOnce(long now, long stream, Joiner joiner) {
     JoinRules.Refusal refusal = rules.check(now, stream, joiner.record);
     if (refusal != null) {
-      long own = refusal.reason() == RefusalReason.CONFLICT ? list.self().member.generation() : 0;
+      long own =
+          refusal.reason() == RefusalReason.CONFLICT ? kernel.list.self().member.generation() : 0;
       refuse(now, stream, refusal.reason(), own, refusal.detail());
       return true;
     }
@@ -227,8 +183,8 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
    * to be alive, it is pinged first, because it may just have been killed.
    */
   private boolean refuseOtherKey(long now, long stream, Joiner joiner) {
-    Peer known = list.find(joiner.record.id());
-    if (known == null || signatures.admits(joiner.record, known)) {
+    Peer known = kernel.list.find(joiner.record.id());
+    if (known == null || kernel.signatures.admits(joiner.record, known)) {
       return false;
     }
     if (known.isActive()) {
@@ -246,12 +202,12 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
    */
   private boolean refuseIdInUse(long now, long stream, Joiner joiner) {
     Update.Alive record = joiner.record;
-    long ended = tombstones.endedGeneration(record.id());
+    long ended = kernel.tombstones.endedGeneration(record.id());
     if (ended > record.generation()) {
       refuseStale(now, stream, ended);
       return true;
     }
-    Peer known = list.find(record.id());
+    Peer known = kernel.list.find(record.id());
     if (known == null || known.member.generation() < record.generation()) {
       return false;
     }
@@ -268,10 +224,10 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   }
 
   private void pingFirst(Joiner joiner, Peer known) {
-    pings.remove(joiner.otherNonce);
+    kernel.pings.remove(joiner.otherNonce);
     joiner.otherProcess = known;
-    joiner.otherNonce = random.nextLong();
-    pings.add(joiner.otherNonce, this);
+    joiner.otherNonce = kernel.random.nextLong();
+    kernel.pings.add(joiner.otherNonce, this);
   }
 
   /** Takes the next step of checking whether the joiner can be reached. */
@@ -287,14 +243,14 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     }
     if (step < PING_AT_NANOS.length) {
       if (otherProcess != null) {
-        outbox.sendBare(
+        kernel.outbox.sendBare(
             now, otherProcess.address(), new Ping(joiner.otherNonce, otherProcess.handle));
         return;
       }
       long handle = joiner.record.handle();
-      outbox.sendBare(now, joiner.record.address(), new Ping(joiner.checkNonce, handle));
+      kernel.outbox.sendBare(now, joiner.record.address(), new Ping(joiner.checkNonce, handle));
       if (step == 1) {
-        streamPings.ping(
+        kernel.streamPings.ping(
             joiner.record.address(), joiner.checkNonce, handle, now + REACH_NANOS / 2, this);
       }
     } else if (otherProcess != null) {
@@ -374,9 +330,9 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       return;
     }
     joiner.admitted = true;
-    stats.add(Counter.JOINERS_ACCEPTED);
+    kernel.stats.add(Counter.JOINERS_ACCEPTED);
 
-    long hashBefore = list.viewHash();
+    long hashBefore = kernel.list.viewHash();
     Peer peer = records.apply(now, joiner.record, true);
     List<Message> answer = new ArrayList<>();
     if (peer != null) {
@@ -389,15 +345,15 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       for (int i = 0; i < joiner.state.size(); i++) {
         reconciler.apply(now, joiner.state.get(i), true);
       }
-      if (list.viewHash() != hashBefore) {
+      if (kernel.list.viewHash() != hashBefore) {
         boolean asSeed = pages.isSeed() || joiner.request.via() == Join.SEED;
         listener.admitted(now, peer, asSeed, joiner.request.isAdditional());
       }
     } else {
       addDeath(joiner, answer);
     }
-    answer.add(new JoinAccepted(joiner.request.nonce(), list.activeCount()));
-    outbox.frame(now, stream, answer);
+    answer.add(new JoinAccepted(joiner.request.nonce(), kernel.list.activeCount()));
+    kernel.outbox.frame(now, stream, answer);
   }
 
   /**
@@ -405,11 +361,11 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
    * member again.
    */
   private void addDeath(Joiner joiner, List<Message> answer) {
-    Peer held = list.find(joiner.record.handle());
+    Peer held = kernel.list.find(joiner.record.handle());
     if (held != null && held.status() == MemberStatus.DEAD) {
       answer.add(new Update.Dead(held.handle, held.incarnation(), List.of()));
     } else {
-      Tombstones.Tombstone end = tombstones.find(joiner.record.handle());
+      Tombstones.Tombstone end = kernel.tombstones.find(joiner.record.handle());
       if (end != null && end.status() == MemberStatus.DEAD) {
         answer.add(new Update.Dead(end.handle(), end.incarnation(), List.of()));
       }
@@ -420,7 +376,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   public void pageRequested(long now, long stream, long after) {
     Joiner joiner = joiners.get(stream);
     if (joiner == null || !joiner.admitted || joiner.waitsForPage) {
-      stats.drop(SwimStats.Drop.UNEXPECTED);
+      kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
     if (after == 0) {
@@ -441,7 +397,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       long next = pages.nextAt(now);
       joiner.waitsForPage = next > now;
       if (joiner.waitsForPage) {
-        timers.whileMember(next, then -> page(then, stream, after));
+        kernel.timers.whileMember(next, then -> page(then, stream, after));
       } else {
         sendPage(now, stream, pages.page(now, after, joiner.pagedSince));
       }
@@ -450,11 +406,11 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
 
   /** The pages of a seed must leave it the bandwidth to tell the others of the joiners. */
   private void sendPage(long now, long stream, List<Message> page) {
-    page.addAll(list.zones().describeUnreachable(now, config.partitionHold()));
+    page.addAll(kernel.list.zones().describeUnreachable(now, kernel.config.partitionHold()));
     if (pages.isSeed()) {
-      outbox.frameOutsideCap(stream, page);
+      kernel.outbox.frameOutsideCap(stream, page);
     } else {
-      outbox.frame(now, stream, page);
+      kernel.outbox.frame(now, stream, page);
     }
   }
 
@@ -488,14 +444,14 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   private @Nullable Joiner remove(long stream) {
     Joiner joiner = joiners.remove(stream);
     if (joiner != null) {
-      pings.remove(joiner.checkNonce);
-      pings.remove(joiner.otherNonce);
+      kernel.pings.remove(joiner.checkNonce);
+      kernel.pings.remove(joiner.otherNonce);
     }
     return joiner;
   }
 
   private List<InetSocketAddress> alternatives() {
-    List<Peer> peers = selector.pick(Limits.ALTERNATIVES, peer -> peer.isEchoed());
+    List<Peer> peers = kernel.selector.pick(Limits.ALTERNATIVES, peer -> peer.isEchoed());
     List<InetSocketAddress> addresses = new ArrayList<>(peers.size());
     for (int i = 0; i < peers.size(); i++) {
       addresses.add(peers.get(i).address());
@@ -520,8 +476,8 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   }
 
   private void refuse(long now, long stream, JoinRefused refusal) {
-    stats.add(Counter.JOINERS_REFUSED);
-    outbox.frame(now, stream, List.of(refusal));
-    output.close(stream);
+    kernel.stats.add(Counter.JOINERS_REFUSED);
+    kernel.outbox.frame(now, stream, List.of(refusal));
+    kernel.output.close(stream);
   }
 }

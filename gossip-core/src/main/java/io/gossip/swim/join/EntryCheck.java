@@ -1,7 +1,7 @@
 package io.gossip.swim.join;
 
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.RecentKeys;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.RecentKeys;
 import io.gossip.wire.JoinMessage.Join;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,17 +38,17 @@ public final class EntryCheck {
     }
   }
 
-  private final EngineContext context;
+  private final Kernel kernel;
   private final List<SourceContact> sources;
   private final Proofs proofs;
   private final RecentKeys<Long> exempt;
   private final Map<Long, Waiting> waiting = new LinkedHashMap<>(); // by stream
 
-  public EntryCheck(EngineContext context, SeedAddresses seeds, Proofs proofs) {
-    this.context = context;
+  public EntryCheck(Kernel kernel, SeedAddresses seeds, Proofs proofs) {
+    this.kernel = kernel;
     this.sources = seeds.sources();
     this.proofs = proofs;
-    this.exempt = new RecentKeys<>(MAX_EXEMPT, context.config().joinTimeout().toNanos());
+    this.exempt = new RecentKeys<>(MAX_EXEMPT, kernel.config.joinTimeout().toNanos());
   }
 
   /** Notes that a process has shown in another way that it belongs here, and will ask next. */
@@ -58,7 +58,7 @@ public final class EntryCheck {
 
   /** Returns whether only a source can have led the joiner here, and does not list it yet. */
   boolean lacksEntry(long now, Join join, long handle) {
-    return join.via() == context.list().self().handle
+    return join.via() == kernel.list.self().handle
         && !proofs.knows(handle)
         && !exempt.contains(now, handle)
         && sources.stream().anyMatch(source -> source.isMutual)
@@ -72,7 +72,7 @@ public final class EntryCheck {
       return;
     }
     waiting.put(stream, new Waiting(handle, outcome));
-    context.timers().whileMember(now + WAIT_NANOS, then -> decide(then, stream, false));
+    kernel.timers.whileMember(now + WAIT_NANOS, then -> decide(then, stream, false));
     sources.stream().filter(source -> source.isMutual).forEach(source -> source.readSoon(now));
   }
 

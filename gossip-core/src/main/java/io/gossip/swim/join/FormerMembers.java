@@ -1,8 +1,7 @@
 package io.gossip.swim.join;
 
 import io.gossip.membership.Member;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.transmit.StreamPings;
+import io.gossip.swim.kernel.Kernel;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,29 +15,27 @@ public final class FormerMembers {
   /** One answer is enough. */
   private static final int MAX_PINGED = 8;
 
-  private final EngineContext context;
-  private final StreamPings pings;
+  private final Kernel kernel;
   private final Joining joining;
 
-  public FormerMembers(EngineContext context, StreamPings pings, Joining joining) {
-    this.context = context;
-    this.pings = pings;
+  public FormerMembers(Kernel kernel, Joining joining) {
+    this.kernel = kernel;
     this.joining = joining;
   }
 
   /** Pings some of these members, chosen at random. */
   public void returnTo(long now, List<Member> members) {
     List<Member> rest = new ArrayList<>(members);
-    long deadline = now + context.config().joinTimeout().toNanos();
+    long deadline = now + kernel.config.joinTimeout().toNanos();
     for (int i = 0; i < MAX_PINGED && !rest.isEmpty(); i++) {
-      Member member = rest.remove(context.random().nextInt(rest.size()));
-      pings.ping(
+      Member member = rest.remove(kernel.random.nextInt(rest.size()));
+      kernel.streamPings.ping(
           member.address(),
-          context.random().nextLong(),
+          kernel.random.nextLong(),
           member.identity().handle(),
           deadline,
           (then, outcome) -> {
-            if (outcome.evidence() == null && context.list().activeCount() == 1) {
+            if (outcome.evidence() == null && kernel.list.activeCount() == 1) {
               joining.askMember(then, member.address(), member.identity().handle());
             }
           });

@@ -1,8 +1,7 @@
 package io.gossip.swim.join;
 
 import io.gossip.swim.SwimStats;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.wire.JoinMessage.Introduction;
 import io.gossip.wire.JoinMessage.IntroductionAnswer;
 import io.gossip.wire.Proof;
@@ -19,31 +18,24 @@ public final class IntroductionAnswers {
   private final Proofs proofs;
   private final Strangers strangers;
   private final EntryCheck entries;
-  private final Outbox outbox;
-  private final SwimStats stats;
+  private final Kernel kernel;
 
   /** The streams that wait for a look-up. One that has ended meanwhile ignores its answer. */
   private final Set<Long> waiting = new LinkedHashSet<>();
 
   public IntroductionAnswers(
-      EngineContext context,
-      SeedAddresses seeds,
-      Proofs proofs,
-      Strangers strangers,
-      EntryCheck entries,
-      Outbox outbox) {
+      Kernel kernel, SeedAddresses seeds, Proofs proofs, Strangers strangers, EntryCheck entries) {
+    this.kernel = kernel;
     this.seeds = seeds;
     this.proofs = proofs;
     this.strangers = strangers;
     this.entries = entries;
-    this.outbox = outbox;
-    this.stats = context.stats();
   }
 
   /** Handles the introduction of the process with the handle {@code sender}. */
   public void requested(long now, long stream, long sender, Introduction introduction) {
     if (waiting.size() >= MAX_WAITING || !waiting.add(stream)) {
-      stats.drop(SwimStats.Drop.LIMIT);
+      kernel.stats.drop(SwimStats.Drop.LIMIT);
       return;
     }
     seeds.lookUp(now, false, then -> answer(then, stream, sender, introduction));
@@ -57,6 +49,6 @@ public final class IntroductionAnswers {
     } else {
       entries.exempt(now, sender);
     }
-    outbox.frame(now, stream, List.of(new IntroductionAnswer(introduction.nonce(), proof)));
+    kernel.outbox.frame(now, stream, List.of(new IntroductionAnswer(introduction.nonce(), proof)));
   }
 }

@@ -2,18 +2,14 @@ package io.gossip.swim.join;
 
 import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimStats;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Streams;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Streams;
 import io.gossip.wire.JoinMessage.IntroductionAnswer;
 import io.gossip.wire.Proof;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,39 +45,23 @@ public final class Introductions implements Streams.Owner {
   }
 
   private final long timeoutNanos;
-  private final MembershipList list;
+  private final Kernel kernel;
   private final SeedAddresses seeds;
   private final Proofs proofs;
   private final Strangers strangers;
   private final Joining joining;
-  private final Streams streams;
-  private final Outbox outbox;
-  private final Timers timers;
-  private final RandomGenerator random;
-  private final SwimStats stats;
   private final Map<InetSocketAddress, Attempt> attempts = new LinkedHashMap<>();
 
   private long misaddressedAt = -MISADDRESSED_PAUSE_NANOS;
 
   public Introductions(
-      EngineContext context,
-      SeedAddresses seeds,
-      Proofs proofs,
-      Strangers strangers,
-      Joining joining,
-      Streams streams,
-      Outbox outbox) {
-    this.timeoutNanos = context.config().joinTimeout().toNanos();
-    this.list = context.list();
+      Kernel kernel, SeedAddresses seeds, Proofs proofs, Strangers strangers, Joining joining) {
+    this.kernel = kernel;
+    this.timeoutNanos = kernel.config.joinTimeout().toNanos();
     this.seeds = seeds;
     this.proofs = proofs;
     this.strangers = strangers;
     this.joining = joining;
-    this.streams = streams;
-    this.outbox = outbox;
-    this.timers = context.timers();
-    this.random = context.random();
-    this.stats = context.stats();
   }
 
   /** Returns how many introductions are under way. */
@@ -108,7 +88,7 @@ public final class Introductions implements Streams.Owner {
    * time, and none while a seed is answering.
    */
   public void pingedForPreviousProcess(long now, InetSocketAddress from, long sender) {
-    if (list.activeCount() > 1
+    if (kernel.list.activeCount() > 1
         || now - misaddressedAt < MISADDRESSED_PAUSE_NANOS
         || !attempts.isEmpty()
         || joining.isConnected()) {
@@ -131,7 +111,7 @@ public final class Introductions implements Streams.Owner {
 
   private @Nullable Attempt add(long now, InetSocketAddress address, long process) {
     if (attempts.size() >= MAX_AT_ONCE
-        || !outbox.isWithinCap(now)
+        || !kernel.outbox.isWithinCap(now)
         || attempts.containsKey(address)
         || !joining.mayAsk(address)
         || !strangers.isDue(now, process)) {
@@ -143,15 +123,15 @@ public final class Introductions implements Streams.Owner {
   }
 
   private void open(long now, Attempt attempt) {
-    if (!joining.mayAsk(attempt.address) || !outbox.isWithinCap(now)) {
+    if (!joining.mayAsk(attempt.address) || !kernel.outbox.isWithinCap(now)) {
       attempts.remove(attempt.address);
       return;
     }
-    long stream = streams.next(this);
+    long stream = kernel.streams.next(this);
     attempt.stream = stream;
-    attempt.nonce = random.nextLong();
-    timers.always(now + timeoutNanos, then -> timedOut(then, stream));
-    streams.connect(stream, attempt.address);
+    attempt.nonce = kernel.random.nextLong();
+    kernel.timers.always(now + timeoutNanos, then -> timedOut(then, stream));
+    kernel.streams.connect(stream, attempt.address);
   }
 
   @Override
@@ -159,7 +139,7 @@ public final class Introductions implements Streams.Owner {
     Attempt attempt = find(stream);
     if (attempt != null) {
       attempt.isConnected = true;
-      outbox.frame(now, stream, List.of(proofs.introduction(now, attempt.nonce)));
+      kernel.outbox.frame(now, stream, List.of(proofs.introduction(now, attempt.nonce)));
     }
   }
 
@@ -167,11 +147,11 @@ public final class Introductions implements Streams.Owner {
   public void answered(long now, long stream, long sender, IntroductionAnswer answer) {
     Attempt attempt = find(stream);
     if (attempt == null || attempt.nonce != answer.nonce()) {
-      stats.drop(SwimStats.Drop.UNEXPECTED);
+      kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
     attempts.remove(attempt.address);
-    streams.close(stream);
+    kernel.streams.close(stream);
     if (answer.proof() == Proof.NONE) {
       strangers.staysApart(now, sender, attempt.address);
     } else {
@@ -181,7 +161,7 @@ public final class Introductions implements Streams.Owner {
 
   private void timedOut(long now, long stream) {
     if (find(stream) != null) {
-      streams.close(stream);
+      kernel.streams.close(stream);
       closed(now, stream, StreamEnd.FAILED);
     }
   }

@@ -2,14 +2,11 @@ package io.gossip.swim.join;
 
 import io.gossip.membership.AddressText;
 import io.gossip.membership.Member;
-import io.gossip.swim.Output;
-import io.gossip.swim.members.AddressFamilies;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.suspicion.DepartedCleanup;
-import io.gossip.swim.suspicion.LocalMember;
-import io.gossip.swim.suspicion.MemberRecords;
-import io.gossip.swim.transmit.Signatures;
+import io.gossip.swim.detect.DepartedCleanup;
+import io.gossip.swim.detect.LocalMember;
+import io.gossip.swim.detect.MemberRecords;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.AddressFamilies;
 import io.gossip.wire.JoinMessage.Join;
 import io.gossip.wire.Protocol;
 import io.gossip.wire.RefusalReason;
@@ -24,27 +21,22 @@ public final class JoinRules {
   record Refusal(RefusalReason reason, String detail) {}
 
   private final LocalMember self;
-  private final MembershipList list;
+  private final Kernel kernel;
   private final DepartedCleanup departedCleanup;
-  private final Signatures signatures;
   private final MemberRecords records;
   private final Proofs proofs;
-  private final Output output;
 
   public JoinRules(
-      EngineContext context,
+      Kernel kernel,
       LocalMember self,
       DepartedCleanup departedCleanup,
-      Signatures signatures,
       MemberRecords records,
       Proofs proofs) {
+    this.kernel = kernel;
     this.self = self;
-    this.list = context.list();
     this.departedCleanup = departedCleanup;
-    this.signatures = signatures;
     this.records = records;
     this.proofs = proofs;
-    this.output = context.output();
   }
 
   /** Returns whether a joiner has shown that it belongs to this cluster. */
@@ -54,7 +46,7 @@ public final class JoinRules {
 
   /** Returns whether the joiner is a newer process with this node's id, and would be accepted. */
   boolean isSuccessor(long now, long stream, Update.Alive record) {
-    Member own = list.self().member;
+    Member own = kernel.list.self().member;
     return record.id().equals(own.id())
         && record.generation() > own.generation()
         && !self.isFuture(now, record.generation())
@@ -87,10 +79,10 @@ public final class JoinRules {
           RefusalReason.FUTURE_GENERATION,
           "this node's own clock is more than a year ahead of the clocks of others");
     }
-    if (list.find(record.id()) == null && !departedCleanup.hasRoom(now)) {
+    if (kernel.list.find(record.id()) == null && !departedCleanup.hasRoom(now)) {
       return new Refusal(RefusalReason.FULL, "this seed's view is full");
     }
-    if (record.id().equals(list.self().member.id())) {
+    if (record.id().equals(kernel.list.self().member.id())) {
       return new Refusal(RefusalReason.CONFLICT, "this seed itself has the id " + record.id());
     }
     return checkIdentity(stream, record);
@@ -101,10 +93,10 @@ public final class JoinRules {
    * null} if it has shown one. The detail ends with the address at which it can show that.
    */
   @Nullable Refusal checkFamily(long stream, Update.Alive record) {
-    InetSocketAddress own = list.self().address();
-    InetSocketAddress end = output.otherEnd(stream);
+    InetSocketAddress own = kernel.list.self().address();
+    InetSocketAddress end = kernel.output.otherEnd(stream);
     if (end == null
-        || list.find(record.handle()) != null
+        || kernel.list.find(record.handle()) != null
         || !AddressFamilies.differ(own, record.address())
         || !AddressFamilies.differ(own, end)) {
       return null;
@@ -121,22 +113,22 @@ public final class JoinRules {
   }
 
   private @Nullable Refusal checkIdentity(long stream, Update.Alive record) {
-    if (!output.allows(record.address().getAddress())) {
+    if (!kernel.output.allows(record.address().getAddress())) {
       return new Refusal(
           RefusalReason.IDENTITY,
           "the announced address "
               + AddressText.of(record.address())
               + " is not in gossip.security.allowed-networks of this seed");
     }
-    if (!output.accepts(records.record(record))) {
+    if (!kernel.output.accepts(records.record(record))) {
       return new Refusal(
           RefusalReason.IDENTITY, "the application of this seed does not want it (MemberFilter)");
     }
-    if (!output.permits(stream, record.id())) {
+    if (!kernel.output.permits(stream, record.id())) {
       return new Refusal(
           RefusalReason.IDENTITY, "the certificate that was shown does not name " + record.id());
     }
-    return signatures.admits(record, null)
+    return kernel.signatures.admits(record, null)
         ? null
         : new Refusal(RefusalReason.IDENTITY, "this seed accepts only members that sign");
   }

@@ -4,23 +4,16 @@ import io.gossip.membership.AddressText;
 import io.gossip.membership.Identity;
 import io.gossip.swim.Merge;
 import io.gossip.swim.Merge.Reason;
-import io.gossip.swim.Output;
 import io.gossip.swim.Phrases;
 import io.gossip.swim.StreamEnd;
-import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Storm;
-import io.gossip.swim.members.Streams;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.suspicion.IdConflictCheck;
-import io.gossip.swim.suspicion.IdConflictCheck.OtherProcess;
-import io.gossip.swim.suspicion.LocalMember;
-import io.gossip.swim.transmit.Outbox;
-import io.gossip.swim.transmit.Signatures;
+import io.gossip.swim.detect.IdConflictCheck;
+import io.gossip.swim.detect.IdConflictCheck.OtherProcess;
+import io.gossip.swim.detect.LocalMember;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Streams;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.JoinMessage.Busy;
 import io.gossip.wire.JoinMessage.Join;
 import io.gossip.wire.JoinMessage.JoinAccepted;
@@ -35,7 +28,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,17 +94,9 @@ public final class Joining implements Streams.Owner {
   /** A refusal because another process has the id of this node. */
   private record Conflict(Attempt attempt, long seed, JoinRefused refusal, long since) {}
 
-  private final SwimConfig config;
+  private final Kernel kernel;
   private final LocalMember self;
   private final IdConflictCheck idConflict;
-  private final MembershipList list;
-  private final Signatures signatures;
-  private final Streams streams;
-  private final Outbox outbox;
-  private final Timers timers;
-  private final RandomGenerator random;
-  private final SwimStats stats;
-  private final Output output;
   private final PageRequests pages;
   private final Map<Long, Attempt> attempts = new LinkedHashMap<>();
   private final Map<InetSocketAddress, Lead> waiting = new LinkedHashMap<>();
@@ -121,26 +105,11 @@ public final class Joining implements Streams.Owner {
   /** The first refusal for the other process that seeds have named last, until a join succeeds. */
   private @Nullable Conflict firstConflict;
 
-  public Joining(
-      EngineContext context,
-      Storm storm,
-      LocalMember self,
-      IdConflictCheck idConflict,
-      Signatures signatures,
-      Streams streams,
-      Outbox outbox) {
-    this.config = context.config();
+  public Joining(Kernel kernel, LocalMember self, IdConflictCheck idConflict) {
+    this.kernel = kernel;
     this.self = self;
     this.idConflict = idConflict;
-    this.list = context.list();
-    this.signatures = signatures;
-    this.streams = streams;
-    this.outbox = outbox;
-    this.timers = context.timers();
-    this.random = context.random();
-    this.stats = context.stats();
-    this.output = context.output();
-    this.pages = new PageRequests(context, storm, outbox, this::end);
+    this.pages = new PageRequests(kernel, this::end);
   }
 
   /** Returns how many attempts are under way. */
@@ -169,7 +138,7 @@ public final class Joining implements Streams.Owner {
   /** Returns whether this node takes part, knows no member at this address and does not ask it. */
   boolean mayAsk(InetSocketAddress address) {
     return takesPart()
-        && list.activeAt(address) == null
+        && kernel.list.activeAt(address) == null
         && !isAsked(address)
         && !waiting.containsKey(address);
   }
@@ -214,7 +183,7 @@ public final class Joining implements Streams.Owner {
 
   /** Asks now or when there is room. A node that is known already is not asked. */
   private void ask(long now, Lead lead) {
-    if (lead.contact != null && list.activeAt(lead.address) != null) {
+    if (lead.contact != null && kernel.list.activeAt(lead.address) != null) {
       lead.contact.markReachable();
     }
     if (!mayAsk(lead.address)) {
@@ -224,7 +193,7 @@ public final class Joining implements Streams.Owner {
       open(now, lead);
     } else if (waiting.size() < MAX_WAITING) {
       if (waiting.isEmpty()) {
-        timers.always(now + SLOW_NANOS, this::tick);
+        kernel.timers.always(now + SLOW_NANOS, this::tick);
       }
       waiting.put(lead.address, lead);
     }
@@ -234,7 +203,7 @@ public final class Joining implements Streams.Owner {
   void tick(long now) {
     askWaiting(now);
     if (!waiting.isEmpty()) {
-      timers.always(now + SLOW_NANOS, this::tick);
+      kernel.timers.always(now + SLOW_NANOS, this::tick);
     }
   }
 
@@ -269,13 +238,14 @@ public final class Joining implements Streams.Owner {
   }
 
   private Attempt open(long now, Lead lead) {
-    long stream = streams.next(this);
-    Attempt attempt = new Attempt(lead, random.nextLong(), now, new MergeCheck(now, list));
+    long stream = kernel.streams.next(this);
+    Attempt attempt =
+        new Attempt(lead, kernel.random.nextLong(), now, new MergeCheck(now, kernel.list));
     attempts.put(stream, attempt);
-    stats.add(Counter.JOINS_ATTEMPTED);
-    attempt.deadline = now + config.joinTimeout().toNanos();
-    timers.always(attempt.deadline, then -> timedOut(then, stream));
-    streams.connect(stream, lead.address);
+    kernel.stats.add(Counter.JOINS_ATTEMPTED);
+    attempt.deadline = now + kernel.config.joinTimeout().toNanos();
+    kernel.timers.always(attempt.deadline, then -> timedOut(then, stream));
+    kernel.streams.connect(stream, lead.address);
     return attempt;
   }
 
@@ -298,8 +268,8 @@ public final class Joining implements Streams.Owner {
       List<Message> request = new ArrayList<>();
       request.add(new Join(attempt.nonce, isConnected(), attempt.lead.via));
       attempt.isConnected = true;
-      list.self().addRecordTo(0, Peer.STATE_RUMOR_BYTES, request);
-      outbox.frame(now, stream, request);
+      kernel.list.self().addRecordTo(0, Peer.STATE_RUMOR_BYTES, request);
+      kernel.outbox.frame(now, stream, request);
     }
   }
 
@@ -307,11 +277,11 @@ public final class Joining implements Streams.Owner {
   public void accepted(long now, long stream, long by, JoinAccepted answer) {
     Attempt attempt = attempts.get(stream);
     if (attempt == null || attempt.nonce != answer.nonce()) {
-      stats.drop(SwimStats.Drop.UNEXPECTED);
+      kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
     SeedContact contact = attempt.lead.contact;
-    if (by == list.self().handle) {
+    if (by == kernel.list.self().handle) {
       if (contact != null) {
         contact.answeredByThisNode(now, attempt.lead.address);
       }
@@ -324,10 +294,10 @@ public final class Joining implements Streams.Owner {
     }
     conflict = null;
     firstConflict = null;
-    stats.add(Counter.JOINS_ACCEPTED);
+    kernel.stats.add(Counter.JOINS_ACCEPTED);
     if (attempt.lead.proof != Proof.NONE) {
       boolean bySeed = attempt.lead.proof == Proof.SEED;
-      output.merged(
+      kernel.output.merged(
           new Merge(attempt.lead.address, bySeed ? Reason.COMMON_SEED : Reason.COMMON_MEMBER));
     }
     if (isKnownElsewhere(by, attempt.lead.address)) {
@@ -342,7 +312,7 @@ public final class Joining implements Streams.Owner {
   }
 
   private boolean isKnownElsewhere(long handle, InetSocketAddress address) {
-    Peer known = list.find(handle);
+    Peer known = kernel.list.find(handle);
     return known != null && known.isActive() && !known.address().equals(address);
   }
 
@@ -357,7 +327,7 @@ public final class Joining implements Streams.Owner {
 
   private void reportIfMerge(Attempt attempt, long seed, List<Message> page) {
     if (attempt.lead.contact != null && attempt.merge.decide(seed, page)) {
-      output.merged(new Merge(attempt.lead.address, Reason.OWN_SEED));
+      kernel.output.merged(new Merge(attempt.lead.address, Reason.OWN_SEED));
     }
   }
 
@@ -365,11 +335,11 @@ public final class Joining implements Streams.Owner {
   public void page(long now, long stream, Page page) {
     Attempt attempt = attempts.get(stream);
     if (attempt == null) {
-      stats.drop(SwimStats.Drop.UNEXPECTED);
+      kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
     if (now - attempt.since < PAGING_NANOS) {
-      attempt.deadline = now + config.joinTimeout().toNanos();
+      attempt.deadline = now + kernel.config.joinTimeout().toNanos();
     }
     pages.applied(now, stream, page);
   }
@@ -377,7 +347,7 @@ public final class Joining implements Streams.Owner {
   public void refused(long now, long stream, long by, JoinRefused refusal) {
     Attempt attempt = attempts.get(stream);
     if (attempt == null || attempt.nonce != refusal.nonce()) {
-      stats.drop(SwimStats.Drop.UNEXPECTED);
+      kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
     end(now, stream);
@@ -394,7 +364,7 @@ public final class Joining implements Streams.Owner {
         ask(now, Lead.via(announced, by));
       }
     }
-    if (signatures.areRequired()) {
+    if (kernel.signatures.areRequired()) {
       // The refusal of one seed does not stop this node: the other seeds are asked as well.
       if (refusal.reason() == RefusalReason.STALE_GENERATION
           && !self.isFuture(now, refusal.generation())) {
@@ -420,8 +390,8 @@ public final class Joining implements Streams.Owner {
     Conflict last = conflict;
     if (last != null && !awaitsOtherAnswer()) {
       conflict = null;
-      boolean isFresh = now - last.since <= config.joinTimeout().toNanos();
-      if (isFresh && (list.activeCount() == 1 || isLeftUndecided(last))) {
+      boolean isFresh = now - last.since <= kernel.config.joinTimeout().toNanos();
+      if (isFresh && (kernel.list.activeCount() == 1 || isLeftUndecided(last))) {
         giveWay(last.attempt, last.seed, last.refusal);
       }
     }
@@ -434,8 +404,8 @@ public final class Joining implements Streams.Owner {
   private boolean isLeftUndecided(Conflict last) {
     return firstConflict != null
         && last.attempt.lead.contact != null
-        && last.refusal.generation() > list.self().member.generation()
-        && last.since - firstConflict.since > config.joinTimeout().toNanos();
+        && last.refusal.generation() > kernel.list.self().member.generation()
+        && last.since - firstConflict.since > kernel.config.joinTimeout().toNanos();
   }
 
   /** The search always has an attempt under way at a seed whose host is silent. */
@@ -450,7 +420,7 @@ public final class Joining implements Streams.Owner {
     if (named == null) {
       idConflict.giveWayTo(new OtherProcess(seed, generation, attempt.lead.address));
     } else {
-      long handle = new Identity(list.self().member.id(), generation).handle();
+      long handle = new Identity(kernel.list.self().member.id(), generation).handle();
       idConflict.giveWayTo(new OtherProcess(handle, generation, named));
     }
   }
@@ -458,7 +428,7 @@ public final class Joining implements Streams.Owner {
   public void busy(long now, long stream, long by, Busy busy) {
     Attempt attempt = attempts.get(stream);
     if (attempt == null || attempt.nonce != busy.nonce()) {
-      stats.drop(SwimStats.Drop.UNEXPECTED);
+      kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
     end(now, stream);
@@ -467,15 +437,15 @@ public final class Joining implements Streams.Owner {
       attempt.lead.contact.answeredBy(by);
     }
     for (InetSocketAddress alternative : busy.alternatives()) {
-      timers.always(
-          now + random.nextLong(config.joinRetryInitial().toNanos()),
+      kernel.timers.always(
+          now + kernel.random.nextLong(kernel.config.joinRetryInitial().toNanos()),
           then -> tryAlternative(then, Lead.via(alternative, by)));
     }
   }
 
   /** Tries an address that a busy seed named. */
   private void tryAlternative(long now, Lead lead) {
-    if (list.activeCount() == 1) {
+    if (kernel.list.activeCount() == 1) {
       ask(now, lead);
     }
   }
@@ -486,7 +456,7 @@ public final class Joining implements Streams.Owner {
   public void leave(long now) {
     attempts.forEach((stream, attempt) -> {
       if (attempt.isConnected) {
-        outbox.frame(now, stream, List.of(list.self().left()));
+        kernel.outbox.frame(now, stream, List.of(kernel.list.self().left()));
       }
     });
   }
@@ -519,17 +489,17 @@ public final class Joining implements Streams.Owner {
   void timedOut(long now, long stream) {
     Attempt attempt = attempts.get(stream);
     if (attempt != null && now < attempt.deadline) {
-      timers.always(attempt.deadline, then -> timedOut(then, stream));
+      kernel.timers.always(attempt.deadline, then -> timedOut(then, stream));
     } else if (attempt != null) {
       end(now, stream);
-      reportProblem(attempt, "no answer within " + config.joinTimeout().toMillis() + " ms");
+      reportProblem(attempt, "no answer within " + kernel.config.joinTimeout().toMillis() + " ms");
       giveWayIfNoAnswerIsAwaited(now);
     }
   }
 
   private void end(long now, long stream) {
     remove(now, stream);
-    streams.close(stream);
+    kernel.streams.close(stream);
     askWaiting(now);
   }
 
@@ -541,13 +511,13 @@ public final class Joining implements Streams.Owner {
           now,
           attempt.lead.address,
           attempt.isReached || attempt.isConnected,
-          config.joinRetryMax().toNanos());
+          kernel.config.joinRetryMax().toNanos());
     }
     return attempt;
   }
 
   private void reportProblem(Attempt attempt, String problem) {
-    stats.add(Counter.JOINS_FAILED);
+    kernel.stats.add(Counter.JOINS_FAILED);
     SeedContact contact = attempt.lead.contact;
     if (contact != null) {
       contact.failed(problem);

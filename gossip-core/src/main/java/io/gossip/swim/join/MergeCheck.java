@@ -1,7 +1,7 @@
 package io.gossip.swim.join;
 
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.MembershipList;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.Update;
 import java.util.List;

@@ -1,10 +1,6 @@
 package io.gossip.swim.join;
 
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Storm;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.wire.JoinMessage.Page;
 import io.gossip.wire.JoinMessage.PageRequest;
 import java.util.LinkedHashMap;
@@ -32,19 +28,13 @@ final class PageRequests {
    */
   record Source(long handle, int members, boolean isSeed, MergeCheck merge) {}
 
-  private final MembershipList list;
-  private final Timers timers;
-  private final Storm storm;
-  private final Outbox outbox;
+  private final Kernel kernel;
   private final Listener listener;
   private final Map<Long, Source> waiting = new LinkedHashMap<>(); // by stream
   private final Map<Long, Source> asked = new LinkedHashMap<>(); // by stream
 
-  PageRequests(EngineContext context, Storm storm, Outbox outbox, Listener listener) {
-    this.list = context.list();
-    this.timers = context.timers();
-    this.storm = storm;
-    this.outbox = outbox;
+  PageRequests(Kernel kernel, Listener listener) {
+    this.kernel = kernel;
     this.listener = listener;
   }
 
@@ -54,7 +44,7 @@ final class PageRequests {
       return;
     }
     if (source.isSeed && !asked.isEmpty()) {
-      timers.always(now + OTHER_PAGES_NANOS, then -> ask(then, stream));
+      kernel.timers.always(now + OTHER_PAGES_NANOS, then -> ask(then, stream));
     } else {
       ask(now, stream);
     }
@@ -65,23 +55,24 @@ final class PageRequests {
     if (source == null) {
       return;
     }
-    if (source.merge.cameWithOtherSeed(source.handle) && source.members <= list.activeCount()) {
+    if (source.merge.cameWithOtherSeed(source.handle)
+        && source.members <= kernel.list.activeCount()) {
       listener.done(now, stream);
     } else {
       asked.put(stream, source);
-      outbox.frame(now, stream, List.of(new PageRequest(0)));
+      kernel.outbox.frame(now, stream, List.of(new PageRequest(0)));
     }
   }
 
   /** Goes on after the members of a page have been applied. */
   void applied(long now, long stream, Page page) {
     if (page.last() != 0) {
-      outbox.frame(now, stream, List.of(new PageRequest(page.last())));
+      kernel.outbox.frame(now, stream, List.of(new PageRequest(page.last())));
       return;
     }
     Source source = asked.get(stream);
-    if (source != null && list.activeCount() < source.members) {
-      storm.begin(now); // a busy seed sends only a few
+    if (source != null && kernel.list.activeCount() < source.members) {
+      kernel.storm.begin(now); // a busy seed sends only a few
     }
     listener.done(now, stream);
     while (asked.isEmpty() && !waiting.isEmpty()) {

@@ -1,12 +1,10 @@
 package io.gossip.swim.join;
 
 import io.gossip.membership.MemberStatus;
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.JoinMessage.Page;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
@@ -61,20 +59,16 @@ final class Pages {
   private static final int USUAL_MEMBER_BYTES = 64;
 
   private final SeedList seeds;
-  private final MembershipList list;
-  private final PeerSelector selector;
-  private final SwimStats stats;
+  private final Kernel kernel;
   private final TokenBucket seedBudget =
       new TokenBucket(SEED_BURST_BYTES, BYTES_PER_SECOND_OF_A_SEED);
   private final TokenBucket budget = new TokenBucket(SMALL_PAGE_BYTES, BYTES_PER_SECOND);
   private long paged;
   private long bytesPaged;
 
-  Pages(SeedList seeds, MembershipList list, PeerSelector selector, SwimStats stats) {
+  Pages(Kernel kernel, SeedList seeds) {
+    this.kernel = kernel;
     this.seeds = seeds;
-    this.list = list;
-    this.selector = selector;
-    this.stats = stats;
   }
 
   /** Starts with a small budget, because a thousand other nodes may start together with a seed. */
@@ -95,10 +89,10 @@ final class Pages {
   /** Returns whether there is room to send one more joiner the whole view. */
   boolean hasRoomForWholeView(long now) {
     long each = paged == 0 ? USUAL_MEMBER_BYTES : bytesPaged / paged;
-    double least = seeds.isSeed() ? (double) (each * list.activeCount()) : SMALL_PAGE_BYTES;
+    double least = seeds.isSeed() ? (double) (each * kernel.list.activeCount()) : SMALL_PAGE_BYTES;
     boolean whole = budget().availableAt(now, least) <= now;
     if (!whole) {
-      stats.add(Counter.JOINERS_SAMPLED);
+      kernel.stats.add(Counter.JOINERS_SAMPLED);
     }
     return whole;
   }
@@ -132,7 +126,7 @@ final class Pages {
     int bytes = 0;
     long last = after;
     boolean more = false;
-    for (Peer peer : list.kept(after)) {
+    for (Peer peer : kernel.list.kept(after)) {
       if (!peer.isActive()) {
         continue;
       }
@@ -152,8 +146,8 @@ final class Pages {
   List<Message> sample(long now) {
     List<Message> page = new ArrayList<>();
     page.add(new Page(0));
-    int bytes = add(list.self(), page);
-    List<Peer> some = selector.pick(SAMPLE, peer -> peer.status() == MemberStatus.ALIVE);
+    int bytes = add(kernel.list.self(), page);
+    List<Peer> some = kernel.selector.pick(SAMPLE, peer -> peer.status() == MemberStatus.ALIVE);
     for (int i = 0; i < some.size() && bytes < PAGE_BYTES; i++) {
       bytes += add(some.get(i), page);
     }

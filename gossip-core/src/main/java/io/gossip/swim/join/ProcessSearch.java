@@ -2,8 +2,8 @@ package io.gossip.swim.join;
 
 import io.gossip.membership.Evidence;
 import io.gossip.swim.Phrases;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.transmit.StreamPings;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.StreamPings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -38,8 +38,7 @@ final class ProcessSearch {
 
   private static final int MAX_REPORTED = 3;
 
-  private final EngineContext context;
-  private final StreamPings pings;
+  private final Kernel kernel;
   private final Joining joining;
   private final List<ListedProcess> waiting = new ArrayList<>();
 
@@ -56,9 +55,8 @@ final class ProcessSearch {
   private boolean isSearching;
   private boolean hasSearchedAll;
 
-  ProcessSearch(EngineContext context, StreamPings pings, Joining joining) {
-    this.context = context;
-    this.pings = pings;
+  ProcessSearch(Kernel kernel, Joining joining) {
+    this.kernel = kernel;
     this.joining = joining;
   }
 
@@ -94,16 +92,16 @@ final class ProcessSearch {
       }
       wave = Math.min(LARGEST_WAVE, 2 * wave);
     }
-    context.timers().whileStaying(now + WAVE_NANOS, this::proceed);
+    kernel.timers.whileStaying(now + WAVE_NANOS, this::proceed);
   }
 
   /** A member takes every second entry by chance, so that all members together reach each one. */
   private ListedProcess takeNext() {
-    if (context.list().activeCount() == 1) {
+    if (kernel.list.activeCount() == 1) {
       return waiting.remove(0);
     }
     ListedProcess next =
-        waiting.remove(pingsAsMember % 2 == 0 ? 0 : context.random().nextInt(waiting.size()));
+        waiting.remove(pingsAsMember % 2 == 0 ? 0 : kernel.random.nextInt(waiting.size()));
     if (++pingsAsMember == MAX_PINGS_OF_A_MEMBER) {
       waiting.clear();
     }
@@ -113,10 +111,10 @@ final class ProcessSearch {
   private void ping(long now, ListedProcess process) {
     tried.add(process);
     underWay++;
-    long deadline = now + context.config().joinTimeout().toNanos();
-    pings.ping(
+    long deadline = now + kernel.config.joinTimeout().toNanos();
+    kernel.streamPings.ping(
         process.address(),
-        context.random().nextLong(),
+        kernel.random.nextLong(),
         process.handle(),
         now + CONNECT_NANOS,
         deadline,
@@ -153,7 +151,7 @@ final class ProcessSearch {
 
   /** Members that count as dead are left to {@code Reconnecting}. */
   private boolean isKnown(ListedProcess process) {
-    return context.list().find(process.handle()) != null;
+    return kernel.list.find(process.handle()) != null;
   }
 
   /** Returns whether all entries have been tried, and no process seems to run at any. */

@@ -1,9 +1,8 @@
 package io.gossip.swim.join;
 
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Tombstones;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
+import io.gossip.swim.view.Tombstones;
 import io.gossip.wire.JoinMessage.Introduction;
 import io.gossip.wire.JoinMessage.Join;
 import io.gossip.wire.Limits;
@@ -26,39 +25,37 @@ public final class Proofs {
    */
   private static final int SHOWN_MEMBERS = 32;
 
-  private final MembershipList list;
-  private final Tombstones tombstones;
+  private final Kernel kernel;
   private final SeedAddresses seeds;
 
-  public Proofs(EngineContext context, Tombstones tombstones, SeedAddresses seeds) {
-    this.list = context.list();
-    this.tombstones = tombstones;
+  public Proofs(Kernel kernel, SeedAddresses seeds) {
+    this.kernel = kernel;
     this.seeds = seeds;
   }
 
   /** Returns whether the process with this handle is or was a member of this node's view. */
   public boolean knows(long handle) {
-    if (list.find(handle) != null) {
+    if (kernel.list.find(handle) != null) {
       return true;
     }
-    Tombstones.Tombstone end = tombstones.find(handle);
+    Tombstones.Tombstone end = kernel.tombstones.find(handle);
     return end != null && end.id() != null; // without an id, any sender may have named it
   }
 
   /** Returns what this node can show. In a large view, the nonce chooses the members. */
   Introduction introduction(long now, long nonce) {
     List<Long> members = new ArrayList<>();
-    members.add(list.self().handle);
-    for (Iterable<Peer> part : List.of(list.kept(nonce), list.kept(0, nonce))) {
+    members.add(kernel.list.self().handle);
+    for (Iterable<Peer> part : List.of(kernel.list.kept(nonce), kernel.list.kept(0, nonce))) {
       for (Peer peer : part) {
-        if (members.size() < SHOWN_MEMBERS && peer != list.self()) {
+        if (members.size() < SHOWN_MEMBERS && peer != kernel.list.self()) {
           members.add(peer.handle);
         }
       }
     }
     List<InetSocketAddress> addresses =
         seeds.current(now).stream().filter(Introduction::mayHave).limit(Limits.INTRODUCED).toList();
-    return new Introduction(nonce, list.self().address(), members, addresses);
+    return new Introduction(nonce, kernel.list.self().address(), members, addresses);
   }
 
   /** Returns what this node has in common with the sender of an introduction. */

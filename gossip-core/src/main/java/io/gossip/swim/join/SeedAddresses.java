@@ -1,10 +1,8 @@
 package io.gossip.swim.join;
 
-import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Timers;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -34,21 +32,17 @@ public final class SeedAddresses {
     boolean asksSeeds;
   }
 
-  private final MembershipList list;
-  private final Timers timers;
-  private final Output output;
+  private final Kernel kernel;
   private final List<SeedContact> contacts = new ArrayList<>();
   private final List<SourceContact> sources = new ArrayList<>();
   private final List<LookUp> underWay = new ArrayList<>();
   private LookUp next = new LookUp();
   private long nextAt;
 
-  public SeedAddresses(EngineContext context, List<Seed> seeds) {
-    this.list = context.list();
-    this.timers = context.timers();
-    this.output = context.output();
+  public SeedAddresses(Kernel kernel, List<Seed> seeds) {
+    this.kernel = kernel;
     for (Seed seed : seeds) {
-      contacts.add(new SeedContact(seed, context.config().joinRetryInitial().toNanos()));
+      contacts.add(new SeedContact(seed, kernel.config.joinRetryInitial().toNanos()));
     }
   }
 
@@ -67,7 +61,7 @@ public final class SeedAddresses {
    */
   void lookUp(long now, boolean asksSeeds, Timers.Action action) {
     if (next.actions.isEmpty()) {
-      timers.always(Math.max(now, nextAt), this::begin);
+      kernel.timers.always(Math.max(now, nextAt), this::begin);
     }
     next.actions.add(action);
     next.asksSeeds |= asksSeeds;
@@ -81,9 +75,9 @@ public final class SeedAddresses {
     for (SeedContact contact : contacts) {
       lookUp.unanswered.add(contact);
       contact.asksAll |= lookUp.asksSeeds;
-      output.resolve(contact.seed);
+      kernel.output.resolve(contact.seed);
     }
-    timers.always(contacts.isEmpty() ? now : now + WAIT_NANOS, then -> end(then, lookUp));
+    kernel.timers.always(contacts.isEmpty() ? now : now + WAIT_NANOS, then -> end(then, lookUp));
   }
 
   /** Notes that the look-up of a seed has ended, with or without addresses. */
@@ -125,8 +119,8 @@ public final class SeedAddresses {
     }
     boolean mayBeOutdated =
         !address.getAddress().isLoopbackAddress()
-            && list.wasJustVacated(now, address)
-            && contact.memberIn(list) != null;
+            && kernel.list.wasJustVacated(now, address)
+            && contact.memberIn(kernel.list) != null;
     return contact.isResolvedSince(now - FRESH_NANOS) && !mayBeOutdated;
   }
 }

@@ -2,8 +2,8 @@ package io.gossip.swim.join;
 
 import io.gossip.swim.Seed;
 import io.gossip.swim.SwimReport.SeedReport;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.MembershipList;
+import io.gossip.swim.view.Peer;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,16 +1,11 @@
 package io.gossip.swim.join;
 
-import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
-import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimReport.SeedReport;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.suspicion.LocalMember;
-import io.gossip.swim.transmit.StreamPings;
+import io.gossip.swim.detect.LocalMember;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,16 +40,11 @@ public final class SeedList {
    */
   private static final long LED_HERE_NANOS = 4_000_000_000L;
 
-  private final EngineContext context;
-  private final SwimConfig config;
+  private final Kernel kernel;
   private final LocalMember self;
-  private final MembershipList list;
   private final SeedAddresses seeds;
   private final Joining joining;
   private final Introductions introductions;
-  private final Timers timers;
-  private final RandomGenerator random;
-  private final Output output;
   private final List<SeedContact> contacts;
 
   /**
@@ -68,33 +57,25 @@ public final class SeedList {
   private boolean looksUpOften;
 
   public SeedList(
-      EngineContext context,
+      Kernel kernel,
       SeedAddresses seeds,
       LocalMember self,
       Joining joining,
       Introductions introductions) {
-    this.context = context;
-    this.config = context.config();
+    this.kernel = kernel;
     this.self = self;
-    this.list = context.list();
     this.seeds = seeds;
     this.joining = joining;
     this.introductions = introductions;
-    this.timers = context.timers();
-    this.random = context.random();
-    this.output = context.output();
     this.contacts = seeds.contacts();
   }
 
   /** Adds a source before the start. */
   public SourceContact addSource(
-      String name,
-      SourceContact.Requests requests,
-      SourceContact.Kind kind,
-      StreamPings pings,
-      EntryCheck entries) {
-    ProcessSearch search = new ProcessSearch(context, pings, joining);
-    SourceContact source = new SourceContact(context, this, search, entries, name, requests, kind);
+      String name, SourceContact.Requests requests, SourceContact.Kind kind, EntryCheck entries) {
+
+    ProcessSearch search = new ProcessSearch(kernel, joining);
+    SourceContact source = new SourceContact(kernel, this, search, entries, name, requests, kind);
     seeds.sources().add(source);
     return source;
   }
@@ -105,7 +86,7 @@ public final class SeedList {
     contacts.removeIf(contact -> contact.source == source && !added.contains(contact.seed));
     contacts.forEach(contact -> added.remove(contact.seed));
     for (Seed seed : added) {
-      SeedContact contact = new SeedContact(seed, config.joinRetryInitial().toNanos());
+      SeedContact contact = new SeedContact(seed, kernel.config.joinRetryInitial().toNanos());
       contact.source = source;
       contact.lookUpAt = now;
       contact.askAt = now;
@@ -122,7 +103,7 @@ public final class SeedList {
     for (SeedContact contact : contacts) {
       contact.lookUpAt = now;
       contact.askAt = now;
-      contact.pause = config.joinRetryInitial().toNanos();
+      contact.pause = kernel.config.joinRetryInitial().toNanos();
     }
     lookUpDue(now, true);
   }
@@ -151,7 +132,8 @@ public final class SeedList {
     if (self.isLeaving() || self.isInConflict()) {
       return;
     }
-    hasMetASeed = hasMetASeed || contacts.stream().anyMatch(each -> each.hasLedToOtherMember(list));
+    hasMetASeed =
+        hasMetASeed || contacts.stream().anyMatch(each -> each.hasLedToOtherMember(kernel.list));
     for (SeedContact contact : contacts) {
       if (contact.lookUpAt <= now) {
         boolean asks = contact.askAt <= now;
@@ -162,7 +144,7 @@ public final class SeedList {
         if (all || !hasMetASeed || isChosenToAsk()) {
           contact.asksAll |= asks;
           contact.lookedUpAt = now;
-          output.resolve(contact.seed);
+          kernel.output.resolve(contact.seed);
         }
       }
     }
@@ -177,7 +159,7 @@ public final class SeedList {
     if (next < Long.MAX_VALUE) {
       long due = next;
       nextTick = due;
-      timers.always(due, then -> tick(then, due));
+      kernel.timers.always(due, then -> tick(then, due));
     }
   }
 
@@ -188,8 +170,9 @@ public final class SeedList {
    * the way back to the others.
    */
   boolean isChosenToAsk() {
-    int members = list.activeCount();
-    return members <= (looksUpOften ? SMALL_CLUSTER : ASKERS) || random.nextInt(members) < ASKERS;
+    int members = kernel.list.activeCount();
+    return members <= (looksUpOften ? SMALL_CLUSTER : ASKERS)
+        || kernel.random.nextInt(members) < ASKERS;
   }
 
   /**
@@ -197,9 +180,9 @@ public final class SeedList {
    * otherwise it is the longest one.
    */
   private long pauseAfter(SeedContact contact) {
-    long longest = config.joinRetryMax().toNanos();
-    if (list.activeCount() > 1) {
-      contact.pause = config.joinRetryInitial().toNanos();
+    long longest = kernel.config.joinRetryMax().toNanos();
+    if (kernel.list.activeCount() > 1) {
+      contact.pause = kernel.config.joinRetryInitial().toNanos();
       return jittered(longest);
     }
     long pause =
@@ -209,13 +192,13 @@ public final class SeedList {
   }
 
   private long nextLookUp(long now, SeedContact contact) {
-    return looksUpOften || (contact.seed.isName() && list.activeCount() == 1)
+    return looksUpOften || (contact.seed.isName() && kernel.list.activeCount() == 1)
         ? Math.min(contact.askAt, now + jittered(LOOK_UP_NANOS))
         : contact.askAt;
   }
 
   long jittered(long pause) {
-    return pause / 2 + random.nextLong(pause);
+    return pause / 2 + kernel.random.nextLong(pause);
   }
 
   /** Handles the result of a look-up; the list is empty if there is no address. */
@@ -245,7 +228,7 @@ public final class SeedList {
    * address may be about to start.
    */
   private void askSoon(long now, SeedContact contact) {
-    contact.pause = config.joinRetryInitial().toNanos();
+    contact.pause = kernel.config.joinRetryInitial().toNanos();
     contact.askAt = Math.min(contact.askAt, now + pauseAfter(contact));
     contact.lookUpAt = Math.min(contact.lookUpAt, contact.askAt);
     arm();
@@ -256,7 +239,7 @@ public final class SeedList {
    */
   private void shuffle(List<InetSocketAddress> addresses) {
     for (int i = addresses.size() - 1; i > 0; i--) {
-      Collections.swap(addresses, i, random.nextInt(i + 1));
+      Collections.swap(addresses, i, kernel.random.nextInt(i + 1));
     }
   }
 
@@ -269,7 +252,7 @@ public final class SeedList {
       return true;
     }
     for (SeedContact contact : contacts) {
-      if (contact.includesThisNode(list.self().address())) {
+      if (contact.includesThisNode(kernel.list.self().address())) {
         return true;
       }
     }
@@ -282,7 +265,7 @@ public final class SeedList {
    */
   public Phase phaseAlone() {
     for (SeedContact contact : contacts) {
-      if (!contact.isOnlyThisNode(list.self().address())) {
+      if (!contact.isOnlyThisNode(kernel.list.self().address())) {
         return Phase.JOINING;
       }
     }
@@ -304,11 +287,12 @@ public final class SeedList {
   public List<SeedReport> report(long now) {
     List<SeedReport> reports = new ArrayList<>(contacts.size());
     for (SeedContact contact : contacts) {
-      reports.add(contact.report(now, list));
+      reports.add(contact.report(now, kernel.list));
     }
-    if (list.activeCount() == 1) { // a member need not care about the entries of ended processes
+    if (kernel.list.activeCount()
+        == 1) { // a member need not care about the entries of ended processes
       for (SourceContact source : seeds.sources()) {
-        source.search.failures().forEach(contact -> reports.add(contact.report(now, list)));
+        source.search.failures().forEach(contact -> reports.add(contact.report(now, kernel.list)));
       }
     }
     return List.copyOf(reports);

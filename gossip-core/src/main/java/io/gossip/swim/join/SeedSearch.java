@@ -1,9 +1,8 @@
 package io.gossip.swim.join;
 
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.suspicion.LocalMember;
+import io.gossip.swim.detect.LocalMember;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,7 @@ public final class SeedSearch {
 
   private record Place(SeedContact contact, InetSocketAddress address) {}
 
-  private final EngineContext context;
-  private final MembershipList list;
+  private final Kernel kernel;
   private final LocalMember self;
   private final SeedAddresses addresses;
   private final SeedList seeds;
@@ -35,13 +33,8 @@ public final class SeedSearch {
   private boolean wasAlone = true;
 
   public SeedSearch(
-      EngineContext context,
-      LocalMember self,
-      SeedAddresses addresses,
-      SeedList seeds,
-      Joining joining) {
-    this.context = context;
-    this.list = context.list();
+      Kernel kernel, LocalMember self, SeedAddresses addresses, SeedList seeds, Joining joining) {
+    this.kernel = kernel;
     this.self = self;
     this.addresses = addresses;
     this.seeds = seeds;
@@ -54,7 +47,7 @@ public final class SeedSearch {
       return;
     }
     nextAt = now + PAUSE_NANOS;
-    boolean isAlone = list.activeCount() == 1;
+    boolean isAlone = kernel.list.activeCount() == 1;
     if (isAlone && !wasAlone) {
       seeds.begin(now); // the last member may return at another address
     }
@@ -68,17 +61,17 @@ public final class SeedSearch {
     }
     boolean isOn =
         missingSince != Peer.NEVER
-            && now - missingSince < context.config().departedRetention().toNanos();
+            && now - missingSince < kernel.config.departedRetention().toNanos();
     seeds.lookUpOften(now, isOn);
     if (isOn) {
       knock(now);
-      context.timers().whileStaying(nextAt, this::proceed);
+      kernel.timers.whileStaying(nextAt, this::proceed);
     }
   }
 
   private boolean isEverySeedMissing() {
     for (SeedContact contact : addresses.contacts()) {
-      if (contact.leadsToMember(list)) {
+      if (contact.leadsToMember(kernel.list)) {
         return false;
       }
     }
@@ -97,7 +90,7 @@ public final class SeedSearch {
       }
     }
     while (due.size() > MAX_ADDRESSES_AT_ONCE) {
-      due.remove(context.random().nextInt(due.size()));
+      due.remove(kernel.random.nextInt(due.size()));
     }
     due.forEach(place -> joining.knock(now, place.address, place.contact));
   }

@@ -2,9 +2,9 @@ package io.gossip.swim.join;
 
 import io.gossip.membership.Member;
 import io.gossip.swim.Seed;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.MembershipList;
+import io.gossip.swim.view.Peer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +51,7 @@ public final class SourceContact {
   final boolean isMutual;
 
   private final EntryCheck entries;
-  private final EngineContext context;
+  private final Kernel kernel;
   private final SeedList seeds;
   private final String name;
   private final Requests requests;
@@ -64,7 +64,7 @@ public final class SourceContact {
   private @Nullable String problem = "has not answered yet";
 
   SourceContact(
-      EngineContext context,
+      Kernel kernel,
       SeedList seeds,
       ProcessSearch search,
       EntryCheck entries,
@@ -73,7 +73,7 @@ public final class SourceContact {
       Kind kind) {
     this.entries = entries;
     this.isMutual = kind == Kind.MUTUAL;
-    this.context = context;
+    this.kernel = kernel;
     this.seeds = seeds;
     this.search = search;
     this.name = name;
@@ -89,12 +89,12 @@ public final class SourceContact {
 
   private void askAt(long due) {
     nextAt = due;
-    context.timers().whileStaying(due, then -> ask(then, due));
+    kernel.timers.whileStaying(due, then -> ask(then, due));
   }
 
   private void ask(long now, long due) {
     if (due == nextAt) {
-      MembershipList list = context.list();
+      MembershipList list = kernel.list;
       pause = Math.min(pause, list.activeCount() == 1 ? ALONE_PAUSE_NANOS : MEMBER_PAUSE_NANOS);
       askAt(now + seeds.jittered(pause));
       requests.ask(list.self().member, pause <= ALONE_PAUSE_NANOS || seeds.isChosenToAsk());
@@ -107,14 +107,12 @@ public final class SourceContact {
     if (!isReadDue) {
       isReadDue = true;
       readAt = Math.max(now, readAt + READ_PAUSE_NANOS);
-      context
-          .timers()
-          .whileStaying(
-              readAt,
-              _ -> {
-                isReadDue = false;
-                requests.ask(context.list().self().member, true);
-              });
+      kernel.timers.whileStaying(
+          readAt,
+          _ -> {
+            isReadDue = false;
+            requests.ask(kernel.list.self().member, true);
+          });
     }
   }
 
@@ -147,7 +145,7 @@ public final class SourceContact {
   }
 
   boolean listsThisNode() {
-    return listed.contains(context.list().self().handle);
+    return listed.contains(kernel.list.self().handle);
   }
 
   /** Returns whether this source may rightly have led a process to this node. */

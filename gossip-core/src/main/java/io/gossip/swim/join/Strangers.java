@@ -1,7 +1,6 @@
 package io.gossip.swim.join;
 
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.kernel.Kernel;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,11 +22,11 @@ public final class Strangers {
   /** A process that has shown no proof, for the first time at {@code since}. */
   private record Apart(InetSocketAddress address, long since, long last) {}
 
-  private final MembershipList list;
+  private final Kernel kernel;
   private final Map<Long, Apart> apart = new LinkedHashMap<>(); // by handle, the latest last
 
-  public Strangers(EngineContext context) {
-    this.list = context.list();
+  public Strangers(Kernel kernel) {
+    this.kernel = kernel;
   }
 
   /** Notes that a process has shown no proof. */
@@ -61,7 +60,7 @@ public final class Strangers {
 
   private boolean isOver(long now, long handle, Apart process) {
     return now - process.last > KEPT_NANOS
-        || list.find(handle) != null
-        || list.activeAt(process.address) != null;
+        || kernel.list.find(handle) != null
+        || kernel.list.activeAt(process.address) != null;
   }
 }

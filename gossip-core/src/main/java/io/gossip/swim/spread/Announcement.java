@@ -1,6 +1,6 @@
 package io.gossip.swim.spread;
 
-import io.gossip.swim.SwimConfig;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.wire.Update;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +15,9 @@ public final class Announcement {
   private final long timeout;
   private @Nullable Broadcast broadcast;
 
-  public Announcement(SwimConfig config, Broadcasts broadcasts) {
+  public Announcement(Kernel kernel, Broadcasts broadcasts) {
     this.broadcasts = broadcasts;
-    this.timeout = Math.max(1, config.leaveTimeout().toNanos());
+    this.timeout = Math.max(1, kernel.config.leaveTimeout().toNanos());
   }
 
   /** Tells all members, if there is news. An announcement that is still under way ends. */

@@ -2,13 +2,10 @@ package io.gossip.swim.spread;
 
 import io.gossip.membership.MemberStatus;
 import io.gossip.swim.SwimStats;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.members.RoundTrips;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.transmit.BandwidthShares;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.BandwidthShares;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.RangeMessage.Range;
@@ -34,14 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Broadcast {
 
-  /** What the broadcasts of one node share. */
-  record Tools(
-      EngineContext context,
-      Ranges ranges,
-      PeerSelector selector,
-      RoundTrips roundTrips,
-      Outbox outbox,
-      Map<Long, Broadcast> byNonce) {}
+  record Tools(Kernel kernel, Ranges ranges, Map<Long, Broadcast> byNonce) {}
 
   private static final int TRIES_WITH_RANGE = 2;
   private static final int TRIES = 5;
@@ -82,7 +72,7 @@ public final class Broadcast {
   }
 
   private final Tools tools;
-  private final EngineContext context;
+  private final Kernel kernel;
   private final News news;
   private final boolean isCounted;
   private final long deadline;
@@ -102,7 +92,7 @@ public final class Broadcast {
    */
   Broadcast(Tools tools, long now, News news, long waitNanos) {
     this.tools = tools;
-    this.context = tools.context;
+    this.kernel = tools.kernel;
     this.news = news;
     this.isCounted = waitNanos > 0;
     this.deadline = now + (isCounted ? waitNanos : UNCOUNTED_NANOS);
@@ -187,7 +177,7 @@ public final class Broadcast {
       onEnd.run(now);
     } else if (next < timerDue) {
       timerDue = next;
-      context.timers().always(next, this::timedOut);
+      kernel.timers.always(next, this::timedOut);
     }
   }
 
@@ -200,7 +190,7 @@ public final class Broadcast {
 
   private void checkSilence(long now, Part part) {
     Peer member = part.range.member();
-    if (!member.isActive() || context.list().find(member.handle) != member) {
+    if (!member.isActive() || kernel.list.find(member.handle) != member) {
       reassign(now, part, false, now);
     } else if (part.unanswered >= (part.isAccepted ? TRIES : TRIES_WITH_RANGE)
         && part.range.from() != part.range.to()) {
@@ -249,16 +239,16 @@ public final class Broadcast {
     packet.add(request(now, part));
     for (Peer receiver : receivers(part)) {
       if (hasRoom(now)) {
-        tools.outbox.sendTogether(now, receiver, news.share(), packet);
+        kernel.outbox.sendTogether(now, receiver, news.share(), packet);
         packetsLeft--;
       } else {
         part.isRelayFirst = receiver != member;
       }
     }
     if (part.unanswered++ > 0) {
-      context.stats().add(SwimStats.Counter.BROADCASTS_REPEATED);
+      kernel.stats.add(SwimStats.Counter.BROADCASTS_REPEATED);
     }
-    long timeout = tools.roundTrips.repeatAfter(member) * Math.max(1, part.unanswered - 1);
+    long timeout = kernel.roundTrips.repeatAfter(member) * Math.max(1, part.unanswered - 1);
     part.due =
         now
             + (isCounted && part.range.others() == 0
@@ -267,7 +257,7 @@ public final class Broadcast {
   }
 
   private boolean hasRoom(long now) {
-    return tools.outbox.shares().room(now, news.share()) > 0;
+    return kernel.outbox.shares().room(now, news.share()) > 0;
   }
 
   /**
@@ -292,9 +282,9 @@ public final class Broadcast {
     Predicate<Peer> canRelay = peer -> peer != member && peer.isActive();
     List<Peer> relays = answering.stream().filter(canRelay).toList();
     if (relays.isEmpty()) {
-      relays = tools.selector.pick(1, canRelay);
+      relays = kernel.selector.pick(1, canRelay);
     }
-    return relays.isEmpty() ? null : relays.get(context.random().nextInt(relays.size()));
+    return relays.isEmpty() ? null : relays.get(kernel.random.nextInt(relays.size()));
   }
 
   private Message request(long now, Part part) {
@@ -310,7 +300,7 @@ public final class Broadcast {
   }
 
   private Part add(Ranges.Range range, int reassigned) {
-    Part part = new Part(range, context.random().nextLong(), reassigned);
+    Part part = new Part(range, kernel.random.nextLong(), reassigned);
     parts.put(part.nonce, part);
     tools.byNonce.put(part.nonce, this);
     return part;

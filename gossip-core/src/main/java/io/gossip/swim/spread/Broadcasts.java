@@ -1,14 +1,10 @@
 package io.gossip.swim.spread;
 
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.members.RoundTrips;
-import io.gossip.swim.transmit.BandwidthShares.Share;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Outbox;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
@@ -48,9 +44,7 @@ public final class Broadcasts {
   private static final int MOST_REMEMBERED = 64;
   private static final long LONGEST_WAIT_NANOS = 30_000_000_000L;
 
-  private final MembershipList list;
-  private final SwimStats stats;
-  private final Outbox outbox;
+  private final Kernel kernel;
   private final Ranges ranges;
   private final Broadcast.Tools tools;
   private final Map<Share, List<Broadcast>> underWay = new EnumMap<>(Share.class);
@@ -60,14 +54,10 @@ public final class Broadcasts {
    */
   private final Map<Long, Broadcast> taken = new LinkedHashMap<>();
 
-  public Broadcasts(
-      EngineContext context, PeerSelector selector, RoundTrips roundTrips, Outbox outbox) {
-    this.list = context.list();
-    this.stats = context.stats();
-    this.outbox = outbox;
-    this.ranges = new Ranges(context);
-    this.tools =
-        new Broadcast.Tools(context, ranges, selector, roundTrips, outbox, new LinkedHashMap<>());
+  public Broadcasts(Kernel kernel) {
+    this.kernel = kernel;
+    this.ranges = new Ranges(kernel);
+    this.tools = new Broadcast.Tools(kernel, ranges, new LinkedHashMap<>());
   }
 
   /** Returns how many of the first messages go into one broadcast. */
@@ -77,17 +67,17 @@ public final class Broadcasts {
 
   /** Returns the bytes of news that go into one broadcast. */
   public int room() {
-    return outbox.room(list.self()) - OVERHEAD;
+    return kernel.outbox.room(kernel.list.self()) - OVERHEAD;
   }
 
   /** Returns the number of other active members. */
   public int receivers() {
-    return list.activeCount() - (list.self().isActive() ? 1 : 0);
+    return kernel.list.activeCount() - (kernel.list.self().isActive() ? 1 : 0);
   }
 
   /** Returns whether one more broadcast can be sent now. */
   public boolean hasRoomFor(long now, News news) {
-    return outbox.shares().room(now, news.share()) > 0 && isWithinLimits(now, news);
+    return kernel.outbox.shares().room(now, news.share()) > 0 && isWithinLimits(now, news);
   }
 
   /**
@@ -97,8 +87,8 @@ public final class Broadcasts {
    *     not
    */
   public Broadcast begin(long now, News news, long waitNanos) {
-    stats.add(Counter.BROADCASTS);
-    Peer self = list.self();
+    kernel.stats.add(Counter.BROADCASTS);
+    Peer self = kernel.list.self();
     List<Ranges.Range> all = new ArrayList<>(ranges.otherRegions(now));
     List<Ranges.Range> near = ranges.divide(now, self, 0, -1, parts(now, news));
     all.addAll(
@@ -111,7 +101,7 @@ public final class Broadcasts {
   /** Tells one member once, if there is bandwidth for it. */
   void tell(long now, News news, Peer member) {
     if (hasRoomFor(now, news)) {
-      outbox.sendTogether(now, member, news.share(), news.messages().apply(now));
+      kernel.outbox.sendTogether(now, member, news.share(), news.messages().apply(now));
     }
   }
 
@@ -127,10 +117,10 @@ public final class Broadcasts {
       report(now, sender, range, broadcast);
       return;
     }
-    Peer self = list.self();
+    Peer self = kernel.list.self();
     if (Long.compareUnsigned(self.handle, range.from()) < 0
         || Long.compareUnsigned(self.handle, range.to()) > 0) {
-      Peer target = list.find(range.from()); // the sender does not reach it
+      Peer target = kernel.list.find(range.from()); // the sender does not reach it
       if (news != null && target != null && target.isActive() && target != sender) {
         tell(now, news, target);
       }
@@ -153,20 +143,20 @@ public final class Broadcasts {
       passOn(now, sender, range, news, parts);
 
     } else {
-      stats.add(Counter.BROADCASTS_CAPPED);
+      kernel.stats.add(Counter.BROADCASTS_CAPPED);
       answer(now, sender, range, RangeStatus.DECLINED, 1);
     }
   }
 
   /** Answers a range without passing it on. */
   public void endHere(long now, Peer sender, Range range) {
-    stats.add(Counter.BROADCASTS_CAPPED);
+    kernel.stats.add(Counter.BROADCASTS_CAPPED);
     answer(now, sender, range, RangeStatus.DONE, 1);
   }
 
   /** Answers that this node needs the news no longer, and does not pass it on. */
   public void decline(long now, InetSocketAddress sender, Range range) {
-    outbox.sendBare(now, sender, new RangeAck(range.nonce(), RangeStatus.DECLINED, 1));
+    kernel.outbox.sendBare(now, sender, new RangeAck(range.nonce(), RangeStatus.DECLINED, 1));
   }
 
   /** Handles an answer. One that comes twice is normal, because packets are repeated. */
@@ -191,7 +181,7 @@ public final class Broadcasts {
 
   private boolean isWithinLimits(long now, News news) {
     return underWay(news.share()).size() < MOST_UNDER_WAY
-        && OVERHEAD + news.bytes(now + LONGEST_WAIT_NANOS) <= outbox.largestPacket();
+        && OVERHEAD + news.bytes(now + LONGEST_WAIT_NANOS) <= kernel.outbox.largestPacket();
   }
 
   private void passOn(long now, Peer sender, Range range, News news, List<Ranges.Range> parts) {
@@ -225,14 +215,14 @@ public final class Broadcasts {
   }
 
   private void answer(long now, Peer sender, Range range, RangeStatus status, int reached) {
-    outbox.sendBare(now, sender.address(), new RangeAck(range.nonce(), status, reached));
+    kernel.outbox.sendBare(now, sender.address(), new RangeAck(range.nonce(), status, reached));
   }
 
   /**
    * A node with little bandwidth left makes fewer parts, and so leaves more of the work to others.
    */
   private int parts(long now, News news) {
-    int packets = outbox.shares().room(now, news.share()) / (OVERHEAD + news.bytes(now));
+    int packets = kernel.outbox.shares().room(now, news.share()) / (OVERHEAD + news.bytes(now));
     return Math.max(1, Math.min(MOST_PARTS, packets));
   }
 

@@ -2,18 +2,11 @@ package io.gossip.swim.spread;
 
 import io.gossip.swim.GossipMode;
 import io.gossip.swim.Rule;
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.members.Convergence;
-import io.gossip.swim.members.Dissemination;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.suspicion.PartitionHold;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.detect.PartitionHold;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,14 +28,8 @@ public final class GossipRounds {
   private final long interval;
   private final int fanout;
   private final GossipMode mode;
-  private final Dissemination rumors;
-  private final MembershipList list;
-  private final PeerSelector selector;
+  private final Kernel kernel;
   private final PartitionHold hold;
-  private final Convergence convergence;
-  private final Outbox outbox;
-  private final Timers timers;
-  private final SwimStats stats;
 
   /** The members that got news since the view has its present hash. */
   private final Set<Peer> informed = new LinkedHashSet<>();
@@ -55,45 +42,34 @@ public final class GossipRounds {
   private long round;
   private long dropsCounted;
 
-  public GossipRounds(
-      EngineContext context,
-      PeerSelector selector,
-      PartitionHold hold,
-      Convergence convergence,
-      Outbox outbox) {
-    this.interval = context.config().gossipInterval().toNanos();
-    this.fanout = context.config().fanout();
-    this.mode = context.config().mode();
-    this.rumors = context.rumors();
-    this.fastInterval = context.config().eagerInterval().toNanos();
+  public GossipRounds(Kernel kernel, PartitionHold hold) {
+    this.kernel = kernel;
+    this.interval = kernel.config.gossipInterval().toNanos();
+    this.fanout = kernel.config.fanout();
+    this.mode = kernel.config.mode();
+    this.fastInterval = kernel.config.eagerInterval().toNanos();
     this.fastRounds =
         new TokenBucket(
-            context.config().has(Rule.EAGER_GOSSIP) && mode != GossipMode.PULL
-                ? context.config().eagerRounds()
+            kernel.config.has(Rule.EAGER_GOSSIP) && mode != GossipMode.PULL
+                ? kernel.config.eagerRounds()
                 : 0,
             1e9 / interval);
-    this.list = context.list();
-    this.selector = selector;
     this.hold = hold;
-    this.convergence = convergence;
-    this.outbox = outbox;
-    this.timers = context.timers();
-    this.stats = context.stats();
   }
 
   /** Sets the timer for the next round if one is needed. It has to be called after every input. */
   public void arm(long now) {
-    rumors.adaptCapacity(list.activeCount());
-    long dropped = rumors.dropped();
-    stats.add(Counter.RUMORS_DROPPED, dropped - dropsCounted);
+    kernel.rumors.adaptCapacity(kernel.list.activeCount());
+    long dropped = kernel.rumors.dropped();
+    kernel.stats.add(Counter.RUMORS_DROPPED, dropped - dropsCounted);
     dropsCounted = dropped;
-    if (list.activeCount() < 2 || (rumors.isEmpty() && mode != GossipMode.PULL)) {
+    if (kernel.list.activeCount() < 2 || (kernel.rumors.isEmpty() && mode != GossipMode.PULL)) {
       return;
     }
 
     long soon = now + fastInterval;
     armAt(
-        soon < next && rumors.size() >= STORM_RUMORS && fastRounds.take(now, 1)
+        soon < next && kernel.rumors.size() >= STORM_RUMORS && fastRounds.take(now, 1)
             ? soon
             : now + interval);
   }
@@ -106,15 +82,15 @@ public final class GossipRounds {
     next = Long.MAX_VALUE;
 
     List<Peer> peers = peers();
-    if (!outbox.hasRoom(now)) {
-      stats.add(Counter.ROUNDS_CAPPED);
-      peers.forEach(peer -> outbox.sendDepartures(now, peer));
+    if (!kernel.outbox.hasRoom(now)) {
+      kernel.stats.add(Counter.ROUNDS_CAPPED);
+      peers.forEach(peer -> kernel.outbox.sendDepartures(now, peer));
       return;
     }
-    convergence.round();
+    kernel.convergence.round();
     for (int i = 0; i < peers.size(); i++) {
       Peer peer = peers.get(i);
-      if (outbox.gossip(now, peer, mode != GossipMode.PUSH, mode == GossipMode.PULL)) {
+      if (kernel.outbox.gossip(now, peer, mode != GossipMode.PUSH, mode == GossipMode.PULL)) {
         informed.add(peer);
       }
     }
@@ -126,21 +102,21 @@ public final class GossipRounds {
    * members already have the news, and a rumor is sent too rarely to waste it on them.
    */
   private List<Peer> peers() {
-    if (informedOfHash != list.viewHash()) {
-      informedOfHash = list.viewHash();
+    if (informedOfHash != kernel.list.viewHash()) {
+      informedOfHash = kernel.list.viewHash();
       informed.clear();
     }
     List<Peer> peers = new ArrayList<>(fanout);
-    pick(peers, peer -> !outbox.hasSameView(peer) && !informed.contains(peer));
-    pick(peers, peer -> !outbox.hasSameView(peer) && informed.contains(peer));
-    pick(peers, outbox::hasSameView); // suspicions are not part of the view hash
+    pick(peers, peer -> !kernel.outbox.hasSameView(peer) && !informed.contains(peer));
+    pick(peers, peer -> !kernel.outbox.hasSameView(peer) && informed.contains(peer));
+    pick(peers, kernel.outbox::hasSameView); // suspicions are not part of the view hash
     return peers;
   }
 
   private void pick(List<Peer> peers, Predicate<Peer> eligible) {
     if (peers.size() < fanout) {
       peers.addAll(
-          selector.pickForGossip(
+          kernel.selector.pickForGossip(
               fanout - peers.size(), peer -> !hold.holds(peer) && eligible.test(peer)));
     }
   }
@@ -149,7 +125,7 @@ public final class GossipRounds {
     if (due < next) {
       next = due;
       long next = ++round;
-      timers.whileMember(due, then -> tick(then, next));
+      kernel.timers.whileMember(due, then -> tick(then, next));
     }
   }
 }

@@ -1,33 +1,29 @@
 package io.gossip.swim.spread;
 
 import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.detect.IncomingWatchLinks;
+import io.gossip.swim.detect.LocalMember;
 import io.gossip.swim.join.Joining;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.probe.IncomingWatchLinks;
-import io.gossip.swim.suspicion.LocalMember;
+import io.gossip.swim.kernel.Kernel;
 
 /** The leave of this node. It tells the members by a broadcast and over watch links. */
 public final class Leaving {
 
   private final Joining joining;
-  private final MembershipList list;
-  private final Timers timers;
+  private final Kernel kernel;
   private final LocalMember self;
   private final IncomingWatchLinks incomingLinks;
   private final Announcement announcement;
 
   public Leaving(
-      EngineContext context,
+      Kernel kernel,
       Joining joining,
       LocalMember self,
       IncomingWatchLinks incomingLinks,
       Announcement announcement) {
+    this.kernel = kernel;
     this.joining = joining;
 
-    this.list = context.list();
-    this.timers = context.timers();
     this.self = self;
     this.incomingLinks = incomingLinks;
     this.announcement = announcement;
@@ -38,8 +34,8 @@ public final class Leaving {
     self.leave(now);
     incomingLinks.leave(now);
     joining.leave(now);
-    announcement.begin(now, list.self().left());
-    timers.always(deadline, then -> self.enter(Phase.LEFT));
+    announcement.begin(now, kernel.list.self().left());
+    kernel.timers.always(deadline, then -> self.enter(Phase.LEFT));
   }
 
   /** Ends the leave early if all members know of it. */

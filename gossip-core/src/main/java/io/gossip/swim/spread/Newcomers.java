@@ -1,12 +1,8 @@
 package io.gossip.swim.spread;
 
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.join.Admission;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Storm;
-import io.gossip.swim.members.Timers;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
@@ -19,7 +15,7 @@ import java.util.Map;
  * Broadcasts the members that have joined through this node. The first ones are told at once; those
  * that follow closely share a broadcast.
  */
-public final class Newcomers implements Admission.Listener {
+public final class Newcomers {
   /**
    * A broadcast costs two packets for each member, so only a few follow each other without a pause.
    */
@@ -35,9 +31,7 @@ public final class Newcomers implements Admission.Listener {
 
   private static final int MAX_WAITING = 1_024;
 
-  private final Storm storm;
-  private final MembershipList list;
-  private final Timers timers;
+  private final Kernel kernel;
   private final Broadcasts broadcasts;
   private final UrgentNews urgentNews;
 
@@ -48,18 +42,14 @@ public final class Newcomers implements Admission.Listener {
   private long pauseEnd = Long.MIN_VALUE;
   private long timerDue = Long.MAX_VALUE;
 
-  public Newcomers(
-      EngineContext context, Storm storm, Broadcasts broadcasts, UrgentNews urgentNews) {
-    this.storm = storm;
-    this.list = context.list();
-    this.timers = context.timers();
+  public Newcomers(Kernel kernel, Broadcasts broadcasts, UrgentNews urgentNews) {
+    this.kernel = kernel;
     this.broadcasts = broadcasts;
     this.urgentNews = urgentNews;
   }
 
-  @Override
-  public void admitted(long now, Peer joiner, boolean asSeed, boolean isAdditional) {
-    if (!asSeed && storm.isOn(now)) {
+  void admitted(long now, Peer joiner, boolean asSeed, boolean isAdditional) {
+    if (!asSeed && kernel.storm.isOn(now)) {
       return; // each of many members would make a broadcast for a single newcomer
     }
     if (urgentNews.isEnabled() && waiting.size() < MAX_WAITING) {
@@ -73,7 +63,7 @@ public final class Newcomers implements Admission.Listener {
   public void cameByBroadcast(List<Message> packet) {
     for (int i = 0; i < packet.size() && !waiting.isEmpty(); i++) {
       if (packet.get(i) instanceof Update.Alive alive) {
-        waiting.remove(list.subjectOf(alive));
+        waiting.remove(kernel.list.subjectOf(alive));
       }
     }
   }
@@ -82,7 +72,7 @@ public final class Newcomers implements Admission.Listener {
     long due = Math.max(earliest, pauseEnd);
     if (due < timerDue) {
       timerDue = due;
-      timers.whileStaying(due, this::timedOut);
+      kernel.timers.whileStaying(due, this::timedOut);
     }
   }
 
@@ -92,7 +82,7 @@ public final class Newcomers implements Admission.Listener {
     }
     timerDue = Long.MAX_VALUE;
     waiting.values().removeIf(due -> now - due > MAX_DELAY_NANOS);
-    waiting.keySet().removeIf(peer -> !peer.isActive() || list.find(peer.handle) != peer);
+    waiting.keySet().removeIf(peer -> !peer.isActive() || kernel.list.find(peer.handle) != peer);
     broadcastDue(now);
     if (!waiting.isEmpty()) {
       arm(Collections.min(waiting.values()));
@@ -119,7 +109,7 @@ public final class Newcomers implements Admission.Listener {
       }
       sent = end;
     }
-    updates.subList(0, sent).forEach(update -> waiting.remove(list.subjectOf(update)));
+    updates.subList(0, sent).forEach(update -> waiting.remove(kernel.list.subjectOf(update)));
   }
 
   private static void addNews(Peer newcomer, List<Update> updates) {

@@ -1,6 +1,6 @@
 package io.gossip.swim.spread;
 
-import io.gossip.swim.transmit.BandwidthShares.Share;
+import io.gossip.swim.kernel.BandwidthShares.Share;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.Update;

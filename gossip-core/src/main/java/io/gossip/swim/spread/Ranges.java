@@ -1,14 +1,12 @@
 package io.gossip.swim.spread;
 
 import io.gossip.membership.MemberStatus;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 
 /**
  * Divides the members into ranges of handles, and chooses the member that gets each range. A range
@@ -30,12 +28,10 @@ final class Ranges {
   /** A member that has just joined or returned may not know the others yet. */
   private static final long NEWCOMER_NANOS = 1_000_000_000L;
 
-  private final MembershipList list;
-  private final RandomGenerator random;
+  private final Kernel kernel;
 
-  Ranges(EngineContext context) {
-    this.list = context.list();
-    this.random = context.random();
+  Ranges(Kernel kernel) {
+    this.kernel = kernel;
   }
 
   /**
@@ -46,7 +42,7 @@ final class Ranges {
 
     String region = regionOf(neighbour);
     List<Peer> members = new ArrayList<>();
-    for (Peer peer : list.kept(from, to)) {
+    for (Peer peer : kernel.list.kept(from, to)) {
       if (takesPart(peer) && regionOf(peer).equals(region)) {
         members.add(peer);
       }
@@ -56,10 +52,10 @@ final class Ranges {
 
   /** Returns one whole range for each other region. */
   List<Range> otherRegions(long now) {
-    String own = regionOf(list.self());
+    String own = regionOf(kernel.list.self());
     Map<String, List<Peer>> regions = new LinkedHashMap<>();
-    for (int i = 0; i < list.activeCount(); i++) {
-      Peer peer = list.active(i);
+    for (int i = 0; i < kernel.list.activeCount(); i++) {
+      Peer peer = kernel.list.active(i);
       String region = regionOf(peer);
       if (takesPart(peer) && !region.equals(own)) {
         regions.computeIfAbsent(region, name -> new ArrayList<>()).add(peer);
@@ -101,7 +97,7 @@ final class Ranges {
 
   /** Chooses at random, so that all members share the work of a busy sender. */
   private Range assign(long now, List<Peer> members, long from, long to) {
-    int start = random.nextInt(members.size());
+    int start = kernel.random.nextInt(members.size());
     Peer best = members.get(start);
     for (int i = 1; i < members.size() && doubts(now, best) > 0; i++) {
       Peer other = members.get((start + i) % members.size());
@@ -118,7 +114,7 @@ final class Ranges {
   }
 
   private boolean takesPart(Peer peer) {
-    return peer.isActive() && peer != list.self();
+    return peer.isActive() && peer != kernel.list.self();
   }
 
   private static String regionOf(Peer peer) {

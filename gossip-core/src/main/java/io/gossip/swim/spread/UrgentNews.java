@@ -5,15 +5,11 @@ import io.gossip.membership.Precedence;
 import io.gossip.swim.GossipMode;
 import io.gossip.swim.Rule;
 import io.gossip.swim.SwimConfig;
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.members.Dissemination;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.transmit.BandwidthShares.Share;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
@@ -36,24 +32,18 @@ public final class UrgentNews {
   /** If so many broadcasts beyond the limit have come, further ones end here. */
   private static final int FLOOD = 8;
 
-  private final MembershipList list;
-  private final Dissemination rumors;
-  private final SwimStats stats;
+  private final Kernel kernel;
   private final Broadcasts broadcasts;
   private final boolean isEnabled;
   private final int watchers;
   private final TokenBucket livenessBudget;
   private final TokenBucket changesBudget;
-  private final Timers timers;
   private boolean isArmed;
 
-  public UrgentNews(EngineContext context, Broadcasts broadcasts) {
-    this.list = context.list();
-    this.rumors = context.rumors();
-    this.stats = context.stats();
+  public UrgentNews(Kernel kernel, Broadcasts broadcasts) {
+    this.kernel = kernel;
     this.broadcasts = broadcasts;
-    this.timers = context.timers();
-    SwimConfig config = context.config();
+    SwimConfig config = kernel.config;
     this.isEnabled = config.has(Rule.EAGER_GOSSIP) && config.mode() != GossipMode.PULL;
     this.watchers = config.watchLinks();
     double perSecond = 1e9 / config.eagerInterval().toNanos();
@@ -66,17 +56,17 @@ public final class UrgentNews {
    * as a reply, and those of one read from the socket share packets.
    */
   public void arm(long now) {
-    if (!isArmed && rumors.hasUrgent()) {
+    if (!isArmed && kernel.rumors.hasUrgent()) {
       isArmed = true;
-      timers.whileMember(now + 1, this::send);
+      kernel.timers.whileMember(now + 1, this::send);
     }
   }
 
   private void send(long now) {
     isArmed = false;
     List<Update> forAll = new ArrayList<>();
-    for (Update update : rumors.takeUrgent()) {
-      Peer subject = list.find(update.handle());
+    for (Update update : kernel.rumors.takeUrgent()) {
+      Peer subject = kernel.list.find(update.handle());
       if (isEnabled && subject != null && update instanceof Update.Suspect) {
         tellWatchersFirst(now, subject, update);
       } else if (isEnabled) {
@@ -91,15 +81,15 @@ public final class UrgentNews {
    * and the others need only the news of the death.
    */
   private void tellWatchersFirst(long now, Peer suspect, Update accusation) {
-    for (Peer watcher : list.preceding(suspect, watchers)) {
-      if (watcher != list.self()) {
+    for (Peer watcher : kernel.list.preceding(suspect, watchers)) {
+      if (watcher != kernel.list.self()) {
         broadcasts.tell(now, News.of(List.of(accusation)), watcher);
       }
     }
-    timers.whileStaying(
+    kernel.timers.whileStaying(
         now + PROOF_NANOS,
         then -> {
-          if (suspect.suspicion() != null && list.find(suspect.handle) == suspect) {
+          if (suspect.suspicion() != null && kernel.list.find(suspect.handle) == suspect) {
             broadcast(then, List.of(suspect.suspected()));
           }
         });
@@ -107,7 +97,7 @@ public final class UrgentNews {
 
   private void broadcast(long now, List<Update> updates) {
     List<Update> urgent = updates;
-    while (!urgent.isEmpty() && list.activeCount() > 1) {
+    while (!urgent.isEmpty() && kernel.list.activeCount() > 1) {
       int count = broadcasts.countFitting(urgent);
       tryBroadcast(now, urgent.subList(0, count));
       urgent = urgent.subList(count, urgent.size());
@@ -125,7 +115,7 @@ public final class UrgentNews {
     if (isAllowed) {
       broadcasts.begin(now, news, 0);
     } else {
-      stats.add(Counter.BROADCASTS_CAPPED);
+      kernel.stats.add(Counter.BROADCASTS_CAPPED);
     }
     return isAllowed;
   }
@@ -153,8 +143,8 @@ public final class UrgentNews {
     }
     News news = News.of(own);
     TokenBucket budget = budget(news);
-    if (isSame && !rumors.isEmpty() && budget.has(now, 1)) {
-      own.forEach(rumors::cameByBroadcast);
+    if (isSame && !kernel.rumors.isEmpty() && budget.has(now, 1)) {
+      own.forEach(kernel.rumors::cameByBroadcast);
     }
     budget.spend(now, 1);
     return news;
@@ -172,7 +162,7 @@ public final class UrgentNews {
    * Returns the same news or later one from this node's view; {@code null} if the view is behind.
    */
   private @Nullable Update ownVersion(Update update) {
-    Peer peer = list.subjectOf(update);
+    Peer peer = kernel.list.subjectOf(update);
     if (peer == null) {
       return null;
     }

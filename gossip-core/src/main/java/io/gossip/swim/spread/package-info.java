@@ -1,4 +1,4 @@
-/** News on its way to other members: rounds of gossip, and broadcasts of this node. */
+/** The ways in which news reaches all members: broadcasts, gossip and repairs. */
 @NullMarked
 package io.gossip.swim.spread;
 

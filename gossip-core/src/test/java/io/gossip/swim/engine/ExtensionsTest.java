@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossip.swim.TwoNodes;
 import io.gossip.swim.extension.Extension;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.ProbeMessage.Ack;
 import io.gossip.wire.ProbeMessage.Ping;

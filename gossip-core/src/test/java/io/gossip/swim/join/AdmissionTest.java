@@ -12,7 +12,7 @@ import io.gossip.sim.Effect;
 import io.gossip.swim.SingleNodeHarness;
 import io.gossip.swim.SingleNodeHarness.Actor;
 import io.gossip.swim.SwimConfig;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.JoinMessage.Join;
 import io.gossip.wire.JoinMessage.JoinAccepted;
 import io.gossip.wire.JoinMessage.JoinRefused;

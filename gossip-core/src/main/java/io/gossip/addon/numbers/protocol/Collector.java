@@ -1,12 +1,11 @@
 package io.gossip.addon.numbers.protocol;
 
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.members.EngineContext;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
-import io.gossip.swim.transmit.BandwidthShares.Share;
 import io.gossip.wire.NumberList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,13 +19,13 @@ final class Collector {
 
   private record Batch(long since, Map<Long, NumberList.Line> lines) {}
 
-  private final SwimStats stats;
+  private final Kernel kernel;
   private final Broadcasts broadcasts;
   private final Map<Integer, Batch> byRound = new LinkedHashMap<>();
   private final TokenBucket batches = new TokenBucket(6, 2);
 
-  Collector(EngineContext context, Broadcasts broadcasts) {
-    this.stats = context.stats();
+  Collector(Kernel kernel, Broadcasts broadcasts) {
+    this.kernel = kernel;
     this.broadcasts = broadcasts;
   }
 
@@ -42,7 +41,7 @@ final class Collector {
     }
     Batch batch = byRound.get(round);
     if (batch == null || batch.lines.size() == MOST_LINES) {
-      stats.drop(Drop.LIMIT);
+      kernel.stats.drop(Drop.LIMIT);
     } else {
       batch.lines.put(line.handle(), line);
     }

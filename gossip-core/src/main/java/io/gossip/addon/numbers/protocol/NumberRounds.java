@@ -1,18 +1,14 @@
 package io.gossip.addon.numbers.protocol;
 
 import io.gossip.addon.shared.PacketBacklog;
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.TokenBucket;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Timers;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.spread.News;
-import io.gossip.swim.transmit.BandwidthShares.Share;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.NumberList;
 import java.util.LinkedHashMap;
@@ -31,12 +27,9 @@ public final class NumberRounds implements Extension {
   /** The round of a member's newest numbers, and the time until which they count. */
   private record Newest(int round, long until) {}
 
-  private final MembershipList list;
-  private final Timers timers;
+  private final Kernel kernel;
   private final NumberOutput output;
-  private final SwimStats stats;
   private final PacketBacklog backlog = new PacketBacklog();
-  private final Outbox outbox;
   private final Reporters reporters;
   private final Collector collector;
   private final Map<Long, Newest> newest = new LinkedHashMap<>();
@@ -46,14 +39,10 @@ public final class NumberRounds implements Extension {
   private long nextRoundAt = Long.MAX_VALUE;
 
   public NumberRounds(ExtensionHost host, NumberOutput output) {
-    EngineContext context = host.context();
-    this.list = context.list();
-    this.timers = context.timers();
+    this.kernel = host.kernel();
     this.output = output;
-    this.stats = context.stats();
-    this.outbox = host.channels().outbox();
-    this.reporters = new Reporters(context);
-    this.collector = new Collector(context, host.channels().broadcasts());
+    this.reporters = new Reporters(kernel);
+    this.collector = new Collector(kernel, host.broadcasts());
   }
 
   @Override
@@ -64,7 +53,7 @@ public final class NumberRounds implements Extension {
   /** Begins to report if this node has numbers. */
   @Override
   public void stateChanged(long now) {
-    if (!isReporting() && Reporters.includes(list.self())) {
+    if (!isReporting() && Reporters.includes(kernel.list.self())) {
       planRound(now + Collector.GATHER_NANOS);
     }
   }
@@ -97,7 +86,7 @@ public final class NumberRounds implements Extension {
     } else if (sender.isActive() && numbers.lines().get(0).handle() == sender.handle) {
       collect(now, numbers);
     } else {
-      stats.drop(Drop.UNEXPECTED);
+      kernel.stats.drop(Drop.UNEXPECTED);
     }
   }
 
@@ -118,11 +107,11 @@ public final class NumberRounds implements Extension {
 
   private void planRound(long due) {
     nextRoundAt = due;
-    timers.whileStaying(due, this::beginRound);
+    kernel.timers.whileStaying(due, this::beginRound);
   }
 
   private void beginRound(long now) {
-    if (!Reporters.includes(list.self())) {
+    if (!Reporters.includes(kernel.list.self())) {
       nextRoundAt = Long.MAX_VALUE;
     } else if (now >= nextRoundAt) {
       round++;
@@ -136,18 +125,18 @@ public final class NumberRounds implements Extension {
     reporters.update(now);
     NumberList own =
         new NumberList(
-            true, round, 0, List.of(NumberList.Line.of(list.self().handle, output.own())));
+            true, round, 0, List.of(NumberList.Line.of(kernel.list.self().handle, output.own())));
     Peer to = reporters.collector(round);
-    if (to == list.self()) {
+    if (to == kernel.list.self()) {
       collect(now, own);
     } else {
-      outbox.sendTogether(now, to, Share.DATA, List.of(own));
+      kernel.outbox.sendTogether(now, to, Share.DATA, List.of(own));
     }
   }
 
   private void collect(long now, NumberList report) {
     if (collector.add(now, report.round(), report.lines().get(0))) {
-      timers.whileMember(
+      kernel.timers.whileMember(
           now + Collector.GATHER_NANOS,
           then -> apply(then, collector.broadcast(then, report.round())));
     }
@@ -158,11 +147,11 @@ public final class NumberRounds implements Extension {
     long age = numbers.ageMillis() * 1_000_000;
     long life = ROUNDS_OF_LIFE * reporters.roundNanos();
     for (NumberList.Line line : numbers.lines()) {
-      Peer member = list.find(line.handle());
+      Peer member = kernel.list.find(line.handle());
       Newest known = newest.get(line.handle());
       if (member != null
           && member.isActive()
-          && member != list.self()
+          && member != kernel.list.self()
           && age < life
           && (known == null || numbers.round() - known.round > 0)) {
         newest.put(member.handle, new Newest(numbers.round(), now - age + life));
@@ -181,7 +170,7 @@ public final class NumberRounds implements Extension {
     if (itsRound - round > 0 && lateReports.take(now, 1)) {
       round = itsRound;
       isInStep = false;
-      timers.whileStaying(now + 1, this::report);
+      kernel.timers.whileStaying(now + 1, this::report);
     }
     if (itsRound == round && !isInStep) {
       isInStep = true;

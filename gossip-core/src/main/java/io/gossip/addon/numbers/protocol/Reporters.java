@@ -1,10 +1,8 @@
 package io.gossip.addon.numbers.protocol;
 
 import io.gossip.membership.MemberStatus;
-import io.gossip.swim.SwimConfig;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.ViewHash;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,14 +22,12 @@ final class Reporters {
   /** Numbers take one part in so many of the bandwidth. */
   private static final int SHARE = 20;
 
-  private final MembershipList list;
-  private final SwimConfig config;
+  private final Kernel kernel;
   private final List<Peer> all = new ArrayList<>();
   private long validUntil = Long.MIN_VALUE;
 
-  Reporters(EngineContext context) {
-    this.list = context.list();
-    this.config = context.config();
+  Reporters(Kernel kernel) {
+    this.kernel = kernel;
   }
 
   static boolean includes(Peer peer) {
@@ -43,22 +39,22 @@ final class Reporters {
     if (now >= validUntil) {
       validUntil = now + SECOND / 2;
       all.clear();
-      for (int i = 0; i < list.activeCount(); i++) {
-        if (includes(list.active(i))) {
-          all.add(list.active(i));
+      for (int i = 0; i < kernel.list.activeCount(); i++) {
+        if (includes(kernel.list.active(i))) {
+          all.add(kernel.list.active(i));
         }
       }
     }
   }
 
   long roundNanos() {
-    return Math.max(SECOND, SECOND * all.size() * BYTES_EACH * SHARE / config.bandwidth());
+    return Math.max(SECOND, SECOND * all.size() * BYTES_EACH * SHARE / kernel.config.bandwidth());
   }
 
   boolean isInOwnGroup(long handle) {
     int bits =
         Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(0, all.size() - 1) / GROUP_SIZE);
-    return Long.numberOfLeadingZeros(handle ^ list.self().handle) >= bits;
+    return Long.numberOfLeadingZeros(handle ^ kernel.list.self().handle) >= bits;
   }
 
   /** Chooses by rendezvous hashing, so members with slightly different views mostly agree. */
@@ -66,6 +62,6 @@ final class Reporters {
     return all.stream()
         .filter(peer -> peer.status() == MemberStatus.ALIVE && isInOwnGroup(peer.handle))
         .max(Comparator.comparingLong(peer -> ViewHash.of(peer.handle, round, 0)))
-        .orElse(list.self());
+        .orElse(kernel.list.self());
   }
 }

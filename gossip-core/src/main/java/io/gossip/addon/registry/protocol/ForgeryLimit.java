@@ -3,8 +3,8 @@ package io.gossip.addon.registry.protocol;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.RecentKeys;
+import io.gossip.swim.view.Peer;
+import io.gossip.swim.view.RecentKeys;
 import java.util.function.BooleanSupplier;
 
 /**

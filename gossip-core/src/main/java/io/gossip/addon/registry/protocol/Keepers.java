@@ -2,9 +2,8 @@ package io.gossip.addon.registry.protocol;
 
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.NodeId;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +22,7 @@ public final class Keepers {
   private static final int TIMERS = 3;
   private static final int SILENT_PERIODS = 3;
 
-  private final MembershipList list;
+  private final Kernel kernel;
   private final LeaseLinks links;
   private final long silenceNanos;
 
@@ -35,10 +34,10 @@ public final class Keepers {
   private List<Peer> timers = List.of();
   private long lastLoss = Long.MIN_VALUE;
 
-  Keepers(EngineContext context, LeaseLinks links) {
+  Keepers(Kernel kernel, LeaseLinks links) {
+    this.kernel = kernel;
     this.links = links;
-    this.list = context.list();
-    this.silenceNanos = SILENT_PERIODS * context.config().probeInterval().toNanos();
+    this.silenceNanos = SILENT_PERIODS * kernel.config.probeInterval().toNanos();
   }
 
   static boolean isKeeper(Peer member) {
@@ -48,7 +47,7 @@ public final class Keepers {
   /** Reads the view. A lost keeper is remembered for so many seconds. */
   void look(long now, long second, int memory) {
     List<Peer> alive =
-        list.all().stream()
+        kernel.list.all().stream()
             .filter(each -> each.status() == MemberStatus.ALIVE && isKeeper(each))
             .toList();
     timers =
@@ -65,7 +64,7 @@ public final class Keepers {
       lastLoss = second;
     }
     for (NodeId id : List.copyOf(lastAlive.keySet())) {
-      Peer keeper = list.find(id);
+      Peer keeper = kernel.list.find(id);
       if (keeper == null
           || keeper.status() == MemberStatus.SUSPECT
           || keeper.status() == MemberStatus.DEAD) {
@@ -87,8 +86,8 @@ public final class Keepers {
   }
 
   private boolean hearsNobody(long now) {
-    return list.all().stream()
-        .allMatch(each -> each == list.self() || each.lastHeard() < now - silenceNanos);
+    return kernel.list.all().stream()
+        .allMatch(each -> each == kernel.list.self() || each.lastHeard() < now - silenceNanos);
   }
 
   private static boolean hasCrashed(Peer keeper) {

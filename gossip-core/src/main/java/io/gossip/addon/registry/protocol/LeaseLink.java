@@ -2,8 +2,8 @@ package io.gossip.addon.registry.protocol;
 
 import io.gossip.swim.StreamEnd;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Streams;
+import io.gossip.swim.kernel.Streams;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.LeaseSums;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -56,7 +56,7 @@ final class LeaseLink implements Streams.Owner {
   /** Connects, or sends the next frame, if that is due. */
   void proceed(long now) {
     if (isWaiting && table.second() - askedAt > ANSWER_SECONDS) {
-      host.channels().streams().close(stream);
+      host.kernel().streams.close(stream);
       closed(now, stream, StreamEnd.FAILED);
     }
     if (isWaiting || now < notBefore || hasEnded) {
@@ -64,8 +64,8 @@ final class LeaseLink implements Streams.Owner {
     }
     if (stream == 0) {
       awaitAnswer();
-      stream = host.channels().streams().next(this);
-      host.channels().streams().connect(stream, member.address());
+      stream = host.kernel().streams.next(this);
+      host.kernel().streams.connect(stream, member.address());
     } else if (!unsent.isEmpty() || (!hasSentAll && table.heldSeconds() > 0)) {
       send(now, takeUnsent(), List.of());
     } else if (table.second() - comparedAt >= COMPARE_SECONDS) {
@@ -109,7 +109,7 @@ final class LeaseLink implements Streams.Owner {
   void end() {
     hasEnded = true;
     if (stream != 0) {
-      host.channels().streams().close(stream);
+      host.kernel().streams.close(stream);
     }
   }
 
@@ -144,8 +144,8 @@ final class LeaseLink implements Streams.Owner {
     unanswered = frame.rows;
     awaitAnswer();
     pauseUntil(now + FRAME_NANOS);
-    host.channels()
-        .outbox()
+    host.kernel()
+        .outbox
         .frameOutsideCap(stream, frame.endingWith(new LeaseSums(heldSeconds, sums)));
   }
 
@@ -156,6 +156,6 @@ final class LeaseLink implements Streams.Owner {
 
   private void pauseUntil(long due) {
     notBefore = due;
-    host.context().timers().whileMember(due, this::proceed);
+    host.kernel().timers.whileMember(due, this::proceed);
   }
 }

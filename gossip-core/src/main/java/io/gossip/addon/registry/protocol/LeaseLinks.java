@@ -1,9 +1,8 @@
 package io.gossip.addon.registry.protocol;
 
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +22,7 @@ final class LeaseLinks {
   private static final int REPICK_SECONDS = 30;
 
   private final ExtensionHost host;
-  private final MembershipList list;
+  private final Kernel kernel;
   private final LeaseTable table;
   private final Trust trust;
   private final Map<Peer, LeaseLink> links = new LinkedHashMap<>();
@@ -31,8 +30,8 @@ final class LeaseLinks {
   private long pickedAt;
 
   LeaseLinks(ExtensionHost host, LeaseTable table, Trust trust) {
+    this.kernel = host.kernel();
     this.host = host;
-    this.list = host.context().list();
     this.table = table;
     this.trust = trust;
   }
@@ -80,9 +79,12 @@ final class LeaseLinks {
 
   private void addSuccessors(Set<Peer> wanted) {
     int sound = 0;
-    for (Iterable<Peer> part : List.of(list.kept(list.self().handle), list.kept(0))) {
+    for (Iterable<Peer> part :
+        List.of(kernel.list.kept(kernel.list.self().handle), kernel.list.kept(0))) {
       for (Peer each : part) {
-        if (each == list.self() || sound == SUCCESSORS || wanted.size() == MOST_TRIED_SUCCESSORS) {
+        if (each == kernel.list.self()
+            || sound == SUCCESSORS
+            || wanted.size() == MOST_TRIED_SUCCESSORS) {
           return;
         }
         if (canTake(each)) {
@@ -97,10 +99,13 @@ final class LeaseLinks {
     long age = table.second() - pickedAt;
     if (picked == null || !canTake(picked) || age >= (isFailing(picked) ? 1 : REPICK_SECONDS)) {
       picked =
-          new PeerSelector(host.context())
-              .pickRare(1, each -> canTake(each) && !wanted.contains(each)).stream()
-                  .findFirst()
-                  .orElse(null);
+          host
+              .kernel()
+              .selector
+              .pickRare(1, each -> canTake(each) && !wanted.contains(each))
+              .stream()
+              .findFirst()
+              .orElse(null);
       pickedAt = table.second();
     }
     if (picked != null) {
@@ -109,7 +114,9 @@ final class LeaseLinks {
   }
 
   private boolean canTake(Peer member) {
-    return member.isActive() && list.find(member.handle) == member && trust.trusts(member.member);
+    return member.isActive()
+        && kernel.list.find(member.handle) == member
+        && trust.trusts(member.member);
   }
 
   private boolean isFailing(Peer member) {

@@ -4,8 +4,8 @@ import io.gossip.registry.WriteResult;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.LeaseEntry;
 import io.gossip.wire.LeaseRenewals;
 import io.gossip.wire.LeaseSums;
@@ -24,7 +24,7 @@ public final class LeaseProtocol implements Extension {
   private static final long CHOICE_NANOS = 20_000_000L;
 
   private final ExtensionHost host;
-  private final EngineContext context;
+  private final Kernel kernel;
   private final LeaseOutput output;
   private final Trust trust;
   private final LeaseTable table = new LeaseTable();
@@ -39,7 +39,7 @@ public final class LeaseProtocol implements Extension {
 
   public LeaseProtocol(ExtensionHost host, LeaseOutput output, Trust trust) {
     this.host = host;
-    this.context = host.context();
+    this.kernel = host.kernel();
     this.output = output;
     this.trust = trust;
     this.links = new LeaseLinks(host, table, trust);
@@ -83,13 +83,13 @@ public final class LeaseProtocol implements Extension {
     if (messages.get(0) instanceof LeaseRenewals renewals && trust.trusts(sender.member)) {
       asKeeper(now, keeper -> renewals.keys().forEach(key -> keeper.renewed(now, key)));
     } else {
-      context.stats().drop(Drop.UNEXPECTED);
+      kernel.stats.drop(Drop.UNEXPECTED);
     }
   }
 
   @Override
   public boolean frame(long now, long stream, long senderHandle, List<Message> messages) {
-    Peer sender = context.list().find(senderHandle);
+    Peer sender = kernel.list.find(senderHandle);
     if (sender == null
         || !trust.trusts(sender.member)
         || messages.size() > 2 * LeaseFrame.MOST_ROWS + 1
@@ -121,7 +121,7 @@ public final class LeaseProtocol implements Extension {
 
   @Override
   public void stateChanged(long now) {
-    if (!Keepers.isKeeper(context.list().self())) {
+    if (!Keepers.isKeeper(kernel.list.self())) {
       times = null;
     } else if (times == null) {
       times = new LeaseTimes(host, table, links, writer);
@@ -130,9 +130,9 @@ public final class LeaseProtocol implements Extension {
 
   @Override
   public void settle(long now) {
-    if (isTicking && !isChoiceSet && chosenFor != context.list().viewHash()) {
+    if (isTicking && !isChoiceSet && chosenFor != kernel.list.viewHash()) {
       isChoiceSet = true;
-      context.timers().whileMember(now + CHOICE_NANOS, this::followView);
+      kernel.timers.whileMember(now + CHOICE_NANOS, this::followView);
     }
   }
 
@@ -150,7 +150,7 @@ public final class LeaseProtocol implements Extension {
 
   private void followView(long now) {
     isChoiceSet = false;
-    chosenFor = context.list().viewHash();
+    chosenFor = kernel.list.viewHash();
     links.choose();
     proceed(now);
   }
@@ -179,11 +179,11 @@ public final class LeaseProtocol implements Extension {
     links.proceed(now);
     if (!isTurnSet && writer.hasWork()) {
       isTurnSet = true;
-      context.timers().whileMember(now + TURN_NANOS, this::writeSome);
+      kernel.timers.whileMember(now + TURN_NANOS, this::writeSome);
     }
     if (!isTicking && !table.isEmpty()) {
       isTicking = true;
-      context.timers().whileMember(now + SECOND, this::tick);
+      kernel.timers.whileMember(now + SECOND, this::tick);
     }
   }
 

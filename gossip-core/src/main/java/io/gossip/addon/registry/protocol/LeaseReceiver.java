@@ -1,10 +1,9 @@
 package io.gossip.addon.registry.protocol;
 
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Header;
 import io.gossip.wire.LeaseEntry;
 import io.gossip.wire.LeaseSums;
@@ -16,8 +15,7 @@ import java.util.List;
 final class LeaseReceiver {
   private static final int LEASES_IN_BUCKET = 4;
 
-  private final SwimStats stats;
-  private final Outbox outbox;
+  private final Kernel kernel;
   private final long cluster;
   private final LeaseTable table;
   private final LeaseLinks links;
@@ -25,13 +23,12 @@ final class LeaseReceiver {
   private final ForgeryLimit forgeries;
 
   LeaseReceiver(ExtensionHost host, LeaseTable table, LeaseLinks links, Trust trust) {
-    this.stats = host.context().stats();
-    this.outbox = host.channels().outbox();
-    this.cluster = Header.clusterHash(host.context().config().cluster());
+    this.kernel = host.kernel();
+    this.cluster = Header.clusterHash(host.kernel().config.cluster());
     this.table = table;
     this.links = links;
     this.trust = trust;
-    this.forgeries = new ForgeryLimit(stats);
+    this.forgeries = new ForgeryLimit(kernel.stats);
   }
 
   /**
@@ -64,13 +61,13 @@ final class LeaseReceiver {
     }
     boolean differs = !question.sums().isEmpty() && !question.sums().equals(table.sums(1));
     int buckets = Math.min(1 + table.listed().size() / LEASES_IN_BUCKET, Limits.LEASE_BUCKETS);
-    outbox.frameOutsideCap(
+    kernel.outbox.frameOutsideCap(
         stream, newer.endingWith(new LeaseSums(0, differs ? table.sums(buckets) : List.of())));
   }
 
   private boolean admits(long now, Peer sender, LeaseEntry entry) {
     if (!table.hasRoomFor(entry, 2)) {
-      stats.drop(Drop.LIMIT);
+      kernel.stats.drop(Drop.LIMIT);
       return false;
     }
     return forgeries.passes(

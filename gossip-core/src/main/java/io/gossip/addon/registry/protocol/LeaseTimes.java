@@ -1,7 +1,7 @@
 package io.gossip.addon.registry.protocol;
 
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.MembershipList;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.wire.LeaseEntry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,7 +54,7 @@ final class LeaseTimes {
     }
   }
 
-  private final MembershipList list;
+  private final Kernel kernel;
   private final LeaseTable table;
   private final LeaseWriter writer;
   private final Keepers keepers;
@@ -63,10 +63,10 @@ final class LeaseTimes {
   private boolean hasSignedAgain;
 
   LeaseTimes(ExtensionHost host, LeaseTable table, LeaseLinks links, LeaseWriter writer) {
-    this.list = host.context().list();
+    this.kernel = host.kernel();
     this.table = table;
     this.writer = writer;
-    this.keepers = new Keepers(host.context(), links);
+    this.keepers = new Keepers(host.kernel(), links);
     this.reports = new RenewalReports(host, keepers);
     table
         .listed()
@@ -124,7 +124,7 @@ final class LeaseTimes {
       hasSignedAgain = true;
       writer.signAgain();
     }
-    if (!keepers.timers().contains(list.self())) {
+    if (!keepers.timers().contains(kernel.list.self())) {
       for (Times each : byKey.values()) { // it gets no reports, so silence tells it nothing
         each.renewedAt = second;
         each.extendedAt = second;
@@ -154,7 +154,7 @@ final class LeaseTimes {
 
   /** A keeper that starts during a cut has never seen those beyond it. */
   private boolean isUnheardSinceStart(Times times) {
-    return !times.wasRenewed && times.row.entry.stamp() < list.self().member.generation();
+    return !times.wasRenewed && times.row.entry.stamp() < kernel.list.self().member.generation();
   }
 
   /** Then the way to the keepers is more likely to be broken than the processes are. */

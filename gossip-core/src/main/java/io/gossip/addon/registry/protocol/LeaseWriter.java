@@ -2,8 +2,8 @@ package io.gossip.addon.registry.protocol;
 
 import io.gossip.registry.WriteResult;
 import io.gossip.swim.SwimReport.Phase;
+import io.gossip.swim.detect.LocalMember;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.suspicion.LocalMember;
 import io.gossip.wire.Fields;
 import io.gossip.wire.Header;
 import io.gossip.wire.LeaseEntry;
@@ -48,7 +48,7 @@ final class LeaseWriter {
 
   LeaseWriter(ExtensionHost host, LeaseTable table, LeaseLinks links, Trust trust) {
     this.self = host.self();
-    this.cluster = Header.clusterHash(host.context().config().cluster());
+    this.cluster = Header.clusterHash(host.kernel().config.cluster());
     this.table = table;
     this.links = links;
     this.trust = trust;

@@ -1,10 +1,9 @@
 package io.gossip.addon.registry.protocol;
 
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.transmit.BandwidthShares.Share;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.LeaseRenewals;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,20 +17,18 @@ final class RenewalReports {
   private static final int KEYS_IN_DATAGRAM = 48;
   private static final long GATHER_NANOS = 200_000_000L;
 
-  private final EngineContext context;
-  private final Outbox outbox;
+  private final Kernel kernel;
   private final Keepers keepers;
   private final Set<Long> unsent = new LinkedHashSet<>();
 
   RenewalReports(ExtensionHost host, Keepers keepers) {
-    this.context = host.context();
-    this.outbox = host.channels().outbox();
+    this.kernel = host.kernel();
     this.keepers = keepers;
   }
 
   void add(long now, long key) {
     if (unsent.isEmpty()) {
-      context.timers().whileMember(now + GATHER_NANOS, this::send);
+      kernel.timers.whileMember(now + GATHER_NANOS, this::send);
     }
     if (unsent.size() < 2 * LeaseTable.MOST_LEASES) {
       unsent.add(key);
@@ -39,17 +36,17 @@ final class RenewalReports {
   }
 
   private void send(long now) {
-    while (!unsent.isEmpty() && outbox.shares().room(now, Share.DATA) > 0) {
+    while (!unsent.isEmpty() && kernel.outbox.shares().room(now, Share.DATA) > 0) {
       List<Long> keys = unsent.stream().limit(KEYS_IN_DATAGRAM).toList();
       keys.forEach(unsent::remove);
       for (Peer timer : keepers.timers()) {
-        if (timer != context.list().self()) {
-          outbox.sendTogether(now, timer, Share.DATA, List.of(new LeaseRenewals(keys)));
+        if (timer != kernel.list.self()) {
+          kernel.outbox.sendTogether(now, timer, Share.DATA, List.of(new LeaseRenewals(keys)));
         }
       }
     }
     if (!unsent.isEmpty()) {
-      context.timers().whileMember(now + GATHER_NANOS, this::send);
+      kernel.timers.whileMember(now + GATHER_NANOS, this::send);
     }
   }
 }

@@ -4,10 +4,9 @@ import io.gossip.registry.WriteResult;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.RecentKeys;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
+import io.gossip.swim.view.RecentKeys;
 import io.gossip.wire.Header;
 import io.gossip.wire.Message;
 import io.gossip.wire.SignedBytes;
@@ -30,8 +29,7 @@ public final class StatusProtocol implements Extension {
 
   private record Open(Peer member, StatusRequest request, Consumer<WriteResult> result) {}
 
-  private final EngineContext context;
-  private final Outbox outbox;
+  private final Kernel kernel;
   private final long cluster;
   private final Trust trust;
   private final Predicate<StatusRequest> application;
@@ -46,26 +44,25 @@ public final class StatusProtocol implements Extension {
    * @param application gets each request, and returns whether it takes it
    */
   public StatusProtocol(ExtensionHost host, Predicate<StatusRequest> application, Trust trust) {
-    this.context = host.context();
-    this.outbox = host.channels().outbox();
-    this.cluster = Header.clusterHash(context.config().cluster());
+    this.kernel = host.kernel();
+    this.cluster = Header.clusterHash(kernel.config.cluster());
     this.trust = trust;
     this.application = application;
-    this.forgeries = new ForgeryLimit(context.stats());
+    this.forgeries = new ForgeryLimit(kernel.stats);
   }
 
   /** Sends a request, which gets its nonce here. */
   public void ask(long now, StatusRequest wanted, Consumer<WriteResult> result) {
-    Peer member = context.list().find(wanted.target());
+    Peer member = kernel.list.find(wanted.target());
     if (member == null || !member.isActive()) {
       result.accept(WriteResult.UNKNOWN);
-    } else if (member == context.list().self()) {
+    } else if (member == kernel.list.self()) {
       result.accept(application.test(wanted) ? WriteResult.DONE : WriteResult.REFUSED);
 
     } else if (open.size() >= MOST_OPEN) {
       result.accept(WriteResult.BUSY);
     } else {
-      long nonce = context.random().nextLong();
+      long nonce = kernel.random.nextLong();
       open.put(nonce, new Open(member, signed(wanted, nonce, 0), result));
       repeat(now, nonce, TRIES);
     }
@@ -79,12 +76,12 @@ public final class StatusProtocol implements Extension {
   @Override
   public void packet(long now, Peer sender, List<Message> messages) {
     if (messages.get(0) instanceof StatusRequest request
-        && request.target() == context.list().self().handle) {
-      outbox.sendBare(now, sender.address(), answer(now, sender, request));
+        && request.target() == kernel.list.self().handle) {
+      kernel.outbox.sendBare(now, sender.address(), answer(now, sender, request));
     } else if (messages.get(0) instanceof StatusAnswer answer) {
       answered(now, sender, answer);
     } else {
-      context.stats().drop(Drop.UNEXPECTED);
+      kernel.stats.drop(Drop.UNEXPECTED);
     }
   }
 
@@ -93,8 +90,8 @@ public final class StatusProtocol implements Extension {
     if (asking != null && triesLeft == 0) {
       end(asking, WriteResult.UNCONFIRMED);
     } else if (asking != null) {
-      outbox.sendBare(now, asking.member.address(), asking.request);
-      context.timers().whileMember(now + RETRY_NANOS, then -> repeat(then, nonce, triesLeft - 1));
+      kernel.outbox.sendBare(now, asking.member.address(), asking.request);
+      kernel.timers.whileMember(now + RETRY_NANOS, then -> repeat(then, nonce, triesLeft - 1));
     }
   }
 
@@ -133,7 +130,7 @@ public final class StatusProtocol implements Extension {
       StatusRequest again = signed(asking.request, answer.nonce(), answer.last());
       open.put(answer.nonce(), new Open(sender, again, asking.result));
       if (asking.request.after() == 0) {
-        outbox.sendBare(now, sender.address(), again);
+        kernel.outbox.sendBare(now, sender.address(), again);
       }
     }
   }

@@ -1,11 +1,9 @@
 package io.gossip.addon.table.protocol;
 
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.PacketOrigin;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.transmit.VerificationBudget;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.VerificationBudget;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Signature;
 import io.gossip.wire.TableEntry;
 import java.util.LinkedHashSet;
@@ -19,29 +17,27 @@ import org.jspecify.annotations.Nullable;
 final class EntryChecks {
   private record Refused(long hash, @Nullable Signature signature) {}
 
-  private final SwimStats stats;
+  private final Kernel kernel;
   private final TableOutput output;
-  private final PacketOrigin source;
   private final VerificationBudget budget;
 
   /** These come again with each repair, and must not use up the budget for the genuine ones. */
   private final Set<Refused> refused = new LinkedHashSet<>();
 
-  EntryChecks(EngineContext context, TableOutput output, PacketOrigin source) {
-    this.stats = context.stats();
+  EntryChecks(Kernel kernel, TableOutput output) {
+    this.kernel = kernel;
     this.output = output;
-    this.source = source;
-    this.budget = new VerificationBudget(source, stats, context.output());
+    this.budget = new VerificationBudget(kernel.origin, kernel.stats, kernel.output);
   }
 
   /** Notes that the current packet answers a question of this node. */
   void markProven() {
-    source.markProven();
+    kernel.origin.markProven();
   }
 
   boolean admits(Peer sender, TableEntry entry) {
     if (!output.trusts(sender.member)) {
-      stats.drop(Drop.FILTERED);
+      kernel.stats.drop(Drop.FILTERED);
       return false;
     }
     Refused same = new Refused(entry.hash(), entry.signature());
@@ -58,7 +54,7 @@ final class EntryChecks {
         refused.remove(refused.iterator().next());
       }
     }
-    stats.drop(Drop.FORGED);
+    kernel.stats.drop(Drop.FORGED);
     return false;
   }
 }

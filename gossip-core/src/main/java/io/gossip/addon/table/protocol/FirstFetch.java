@@ -2,10 +2,9 @@ package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.spread.Broadcasts;
+import io.gossip.swim.view.Peer;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -24,8 +23,7 @@ final class FirstFetch {
   /** A node that has been a member for so long has got the table by repair. */
   private static final long NEW_NANOS = 5_000_000_000L;
 
-  private final MembershipList list;
-  private final PeerSelector selector;
+  private final Kernel kernel;
   private final Broadcasts broadcasts;
   private final ExtensionHost.Joins joins;
   private final TableRepair repair;
@@ -38,9 +36,8 @@ final class FirstFetch {
   private long wholeFrom = Long.MAX_VALUE;
 
   FirstFetch(ExtensionHost host, TableRepair repair, TableOutput output) {
-    this.list = host.context().list();
-    this.selector = new PeerSelector(host.context());
-    this.broadcasts = host.channels().broadcasts();
+    this.kernel = host.kernel();
+    this.broadcasts = host.broadcasts();
     this.joins = host.joins();
     this.repair = repair;
     this.output = output;
@@ -97,17 +94,19 @@ final class FirstFetch {
   /** Returns the members of which the oldest is asked next. */
   private Stream<Peer> choices(long now) {
     if (answered.size() < MOST_ANSWERS) {
-      return selector.pickRare(asked == null ? MOST_ANSWERS : 1, this::mayAsk).stream();
+      return kernel.selector.pickRare(asked == null ? MOST_ANSWERS : 1, this::mayAsk).stream();
     }
     if (hasAskedOldest || joins.expectMembers(now)) {
       return Stream.empty();
     }
     hasAskedOldest = true;
-    return IntStream.range(0, list.activeCount()).mapToObj(list::active).filter(this::mayAsk);
+    return IntStream.range(0, kernel.list.activeCount())
+        .mapToObj(kernel.list::active)
+        .filter(this::mayAsk);
   }
 
   private boolean mayAsk(Peer peer) {
-    return peer != list.self()
+    return peer != kernel.list.self()
         && !answered.contains(peer)
         && !repair.isAsking(peer)
         && output.trusts(peer.member);

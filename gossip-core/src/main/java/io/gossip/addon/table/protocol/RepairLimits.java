@@ -1,7 +1,7 @@
 package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.Peer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -4,10 +4,9 @@ import io.gossip.membership.NodeId;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Outbox;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableMessage.TableAnswer;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** One table at this node, with the parts that keep it equal to those of the other members. */
 final class Replica implements TableInput {
 
-  private final MembershipList list;
+  private final Kernel kernel;
   private final TableOutput output;
   private final Table table;
   private final TablePages pages;
@@ -38,20 +37,18 @@ final class Replica implements TableInput {
   private @Nullable TableRoot announcedRoot;
 
   Replica(ExtensionHost host, TableName name, TableOutput output) {
-    EngineContext context = host.context();
-    ExtensionHost.Channels channels = host.channels();
-    this.list = context.list();
+    this.kernel = host.kernel();
     this.output = output;
-    Outbox outbox = channels.outbox();
-    this.table = new Table(name, () -> context.stats().drop(Drop.LIMIT));
-    this.pages = new TablePages(context, table, outbox);
-    this.publisher = new TablePublisher(context, host.self(), table, output, channels.broadcasts());
-    this.repair = new TableRepair(context, table, outbox);
-    this.checks = new EntryChecks(context, output, host.origin());
+    Outbox outbox = kernel.outbox;
+    this.table = new Table(name, () -> kernel.stats.drop(Drop.LIMIT));
+    this.pages = new TablePages(kernel, table);
+    this.publisher = new TablePublisher(kernel, host.self(), table, output, host.broadcasts());
+    this.repair = new TableRepair(kernel, table);
+    this.checks = new EntryChecks(kernel, output);
     this.firstFetch = new FirstFetch(host, repair, output);
-    this.download = new TableDownload(context, name, channels.streams(), outbox);
-    this.surveys = new Surveys(context, table, output, outbox);
-    this.successor = new SuccessorSearch(context, table, output, outbox);
+    this.download = new TableDownload(kernel, name);
+    this.surveys = new Surveys(kernel, table, output);
+    this.successor = new SuccessorSearch(kernel, table, output);
   }
 
   @Override
@@ -122,7 +119,9 @@ final class Replica implements TableInput {
    */
   @Nullable TableEntry accepted(TableEntry entry) {
     TableEntry held = table.find(entry.key());
-    return entry.winsAgainst(held) || !list.self().isActive() || !output.trusts(list.self().member)
+    return entry.winsAgainst(held)
+            || !kernel.list.self().isActive()
+            || !output.trusts(kernel.list.self().member)
         ? null
         : held;
   }

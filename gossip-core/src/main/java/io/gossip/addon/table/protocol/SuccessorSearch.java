@@ -1,16 +1,13 @@
 package io.gossip.addon.table.protocol;
 
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.PeerSelector;
-import io.gossip.swim.transmit.BandwidthShares.Share;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableMessage.TablePage;
 import io.gossip.wire.TableMessage.TableRequest;
 import io.gossip.wire.TableMessage.TableRoot;
 import java.util.List;
-import java.util.random.RandomGenerator;
 
 /**
  * Looks for a member that has the same table and stays, before this node leaves. Members with
@@ -19,32 +16,29 @@ import java.util.random.RandomGenerator;
 final class SuccessorSearch {
   private static final int ASKED_AT_ONCE = 3;
 
-  private final RandomGenerator random;
-  private final PeerSelector selector;
+  private final Kernel kernel;
   private final Table table;
   private final TableOutput output;
-  private final Outbox outbox;
   private long nonce;
   private boolean hasBegun;
   private long confirmedRoot;
 
-  SuccessorSearch(EngineContext context, Table table, TableOutput output, Outbox outbox) {
-    this.random = context.random();
-    this.selector = new PeerSelector(context);
+  SuccessorSearch(Kernel kernel, Table table, TableOutput output) {
+    this.kernel = kernel;
     this.table = table;
     this.output = output;
-    this.outbox = outbox;
   }
 
   /** Asks some members, unless one has the table. */
   void ask(long now) {
     if (isOpen()) {
-      nonce = nonce == 0 ? random.nextLong() : nonce;
+      nonce = nonce == 0 ? kernel.random.nextLong() : nonce;
       List<Message> question =
           List.of(
               new TableRoot(table.name(), table.root()), TableRequest.forRoot(table.name(), nonce));
-      for (Peer member : selector.pickRare(ASKED_AT_ONCE, peer -> output.trusts(peer.member))) {
-        outbox.sendTogether(now, member, Share.URGENT_DATA, question);
+      for (Peer member :
+          kernel.selector.pickRare(ASKED_AT_ONCE, peer -> output.trusts(peer.member))) {
+        kernel.outbox.sendTogether(now, member, Share.URGENT_DATA, question);
       }
     }
     hasBegun = true;
@@ -53,7 +47,7 @@ final class SuccessorSearch {
   /** Answers the search of a member. Two that leave together must not rely on each other. */
   void requested(long now, Peer member, TableRequest request) {
     if (!hasBegun) {
-      outbox.sendBare(
+      kernel.outbox.sendBare(
           now,
           member.address(),
           new TablePage(table.name(), request.nonce(), 0, table.root(), false));

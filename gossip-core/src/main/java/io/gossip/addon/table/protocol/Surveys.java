@@ -2,11 +2,10 @@ package io.gossip.addon.table.protocol;
 
 import io.gossip.addon.shared.RepairQueue;
 import io.gossip.membership.NodeId;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.transmit.BandwidthShares;
-import io.gossip.swim.transmit.BandwidthShares.Share;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.BandwidthShares;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.EntryUse;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableMessage.TableAnswer;
@@ -42,27 +41,25 @@ final class Surveys {
     }
   }
 
-  private final EngineContext context;
+  private final Kernel kernel;
   private final Table table;
   private final TableOutput output;
-  private final Outbox outbox;
   private final RepairQueue longAnswers;
   private final Map<Long, Survey> byNonce = new LinkedHashMap<>();
 
-  Surveys(EngineContext context, Table table, TableOutput output, Outbox outbox) {
-    this.context = context;
+  Surveys(Kernel kernel, Table table, TableOutput output) {
+    this.kernel = kernel;
     this.table = table;
     this.output = output;
-    this.outbox = outbox;
-    this.longAnswers = new RepairQueue(context, outbox);
+    this.longAnswers = new RepairQueue(kernel);
   }
 
   void begin(long now, long ticket, long hash, List<NodeId> members, long timeoutNanos) {
-    TableQuestion question = new TableQuestion(table.name(), context.random().nextLong(), hash);
+    TableQuestion question = new TableQuestion(table.name(), kernel.random.nextLong(), hash);
     Survey survey = new Survey(ticket, question, members);
     byNonce.put(question.nonce(), survey);
-    context.timers().always(now + timeoutNanos, then -> end(question.nonce()));
-    context.timers().whileMember(now + 1, then -> askSome(then, survey));
+    kernel.timers.always(now + timeoutNanos, then -> end(question.nonce()));
+    kernel.timers.whileMember(now + 1, then -> askSome(then, survey));
   }
 
   void answerReceived(Peer member, TableAnswer answer) {
@@ -93,14 +90,13 @@ final class Surveys {
 
   /** An answer that is longer than its question waits for the proof of the address (ADR 10). */
   void answer(long now, NodeId asker, TableAnswer answer) {
-    Peer member = context.list().find(asker);
+    Peer member = kernel.list.find(asker);
     if (member == null) {
       return;
     }
     if (answer.detail().isEmpty()) {
-      context
-          .timers()
-          .whileMember(now + 1, then -> outbox.sendBare(then, member.address(), answer));
+      kernel.timers.whileMember(
+          now + 1, then -> kernel.outbox.sendBare(then, member.address(), answer));
     } else {
       longAnswers.add(now, member, answer.nonce(), then -> List.of(answer));
     }
@@ -116,25 +112,23 @@ final class Surveys {
     for (int i = 0;
         i < MOST_AT_ONCE
             && !survey.toAsk.isEmpty()
-            && outbox.shares().room(now, Share.URGENT_DATA) > 0;
+            && kernel.outbox.shares().room(now, Share.URGENT_DATA) > 0;
         i++) {
       NodeId id = survey.toAsk.remove();
-      Peer member = context.list().find(id);
+      Peer member = kernel.list.find(id);
       if (member == null || !member.isActive()) {
         survey.undecided.remove(id);
       } else if (survey.undecided.contains(id)) {
-        outbox.sendTogether(now, member, Share.URGENT_DATA, List.of(survey.question));
+        kernel.outbox.sendTogether(now, member, Share.URGENT_DATA, List.of(survey.question));
       }
     }
     if (survey.undecided.isEmpty()) {
       end(survey.question.nonce());
     } else if (survey.toAsk.isEmpty()) {
-      context.timers().whileMember(now + survey.pauseNanos, then -> askSome(then, survey));
+      kernel.timers.whileMember(now + survey.pauseNanos, then -> askSome(then, survey));
       survey.pauseNanos = Math.min(2 * survey.pauseNanos, LONGEST_PAUSE_NANOS);
     } else {
-      context
-          .timers()
-          .whileMember(now + BandwidthShares.RETRY_NANOS, then -> askSome(then, survey));
+      kernel.timers.whileMember(now + BandwidthShares.RETRY_NANOS, then -> askSome(then, survey));
     }
   }
 

@@ -1,10 +1,9 @@
 package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.StreamEnd;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Streams;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Streams;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.TableMessage.TablePage;
 import io.gossip.wire.TableMessage.TableRequest;
 import io.gossip.wire.TableName;
@@ -19,20 +18,16 @@ final class TableDownload implements Streams.Owner {
   private static final long PAUSE_NANOS = 1_000_000_000L;
   private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
-  private final EngineContext context;
+  private final Kernel kernel;
   private final TableName name;
-  private final Streams streams;
-  private final Outbox outbox;
   private int attemptsLeft = MOST_ATTEMPTS;
   private long notBefore = Long.MIN_VALUE;
   private long open; // 0 for no stream
   private long nextHash;
 
-  TableDownload(EngineContext context, TableName name, Streams streams, Outbox outbox) {
-    this.context = context;
+  TableDownload(Kernel kernel, TableName name) {
+    this.kernel = kernel;
     this.name = name;
-    this.streams = streams;
-    this.outbox = outbox;
   }
 
   /** Notes that a member has more entries from this hash on. */
@@ -40,13 +35,13 @@ final class TableDownload implements Streams.Owner {
     if (open != 0 || attemptsLeft == 0 || now < notBefore) {
       return;
     }
-    long stream = streams.next(this);
+    long stream = kernel.streams.next(this);
     open = stream;
     attemptsLeft--;
     notBefore = now + PAUSE_NANOS;
     nextHash = hash;
     awaitPage(now, stream);
-    streams.connect(stream, member.address());
+    kernel.streams.connect(stream, member.address());
   }
 
   boolean owns(long stream) {
@@ -76,25 +71,23 @@ final class TableDownload implements Streams.Owner {
 
   private void awaitPage(long now, long stream) {
     long awaited = nextHash;
-    context
-        .timers()
-        .always(
-            now + TIMEOUT_NANOS,
-            _ -> {
-              if (nextHash == awaited) {
-                close(stream);
-              }
-            });
+    kernel.timers.always(
+        now + TIMEOUT_NANOS,
+        _ -> {
+          if (nextHash == awaited) {
+            close(stream);
+          }
+        });
   }
 
   private void ask(long now) {
-    outbox.frame(now, open, List.of(new TableRequest(name, 0, nextHash, -1, List.of())));
+    kernel.outbox.frame(now, open, List.of(new TableRequest(name, 0, nextHash, -1, List.of())));
   }
 
   private void close(long stream) {
     if (owns(stream)) {
       open = 0;
-      streams.close(stream);
+      kernel.streams.close(stream);
     }
   }
 }

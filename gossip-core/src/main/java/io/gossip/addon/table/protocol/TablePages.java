@@ -2,9 +2,8 @@ package io.gossip.addon.table.protocol;
 
 import io.gossip.addon.shared.RepairQueue;
 import io.gossip.swim.TokenBucket;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
@@ -32,20 +31,23 @@ final class TablePages {
 
   private final TokenBucket streamed = TokenBucket.perSecond(STREAM_BYTES_PER_SECOND, 0);
   private final Table table;
-  private final Outbox outbox;
+  private final Kernel kernel;
   private final RepairQueue queue;
   private long neededUntil = Long.MIN_VALUE;
 
-  TablePages(EngineContext context, Table table, Outbox outbox) {
+  TablePages(Kernel kernel, Table table) {
+    this.kernel = kernel;
 
     this.table = table;
-    this.outbox = outbox;
-    this.queue = new RepairQueue(context, outbox);
+    this.queue = new RepairQueue(kernel);
   }
 
   void requested(long now, Peer member, TableRequest request, boolean isWhole) {
     queue.add(
-        now, member, 0, then -> answer(then, request, isWhole, outbox.room(member) - OVERHEAD));
+        now,
+        member,
+        0,
+        then -> answer(then, request, isWhole, kernel.outbox.room(member) - OVERHEAD));
   }
 
   /** Answers a request on a stream, and returns whether the budget for streams allowed that. */
@@ -54,7 +56,7 @@ final class TablePages {
       return false;
     }
     List<Message> page = answer(now, request, isWhole, Limits.FRAME_BYTES - OVERHEAD);
-    streamed.spend(now, outbox.frameOutsideCap(stream, page));
+    streamed.spend(now, kernel.outbox.frameOutsideCap(stream, page));
     return true;
   }
 

@@ -1,15 +1,14 @@
 package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.SwimReport.Phase;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Timers;
+import io.gossip.swim.detect.LocalMember;
+import io.gossip.swim.kernel.BandwidthShares;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.spread.Broadcast;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
-import io.gossip.swim.suspicion.LocalMember;
-import io.gossip.swim.transmit.BandwidthShares;
-import io.gossip.swim.transmit.BandwidthShares.Share;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.TableEntry;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,7 +31,7 @@ final class TablePublisher {
   /** A write, with the members that are known to hold each key that still has too few. */
   private record Unconfirmed(long since, Map<String, Set<Peer>> holders) {}
 
-  private final Timers timers;
+  private final Kernel kernel;
   private final LocalMember self;
   private final Table table;
   private final TableOutput output;
@@ -44,12 +43,8 @@ final class TablePublisher {
   private boolean isRepeating;
 
   TablePublisher(
-      EngineContext context,
-      LocalMember self,
-      Table table,
-      TableOutput output,
-      Broadcasts broadcasts) {
-    this.timers = context.timers();
+      Kernel kernel, LocalMember self, Table table, TableOutput output, Broadcasts broadcasts) {
+    this.kernel = kernel;
     this.self = self;
     this.table = table;
     this.output = output;
@@ -67,7 +62,7 @@ final class TablePublisher {
     unsent.addAll(write.holders.keySet());
     if (!isRepeating) {
       isRepeating = true;
-      timers.always(now + REPEAT_NANOS, this::repeat);
+      kernel.timers.always(now + REPEAT_NANOS, this::repeat);
     }
     if (!isTimerSet && !self.isInConflict()) {
       send(now);
@@ -84,7 +79,7 @@ final class TablePublisher {
   void resume(long now) {
     if (!isTimerSet && !unsent.isEmpty() && broadcasts.receivers() > 0) {
       isTimerSet = true;
-      timers.whileMember(now + BandwidthShares.RETRY_NANOS, this::send);
+      kernel.timers.whileMember(now + BandwidthShares.RETRY_NANOS, this::send);
     }
   }
 
@@ -114,7 +109,7 @@ final class TablePublisher {
     unsent.removeIf(key -> table.find(key) == null);
     isRepeating = !unconfirmed.isEmpty();
     if (isRepeating) {
-      timers.always(now + REPEAT_NANOS, this::repeat);
+      kernel.timers.always(now + REPEAT_NANOS, this::repeat);
     }
   }
 

@@ -1,12 +1,9 @@
 package io.gossip.addon.table.protocol;
 
 import io.gossip.addon.shared.RepairQueue;
-import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Drop;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
-import io.gossip.swim.members.Timers;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Limits;
 import io.gossip.wire.TableMessage.TablePage;
 import io.gossip.wire.TableMessage.TableRequest;
@@ -14,7 +11,6 @@ import io.gossip.wire.TableMessage.TableRoot;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 
 /**
  * Gets the entries that this node lacks from a member whose root differs, page by page in the order
@@ -49,9 +45,7 @@ final class TableRepair {
     DONE_WITH_WHOLE_TABLE
   }
 
-  private final Timers timers;
-  private final RandomGenerator random;
-  private final SwimStats stats;
+  private final Kernel kernel;
   private final Table table;
   private final RepairQueue queue;
   private final RepairLimits limits = new RepairLimits();
@@ -59,12 +53,10 @@ final class TableRepair {
   private boolean isInHurry;
   private long progressAt = Long.MIN_VALUE / 2;
 
-  TableRepair(EngineContext context, Table table, Outbox outbox) {
-    this.timers = context.timers();
-    this.random = context.random();
-    this.stats = context.stats();
+  TableRepair(Kernel kernel, Table table) {
+    this.kernel = kernel;
     this.table = table;
-    this.queue = new RepairQueue(context, outbox);
+    this.queue = new RepairQueue(kernel);
   }
 
   /** Handles a root of a member that differs from this node's. */
@@ -105,7 +97,7 @@ final class TableRepair {
         askForPage(now, member, walk, page.last() + 1);
         return Result.NOT_DONE;
       }
-      stats.drop(Drop.LIMIT);
+      kernel.stats.drop(Drop.LIMIT);
       walk.isWhole = false;
     }
     walks.remove(member);
@@ -140,7 +132,7 @@ final class TableRepair {
   }
 
   private void askForPage(long now, Peer member, Walk walk, long from) {
-    walk.nonce = random.nextLong();
+    walk.nonce = kernel.random.nextLong();
     List<Long> held = table.between(from, -1).keySet().stream().limit(Limits.TABLE_HASHES).toList();
     long to = held.size() < Limits.TABLE_HASHES ? -1 : held.get(held.size() - 1);
     ask(now, member, new TableRequest(table.name(), walk.nonce, from, to, held), TRIES);
@@ -155,6 +147,7 @@ final class TableRepair {
       return;
     }
     queue.add(now, member, REQUEST, then -> List.of(request));
-    timers.whileStaying(now + ANSWER_NANOS, then -> ask(then, member, request, triesLeft - 1));
+    kernel.timers.whileStaying(
+        now + ANSWER_NANOS, then -> ask(then, member, request, triesLeft - 1));
   }
 }

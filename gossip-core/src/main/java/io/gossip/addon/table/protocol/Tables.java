@@ -1,14 +1,13 @@
 package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.detect.LocalMember;
 import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.extension.LastingData;
-import io.gossip.swim.members.EngineContext;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.kernel.BandwidthShares.Share;
+import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.spread.News;
-import io.gossip.swim.suspicion.LocalMember;
-import io.gossip.swim.transmit.BandwidthShares.Share;
-import io.gossip.swim.transmit.Outbox;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.EntryUse;
 import io.gossip.wire.Message;
 import io.gossip.wire.MessageType;
@@ -32,10 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class Tables implements LastingData {
 
   private final ExtensionHost host;
-  private final EngineContext context;
+  private final Kernel kernel;
   private final LocalMember self;
   private final Function<TableName, @Nullable TableOutput> outputs;
-  private final Outbox outbox;
   private final Map<TableName, Replica> replicas = new EnumMap<>(TableName.class);
   private long pingsAtLastSweep;
   private long sweepsWithoutPing;
@@ -48,9 +46,8 @@ public final class Tables implements LastingData {
    */
   public Tables(ExtensionHost host, Function<TableName, @Nullable TableOutput> outputs) {
     this.host = host;
-    this.context = host.context();
+    this.kernel = host.kernel();
     this.self = host.self();
-    this.outbox = host.channels().outbox();
     this.outputs = outputs;
   }
 
@@ -78,16 +75,16 @@ public final class Tables implements LastingData {
     replicas.values().forEach(replica -> replica.packet(now, sender, messages));
     for (Message message : messages) {
       if (message instanceof TableEntry entry && !replicas.containsKey(entry.table())) {
-        context.stats().drop(Drop.FILTERED);
+        kernel.stats.drop(Drop.FILTERED);
       } else if (message instanceof TableRequest request
           && !replicas.containsKey(request.table())
           && messages.size() == 1) {
-        outbox.sendBare(
+        kernel.outbox.sendBare(
             now, sender.address(), new TablePage(request.table(), request.nonce(), -1, 0, false));
       } else if (message instanceof TableQuestion question
           && !replicas.containsKey(question.table())
           && messages.size() == 1) {
-        outbox.sendBare(
+        kernel.outbox.sendBare(
             now,
             sender.address(),
             new TableAnswer(question.table(), question.nonce(), EntryUse.UNUSED, ""));
@@ -97,7 +94,7 @@ public final class Tables implements LastingData {
 
   @Override
   public boolean frame(long now, long stream, long senderHandle, List<Message> messages) {
-    Peer sender = context.list().find(senderHandle);
+    Peer sender = kernel.list.find(senderHandle);
     for (Replica replica : replicas.values()) {
       if (sender != null && replica.frame(now, stream, sender, messages)) {
         return true;
@@ -161,7 +158,7 @@ public final class Tables implements LastingData {
 
   @Override
   public void sweep(long now) {
-    long pings = context.stats().received(MessageType.PING);
+    long pings = kernel.stats.received(MessageType.PING);
     sweepsWithoutPing = pings == pingsAtLastSweep ? sweepsWithoutPing + 1 : 0;
     pingsAtLastSweep = pings;
   }

@@ -1,7 +1,7 @@
 package io.gossip.addon.messages.protocol.stream;
 
 import io.gossip.swim.SwimReport.Phase;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.view.Peer;
 
 /**
  * Notices that this node or others were out of contact for so long that offers cannot show

@@ -6,8 +6,8 @@ import io.gossip.message.MissedMessages.Reason;
 import io.gossip.swim.SwimReport;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
-import io.gossip.swim.members.MembershipList;
-import io.gossip.swim.members.Peer;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,7 +50,7 @@ public final class MemberWatch implements Extension {
   }
 
   private final ExtensionHost host;
-  private final MembershipList list;
+  private final Kernel kernel;
   private final Owner owner;
   private final Absences absences = new Absences();
   private Map<Long, StreamMember> others = new LinkedHashMap<>();
@@ -66,8 +66,8 @@ public final class MemberWatch implements Extension {
   private long catchesUpUntil;
 
   public MemberWatch(ExtensionHost host, Owner owner) {
+    this.kernel = host.kernel();
     this.host = host;
-    this.list = host.context().list();
     this.owner = owner;
   }
 
@@ -100,13 +100,13 @@ public final class MemberWatch implements Extension {
     if (!host.self().isLeaving()) {
       isComplete = phase == SwimReport.Phase.ALONE || phase == SwimReport.Phase.JOINED;
     }
-    if (absences.hasLongAbsenceEnded(now, phase, list.takeLongestAbsence())) {
+    if (absences.hasLongAbsenceEnded(now, phase, kernel.list.takeLongestAbsence())) {
       reportAbsence();
     }
     if (now >= gathersUntil
         && owner.usesMessages()
-        && (version != list.snapshot().version()
-            || refused != host.tombstones().filtered().size()
+        && (version != kernel.list.snapshot().version()
+            || refused != host.kernel().tombstones.filtered().size()
             || wasComplete != isComplete)) {
       passOn(now);
     }
@@ -117,15 +117,15 @@ public final class MemberWatch implements Extension {
   }
 
   private void passOn(long now) {
-    version = list.snapshot().version();
-    refused = host.tombstones().filtered().size();
+    version = kernel.list.snapshot().version();
+    refused = host.kernel().tombstones.filtered().size();
     wasComplete = isComplete;
     Map<Long, StreamMember> before = others;
     Set<Long> silentBefore = silent;
     others = new LinkedHashMap<>();
     silent = new LinkedHashSet<>();
-    for (Peer peer : list.kept(0)) {
-      if (peer != list.self()) {
+    for (Peer peer : kernel.list.kept(0)) {
+      if (peer != kernel.list.self()) {
         others.put(peer.handle, memberOf(peer));
       }
       if (isDeadOfSilence(peer)) {
@@ -134,9 +134,9 @@ public final class MemberWatch implements Extension {
     }
     owner.viewChanged(
         new StreamView(
-            memberOf(list.self()),
+            memberOf(kernel.list.self()),
             others,
-            new LinkedHashSet<>(host.tombstones().filtered()),
+            new LinkedHashSet<>(host.kernel().tombstones.filtered()),
             isComplete));
     for (StreamMember former : before.values()) {
       if (hasDepartedUnheard(now, former)) {
@@ -145,9 +145,9 @@ public final class MemberWatch implements Extension {
         owner.missed(new MissedMessages(Reason.MEMBER_LOST, former.member().id(), 0));
       }
     }
-    if (list.size() > MANY_MEMBERS) {
+    if (kernel.list.size() > MANY_MEMBERS) {
       gathersUntil = now + GATHER_NANOS;
-      host.context().timers().always(gathersUntil, then -> {}); // each input ends with settle
+      host.kernel().timers.always(gathersUntil, then -> {}); // each input ends with settle
     }
   }
 

@@ -1,0 +1,159 @@
+package io.gossip.swim.detect;
+
+import io.gossip.swim.Rule;
+import io.gossip.swim.SwimConfig;
+import io.gossip.swim.SwimStats;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.view.Peer;
+import io.gossip.wire.ProbeMessage.Ping;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Finds the members that are alive but exchange no datagrams with this node. Probes hide that,
+ * because relays and TCP answer for them.
+ *
+ * <p>After a probe without a direct answer, the member gets a series of pings. If it answers none,
+ * but a further probe shows that it is still alive, the path is blocked. Where a fifth of all
+ * datagrams is lost, one check in 200,000 ends so by chance.
+ */
+public final class UdpChecks {
+  private static final int PINGS = 12;
+  private static final int MAX_CHECKS = 16;
+
+  /** Protocol periods between two pings on a path that is blocked. */
+  private static final int PERIODS_BETWEEN_PINGS = 3;
+
+  /**
+   * A member that answers no ping over UDP.
+   *
+   * @param isHeard whether its own datagrams still arrive, so that only one direction is blocked
+   */
+  public record Blocked(Peer member, boolean isHeard) {}
+
+  private final class Check implements PendingPings.Sender {
+    final Peer member;
+    final long since;
+    final long nonce = kernel.random.nextLong();
+    int steps;
+    boolean isBlocked;
+
+    Check(Peer member, long since) {
+      this.member = member;
+      this.since = since;
+    }
+
+    @Override
+    public PendingPings.Result acked(long now, PendingPings.Answer answer) {
+      if (answer.member() != member) {
+        return PendingPings.Result.UNEXPECTED;
+      }
+      answeredDirectly(now, member);
+      return PendingPings.Result.ALIVE;
+    }
+  }
+
+  private final Kernel kernel;
+  private final Map<Long, Check> checks = new LinkedHashMap<>(); // by handle, the oldest first
+  private final Supplier<Prober> prober;
+  private long lastAnswer = Peer.NEVER;
+  private long lastIndirectAnswer = Peer.NEVER;
+
+  public UdpChecks(Kernel kernel, Supplier<Prober> prober) {
+    this.prober = prober;
+    this.kernel = kernel;
+  }
+
+  void answeredDirectly(long now, Peer member) {
+    if (!checks.isEmpty() && isBlockedForAll()) { // the cause may be gone for all: check each again
+      for (Check check : checks.values()) {
+        check.isBlocked = false;
+        check.steps = 0;
+      }
+    }
+    lastAnswer = now;
+    end(member);
+  }
+
+  /** Handles an answer that came through a relay or over TCP. */
+  void answeredIndirectly(long now, Peer member) {
+    lastIndirectAnswer = now;
+    Check check = checks.get(member.handle);
+    if (check != null) {
+      check.isBlocked |= check.steps > PINGS;
+    } else if (checks.size() >= MAX_CHECKS) {
+      kernel.stats.drop(SwimStats.Drop.LIMIT);
+    } else if (kernel.config.has(Rule.PATH_CHECKS)) {
+      Check begun = new Check(member, now);
+      checks.put(member.handle, begun);
+      kernel.pings.add(begun.nonce, begun);
+      planStep(now, begun);
+    }
+  }
+
+  /** Returns when a member last answered through a relay or over TCP. */
+  public long lastIndirectAnswer() {
+    return lastIndirectAnswer;
+  }
+
+  /** Returns the members whose path is blocked. */
+  public List<Blocked> blocked() {
+    if (checks.isEmpty()) {
+      return List.of();
+    }
+    return checks.values().stream()
+        .filter(check -> check.isBlocked && check.member.isActive())
+        .map(check -> new Blocked(check.member, check.member.lastHeard() > check.since))
+        .toList();
+  }
+
+  /** Returns whether no member at all answers over UDP, so that the cause is at this node. */
+  public boolean isBlockedForAll() {
+    return !checks.isEmpty()
+        && checks.values().stream().filter(check -> check.since > lastAnswer).count() > 1
+        && checks.values().stream()
+            .filter(check -> check.isBlocked)
+            .findFirst()
+            .filter(oldest -> oldest.since > lastAnswer)
+            .isPresent();
+  }
+
+  private void planStep(long now, Check check) {
+    SwimConfig config = kernel.config;
+    long pause =
+        check.steps > PINGS
+            ? PERIODS_BETWEEN_PINGS * config.probeInterval().toNanos()
+            : config.probeTimeout().toNanos() / 2;
+    kernel.timers.whileStaying(now + pause, then -> step(then, check));
+  }
+
+  private void step(long now, Check check) {
+    Peer member = check.member;
+    if (checks.get(member.handle) != check) {
+      return;
+    }
+    boolean isGone = kernel.list.find(member.handle) != member || !member.isActive();
+    if (isGone || (check.steps > PINGS && !check.isBlocked)) {
+      end(member);
+      return;
+    }
+    if (kernel.outbox.hasRoom(now)) {
+      if (check.steps++ == PINGS) {
+        prober.get().verify(now, member);
+      } else {
+        kernel.outbox.sendBare(now, member.address(), new Ping(check.nonce, member.handle));
+      }
+    }
+    planStep(now, check);
+  }
+
+  private void end(Peer member) {
+    Check check = checks.remove(member.handle);
+    if (check != null) {
+      kernel.pings.remove(check.nonce);
+    }
+  }
+}
