@@ -8,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 
 /**
@@ -15,7 +18,7 @@ import javax.tools.ToolProvider;
  *
  * @param name what the engine does then
  * @param file below {@code io/gossip}
- * @param old text that is in the file once
+ * @param old text that is in the file once, however it is indented or wrapped there
  * @param planted the text that replaces it
  */
 record PlantedBug(String name, String file, String old, String planted) {
@@ -23,6 +26,7 @@ record PlantedBug(String name, String file, String old, String planted) {
 
   private static final String RESOURCE = "/planted-bugs.txt";
   private static final String HEADING = "== ";
+  private static final Pattern TOKEN = Pattern.compile("\\w+|\\S");
 
   /** Returns all bugs. */
   static List<PlantedBug> all() throws IOException {
@@ -66,16 +70,22 @@ record PlantedBug(String name, String file, String old, String planted) {
 
   /** Returns how often the old text is in a source. */
   int occurrences(String source) {
-    int count = 0;
-    for (int at = source.indexOf(old); at >= 0; at = source.indexOf(old, at + 1)) {
-      count++;
-    }
-    return count;
+    return (int) matcher(source).results().count();
   }
 
   /** Returns the source with the bug in it. */
   String plantIn(String source) {
-    return source.replace(old, planted);
+    return matcher(source).replaceAll(Matcher.quoteReplacement(planted));
+  }
+
+  private Matcher matcher(String source) {
+    String tokens =
+        TOKEN
+            .matcher(old)
+            .results()
+            .map(token -> Pattern.quote(token.group()))
+            .collect(Collectors.joining("\\s*"));
+    return Pattern.compile(tokens).matcher(source);
   }
 
   /** Compiles the file with the bug. The folder then goes before the engine on a class path. */

@@ -1,15 +1,15 @@
 package io.gossip.addon.shared;
 
 import io.gossip.swim.SwimStats.Drop;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.BandwidthShares;
 import io.gossip.swim.kernel.BandwidthShares.Share;
 import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.kernel.Outbox;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
-import io.gossip.wire.ProbeMessage.Ping;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.function.LongFunction;
  * The packets of repairs that wait for bandwidth, or for the proof that their receiver is at its
  * address (ADR 10). What waits too long is dropped: the next comparison finds the same.
  */
-public final class RepairQueue implements PendingPings.Sender {
+public final class RepairQueue {
 
   private static final int MOST_WAITING = 64;
   private static final int MOST_PACKETS = 4;
@@ -27,18 +27,15 @@ public final class RepairQueue implements PendingPings.Sender {
 
   /** Its content is made when it is sent. */
   private record Waiting(
-      Peer to,
-      long subject,
-      long since,
-      long nonce,
-      LongFunction<List<? extends Message>> content) {}
+      Peer to, long subject, long since, LongFunction<List<? extends Message>> content) {}
 
   private final Kernel kernel;
   private final List<Waiting> waiting = new ArrayList<>();
-  private long timerDue = Long.MAX_VALUE;
+  private final Alarm sending;
 
   public RepairQueue(Kernel kernel) {
     this.kernel = kernel;
+    this.sending = kernel.timers.alarm(Timers.Scope.WHILE_MEMBER, this::sendWaiting);
   }
 
   /** Queues messages, in place of those that wait for the same member with the same subject. */
@@ -46,7 +43,7 @@ public final class RepairQueue implements PendingPings.Sender {
     for (int i = 0; i < waiting.size(); i++) {
       Waiting same = waiting.get(i);
       if (same.to == to && same.subject == subject) {
-        waiting.set(i, new Waiting(to, subject, same.since, same.nonce, content));
+        waiting.set(i, new Waiting(to, subject, same.since, content));
         return;
       }
     }
@@ -54,40 +51,15 @@ public final class RepairQueue implements PendingPings.Sender {
       kernel.stats.drop(Drop.LIMIT);
       return;
     }
-    long nonce = kernel.random.nextLong();
     if (!to.isEchoed() && waiting.stream().noneMatch(other -> other.to == to)) {
-      kernel.pings.add(nonce, this);
-      kernel.timers.whileMember(
-          now + 1, then -> kernel.outbox.sendBare(then, to.address(), new Ping(nonce, to.handle)));
+      kernel.requests.whenProven(now, to, then -> sending.notAfter(then + 1));
     }
-    waiting.add(new Waiting(to, subject, now, nonce, content));
-    arm(now + 1);
-  }
-
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    for (Waiting each : waiting) {
-      if (each.nonce == answer.nonce() && each.to == answer.member()) {
-        each.to.setEchoed(true);
-        arm(now + 1);
-        return PendingPings.Result.PROOF;
-      }
-    }
-    return PendingPings.Result.UNEXPECTED;
-  }
-
-  private void arm(long due) {
-    if (due < timerDue) {
-      timerDue = due;
-      kernel.timers.whileMember(due, this::sendWaiting);
-    }
+    waiting.add(new Waiting(to, subject, now, content));
+    sending.notAfter(now + 1);
   }
 
   private void sendWaiting(long now) {
-    if (now < timerDue) {
-      return;
-    }
-    timerDue = Long.MAX_VALUE;
+
     for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
       Waiting next = each.next();
       if (next.to.isEchoed() && hasRoom(now)) {
@@ -97,11 +69,10 @@ public final class RepairQueue implements PendingPings.Sender {
       } else if (next.to.isEchoed()) {
         kernel.stats.drop(Drop.LIMIT);
       }
-      kernel.pings.remove(next.nonce);
       each.remove();
     }
     if (!waiting.isEmpty()) {
-      arm(now + BandwidthShares.RETRY_NANOS);
+      sending.notAfter(now + BandwidthShares.RETRY_NANOS);
     }
   }
 

@@ -12,24 +12,21 @@ final class EngineClasses {
 
   private static final String TEXT =
       """
-      addon.numbers.protocol.NumberNames
-      addon.revocation.protocol.ListConfirmation addon.table.protocol.Table
-      addon.table.protocol.TablePages addon.table.protocol.TableRepair membership.AddressText
-      membership.Evidence membership.MemberStatus membership.Precedence membership.Problem
-      membership.TrailEntry swim.GossipMode swim.Merge swim.Misconduct swim.Rule swim.SeedText
-      swim.Sharing swim.StreamEnd swim.SwimReport swim.SwimStats
-      swim.engine.Addressing swim.engine.Receiver swim.join.Admission swim.join.Proofs
-      swim.view.CompactTrailEntry swim.view.Convergence swim.view.HashTree
-      swim.explain.LastMinuteStats swim.view.MembershipList swim.view.PacketOrigin
-      swim.kernel.PendingPings swim.view.RoundTrip swim.view.Rumor swim.view.StateCopy
-      swim.view.StateWriter swim.view.Suspicion swim.kernel.Timers swim.view.Trail
-      swim.view.VersionedState swim.view.Zone swim.detect.Probe swim.spread.Broadcast
-      swim.spread.Broadcasts swim.detect.CrashQuorum swim.detect.LocalMember
-      swim.detect.Reconciler swim.detect.ReturnChecks swim.kernel.BandwidthShares
-      swim.detect.RepliesToDeparted wire.EntryUse wire.EvidenceCode wire.MalformedPacketException
-      wire.MessageType wire.Notice
-      wire.NumberList wire.Proof wire.Protocol wire.RangeStatus wire.RefusalReason
-      wire.TableName wire.Fields swim.join.SourceContact
+      addon.numbers.protocol.NumberNames addon.revocation.protocol.ListConfirmation
+      addon.table.protocol.Table addon.table.protocol.TablePages addon.table.protocol.TableRepair
+      membership.AddressText membership.Evidence membership.MemberStatus membership.Precedence
+      membership.Problem membership.TrailEntry swim.GossipMode swim.Merge swim.Misconduct swim.Rule
+      swim.SeedText swim.Sharing swim.StreamEnd swim.SwimReport swim.SwimStats
+      swim.detect.CrashQuorum swim.detect.LocalMember swim.detect.Probe swim.detect.Reconciler
+      swim.detect.RepliesToDeparted swim.engine.Addressing swim.engine.Receiver
+      swim.explain.LastMinuteStats swim.join.SourceContact swim.kernel.BandwidthShares
+      swim.kernel.Requests swim.kernel.Timers swim.spread.Broadcast swim.spread.Broadcasts
+      swim.view.CompactTrailEntry swim.view.Convergence swim.view.HashTree swim.view.MembershipList
+      swim.view.PacketOrigin swim.view.RoundTrip swim.view.Rumor swim.view.StateCopy
+      swim.view.StateWriter swim.view.Suspicion swim.view.Trail swim.view.VersionedState
+      swim.view.Zone wire.EntryUse wire.EvidenceCode wire.Fields wire.MalformedPacketException
+      wire.MessageType wire.Notice wire.NumberList wire.Proof wire.Protocol wire.RangeStatus
+      wire.RefusalReason wire.TableName
       """;
 
   /** The names below {@code io.gossip}. */

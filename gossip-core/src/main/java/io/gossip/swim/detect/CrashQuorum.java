@@ -14,7 +14,7 @@ import java.util.List;
  * refused, because a firewall between one pair of members may refuse as well. One is enough in a
  * cluster of up to three.
  */
-public final class CrashQuorum {
+final class CrashQuorum {
 
   /** The observers of a crash that are enough in a cluster of any size. */
   private static final int OBSERVERS = 2;
@@ -30,7 +30,7 @@ public final class CrashQuorum {
   private final Kernel kernel;
   private final ConfirmationPolicy confirmationPolicy;
 
-  public CrashQuorum(Kernel kernel, ConfirmationPolicy confirmationPolicy) {
+  CrashQuorum(Kernel kernel, ConfirmationPolicy confirmationPolicy) {
     this.kernel = kernel;
     this.confirmationPolicy = confirmationPolicy;
   }
@@ -53,7 +53,7 @@ public final class CrashQuorum {
   }
 
   /** Returns how many members have to find a crash until it is proven. */
-  public int observersNeeded(long now) {
+  int observersNeeded(long now) {
     int members = kernel.list.activeCount();
     return members <= 3 || kernel.isolation.isConsideredAlone(now, members) ? 1 : OBSERVERS;
   }

@@ -7,7 +7,7 @@ import io.gossip.swim.view.Peer;
 import org.jspecify.annotations.Nullable;
 
 /** Probes a member at once when a call of the application to it has failed, up to a rate. */
-public final class FailureReports {
+final class FailureReports {
 
   private static final int MAX_AT_ONCE = 100;
   private static final int PER_SECOND = 20;
@@ -16,13 +16,13 @@ public final class FailureReports {
   private final Prober prober;
   private final TokenBucket rate = new TokenBucket(MAX_AT_ONCE, PER_SECOND);
 
-  public FailureReports(Kernel kernel, Prober prober) {
+  FailureReports(Kernel kernel, Prober prober) {
     this.kernel = kernel;
     this.prober = prober;
   }
 
   /** Notes that a call to this member failed; {@code null} for a member that is not known. */
-  public void add(long now, @Nullable Peer peer) {
+  void add(long now, @Nullable Peer peer) {
     if (peer == null || !peer.isActive()) {
       return;
     }

@@ -1,7 +1,8 @@
 package io.gossip.swim.detect;
 
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.kernel.Timers;
 import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * address, this node gives up the id and takes no part for as long as the other process answers. If
  * there is no answer, the record was of a previous process, and this node takes a newer generation.
  */
-public final class IdConflictCheck implements PendingPings.Sender {
+public final class IdConflictCheck {
 
   private static final int PINGS = 5;
   private static final long PING_NANOS = 300_000_000L;
@@ -52,7 +53,8 @@ public final class IdConflictCheck implements PendingPings.Sender {
   /** The process that is checked for being alive; {@code null} for none. */
   private @Nullable OtherProcess otherProcess;
 
-  private long nonce;
+  private long latestNonce;
+  private final Alarm nextPing;
   private int pingsSent;
   private boolean isWatching;
   private int resumptions;
@@ -66,6 +68,7 @@ public final class IdConflictCheck implements PendingPings.Sender {
   public IdConflictCheck(Kernel kernel, LocalMember self, Timers.Action resumption) {
     this.kernel = kernel;
     this.self = self;
+    this.nextPing = kernel.timers.alarm(Timers.Scope.ALWAYS, this::ask);
     this.resumption = resumption;
   }
 
@@ -73,9 +76,9 @@ public final class IdConflictCheck implements PendingPings.Sender {
   void checkNewerRecord(long now, Update.Alive record) {
     if (otherProcess == null) {
       otherProcess = new OtherProcess(record.handle(), record.generation(), record.address());
-      newNonce();
+
       pingsSent = 0;
-      ask(now, nonce);
+      ask(now);
     }
   }
 
@@ -94,28 +97,14 @@ public final class IdConflictCheck implements PendingPings.Sender {
     if (!isWatching) {
       isWatching = true;
       resumptions = now - resumedAt < SOON_NANOS ? resumptions : 0;
-      newNonce();
+
       pingsSent = 0;
-      scheduleNext(now + WATCH_NANOS);
+      nextPing.at(now + WATCH_NANOS);
     }
-  }
-
-  private void newNonce() {
-    kernel.pings.remove(nonce);
-    nonce = kernel.random.nextLong();
-    kernel.pings.add(nonce, this);
-  }
-
-  private void scheduleNext(long due) {
-    long current = nonce;
-    kernel.timers.always(due, then -> ask(then, current));
   }
 
   /** Sends the next ping, or ends the check if no ping was answered. */
-  private void ask(long now, long asked) {
-    if (asked != nonce) {
-      return;
-    }
+  private void ask(long now) {
     if (self.isInConflict()) {
       askWhileSilent(now);
       return;
@@ -124,8 +113,8 @@ public final class IdConflictCheck implements PendingPings.Sender {
     if (other == null || self.isLeaving()) {
       otherProcess = null;
     } else if (pingsSent++ < PINGS) {
-      kernel.outbox.sendBare(now, other.address(), new Ping(nonce, other.handle()));
-      scheduleNext(now + PING_NANOS);
+      ping(now, other);
+      nextPing.at(now + PING_NANOS);
     } else {
       otherProcess = null;
       self.renew(now, other.generation(), other.address());
@@ -138,9 +127,9 @@ public final class IdConflictCheck implements PendingPings.Sender {
     int awaitedPings = Math.min(MAX_UNANSWERED_PINGS, first << resumptions);
     if (pingsSent++ < awaitedPings) {
       if (other != null) {
-        kernel.outbox.sendBare(now, other.address(), new Ping(nonce, other.handle()));
+        ping(now, other);
       }
-      scheduleNext(now + WATCH_NANOS);
+      nextPing.at(now + WATCH_NANOS);
       return;
     }
     otherProcess = null;
@@ -156,24 +145,24 @@ public final class IdConflictCheck implements PendingPings.Sender {
     return isWatching && otherProcess != null;
   }
 
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    return answer.member() == null && acked(answer.nonce(), answer.handle(), answer.from())
-        ? PendingPings.Result.PROOF
-        : PendingPings.Result.UNEXPECTED;
+  /** Returns whether an ack with this nonce counts although this node takes no part. */
+  public boolean awaits(long nonce) {
+    return nonce == latestNonce;
   }
 
-  /** Handles an answer from an unknown sender. Returns whether it came from the other process. */
-  public boolean acked(long answered, long sender, InetSocketAddress from) {
-    OtherProcess other = otherProcess;
-    if (other == null
-        || answered != nonce
-        || sender != other.handle()
-        || !from.equals(other.address())) {
-      return false;
+  private void ping(long now, OtherProcess other) {
+    latestNonce =
+        kernel.requests.ask(other.handle, other.address, now + WATCH_NANOS, _ -> answered(other))
+            .nonce;
+    kernel.outbox.sendBare(now, other.address, new Ping(latestNonce, other.handle));
+  }
+
+  private Requests.Result answered(OtherProcess other) {
+    if (!other.equals(otherProcess)) {
+      return Requests.Result.UNEXPECTED;
     }
     pingsSent = 0;
-    self.conflict(from);
-    return true;
+    self.conflict(other.address);
+    return Requests.Result.PROOF;
   }
 }

@@ -10,24 +10,24 @@ import io.gossip.wire.UnreachableZone;
  * would otherwise call the members of a lost zone, list them for minutes after all others have
  * removed them, and pass them on to the next joiner.
  */
-public final class InheritedHolds {
+final class InheritedHolds {
   private final long wholeHold;
   private final Zones zones;
   private final PartitionHold hold;
   private long startedAt;
 
-  public InheritedHolds(Kernel kernel, PartitionHold hold) {
+  InheritedHolds(Kernel kernel, PartitionHold hold) {
     this.wholeHold = kernel.config.partitionHold().toNanos();
     this.zones = kernel.list.zones();
     this.hold = hold;
   }
 
-  public void start(long now) {
+  void start(long now) {
     startedAt = now;
   }
 
   /** Handles the news of another member that a zone is cut off from it. */
-  public void told(long now, UnreachableZone news) {
+  void told(long now, UnreachableZone news) {
     long left = news.holdMillis() * 1_000_000;
     if (now - startedAt >= wholeHold - left) {
       return; // this node has seen the cut begin, and judges for itself

@@ -5,6 +5,7 @@ import io.gossip.membership.MemberStatus;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.KeyedAlarms;
 import io.gossip.swim.view.CompactTrailEntry.Note;
 import io.gossip.swim.view.Peer;
 import io.gossip.swim.view.Suspicion;
@@ -43,12 +44,14 @@ public final class PartitionHold {
   private final ZoneReachability zones;
   private final MassCrash massCrash;
   private final List<Peer> questions = new ArrayList<>();
+  private final KeyedAlarms<Zone> checks;
   private int heldZones;
 
   public PartitionHold(Kernel kernel) {
     this.kernel = kernel;
     this.interval = kernel.config.probeInterval().toNanos();
     this.hold = kernel.config.partitionHold().toNanos();
+    this.checks = new KeyedAlarms<>(kernel.timers, this::check);
     this.massCrash = new MassCrash(kernel.config);
     this.zones = new ZoneReachability(kernel);
   }
@@ -269,7 +272,7 @@ public final class PartitionHold {
 
   private void probeSome(long now, Zone asked) {
     addQuestions(asked, ASKED_AT_A_TIME, false);
-    scheduleCheck(asked, now + interval);
+    checks.of(asked).at(now + interval);
   }
 
   private void addQuestions(Zone asked, int count, boolean alsoSuspects) {
@@ -290,38 +293,29 @@ public final class PartitionHold {
         : zone;
   }
 
-  private void scheduleCheck(Zone zone, long due) {
-    zone.due = due;
-    kernel.timers.whileStaying(due, then -> check(then, zone.name, due));
-  }
-
   // Conclusions
 
-  /** Checks a zone that was asked or is unreachable, when its timer fires. */
-  void check(long now, String name, long due) {
-    Zone zone = kernel.list.zones().named(name);
-    if (zone == null || zone.due != due) {
-      return;
-    }
+  /** Checks a zone that was asked or is unreachable. */
+  private void check(Zone zone, long now) {
     if (zone.state == State.ASKED) {
       conclude(now, zone);
     } else if (zone.state == State.HELD && now >= zone.holdEnds) {
       zone.enter(State.GIVEN_UP, now);
       heldZones--;
-      scheduleCheck(zone, now + interval);
+      checks.of(zone).at(now + interval);
     } else if (zone.state != State.CONNECTED && zone.members > 0) {
       // In a large cluster the regular probes of its members may be hours away.
       addQuestions(zone, 1, true);
-      scheduleCheck(
-          zone,
-          zone.state == State.HELD ? Math.min(now + interval, zone.holdEnds) : now + interval);
+      checks
+          .of(zone)
+          .at(zone.state == State.HELD ? Math.min(now + interval, zone.holdEnds) : now + interval);
     }
   }
 
   private void conclude(long now, Zone zone) {
     if (kernel.isolation.graceUntil() > now
         || kernel.isolation.putsOffDeaths(now, kernel.list.activeCount())) {
-      scheduleCheck(zone, now + interval); // this node may be cut off itself
+      checks.of(zone).at(now + interval); // this node may be cut off itself
       return;
     }
     if (massCrash.isOn(now)) {
@@ -341,7 +335,7 @@ public final class PartitionHold {
         || (last && silent > 0) // the others sent packets, but did not answer
         || (zone.answers() == 0 && silent >= LEAST_MEMBERS)) {
       if (region != null && mayRegionBeCutOff(now, zone, region)) {
-        scheduleCheck(zone, now + interval + interval / 10);
+        checks.of(zone).at(now + interval + interval / 10);
       } else {
         declareUnreachable(now, zone, now + hold);
       }
@@ -397,7 +391,7 @@ public final class PartitionHold {
     zone.enter(State.HELD, now);
     heldZones++;
     zone.holdEnds = holdEnds;
-    scheduleCheck(zone, Math.min(now + interval, holdEnds));
+    checks.of(zone).at(Math.min(now + interval, holdEnds));
     // Silent relays in this zone have made this node's local health worse, so it is reset.
     kernel.health.add(Integer.MIN_VALUE);
     kernel.stats.add(Counter.ZONES_HELD);

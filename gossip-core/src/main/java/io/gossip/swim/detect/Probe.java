@@ -2,6 +2,9 @@ package io.gossip.swim.detect;
 
 import io.gossip.membership.Evidence;
 import io.gossip.membership.MemberStatus;
+import io.gossip.swim.kernel.Alarm;
+import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.CompactTrailEntry.Note;
 import io.gossip.swim.view.Peer;
@@ -53,8 +56,11 @@ final class Probe {
   /** Whether a cut between this node and the target was possible when the probe began. */
   boolean mayMeetCut;
 
-  /** The end of the wait for the direct answer; {@code null} if nothing follows it. */
-  Timers.@Nullable Timer directTimer;
+  /** The wait for the direct answer, which lasts as long as the probe. */
+  final Requests.Request request;
+
+  /** Runs when the direct answer is late; not set if nothing follows from that. */
+  final Alarm lateness;
 
   /** Whether the direct answer is late. */
   boolean late;
@@ -69,9 +75,12 @@ final class Probe {
   boolean streamPending;
   boolean streamRepeated;
 
-  Probe(Kind kind, long nonce, Peer target, long now, long window) {
+  Probe(Kind kind, Peer target, long now, long window, Kernel kernel, Prober prober) {
     this.kind = kind;
-    this.nonce = nonce;
+    this.request = kernel.requests.ask(target, now + window, then -> prober.acked(then, this));
+    this.nonce = request.nonce;
+    this.lateness =
+        kernel.timers.alarm(Timers.Scope.WHILE_STAYING, then -> prober.directTimedOut(then, this));
     this.target = target;
     this.startedAt = now;
     this.incarnationAtStart = target.incarnation();

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  * <p>So every other member probes a dead member within two rounds at the latest. A random choice
  * each time would set no limit.
  */
-public final class ProbeOrder {
+final class ProbeOrder {
   // A round takes members from the end of the first part of the array. The members in handles[0,
   // left) are still to be probed in this round, the last of them next. Those in handles[left, size)
   // have been probed, and their order has no meaning. So a probe moves nothing, and a new member
@@ -20,7 +20,7 @@ public final class ProbeOrder {
   private int size;
   private int left;
 
-  public ProbeOrder(RandomGenerator random) {
+  ProbeOrder(RandomGenerator random) {
     this.random = random;
   }
 
@@ -28,7 +28,7 @@ public final class ProbeOrder {
    * Adds a member, which must not be in the order yet, at a random position. It is probed in this
    * round, or in the next one if the position is among the members that have been probed.
    */
-  public void add(long handle) {
+  void add(long handle) {
     if (size == handles.length) {
       handles = Arrays.copyOf(handles, size + size / 4 + 1);
     }
@@ -45,7 +45,7 @@ public final class ProbeOrder {
   }
 
   /** Removes a member, if it is there. The order of the others does not change. */
-  public void remove(long handle) {
+  void remove(long handle) {
     int index = indexOf(handle);
     if (index < 0) {
       return;
@@ -63,7 +63,7 @@ public final class ProbeOrder {
    * Returns the next eligible member, or 0 if there is none. A member that is not eligible is
    * skipped in this round.
    */
-  public long next(LongPredicate eligible) {
+  long next(LongPredicate eligible) {
     long found = restOfRound(eligible);
     if (found == 0) {
       shuffle();

@@ -12,7 +12,7 @@ import io.gossip.wire.Update;
 import java.util.List;
 
 /** Sends the pings of a probe on its three paths: directly, through relays, and over TCP. */
-public final class ProbePaths {
+final class ProbePaths {
 
   private final Kernel kernel;
   private final PartitionHold hold;
@@ -20,7 +20,7 @@ public final class ProbePaths {
   private final UdpChecks udpChecks;
   private final PacketSizeProbes sizeProbes;
 
-  public ProbePaths(
+  ProbePaths(
       Kernel kernel,
       PartitionHold hold,
       ProbeTimeouts times,

@@ -8,7 +8,7 @@ import io.gossip.swim.view.Peer;
  * measured round trips, and grow when this node's local health gets worse (Lifeguard's LHA-Probe,
  * §III-A; ADR 12).
  */
-public final class ProbeTimeouts {
+final class ProbeTimeouts {
 
   private static final int CONNECT_TRIPS = 3;
   private static final int CONNECT_SHARE = 2;
@@ -21,7 +21,7 @@ public final class ProbeTimeouts {
   private final Kernel kernel;
   private final SuspicionTerms terms;
 
-  public ProbeTimeouts(Kernel kernel, SuspicionTerms terms) {
+  ProbeTimeouts(Kernel kernel, SuspicionTerms terms) {
     this.kernel = kernel;
     this.terms = terms;
   }

@@ -6,13 +6,13 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the member whose turn it is to be probed. */
-public final class ProbeTurns {
+final class ProbeTurns {
 
   private final Kernel kernel;
   private final ProbeOrder order;
   private final PartitionHold hold;
 
-  public ProbeTurns(Kernel kernel, ProbeOrder order, PartitionHold hold) {
+  ProbeTurns(Kernel kernel, ProbeOrder order, PartitionHold hold) {
     this.kernel = kernel;
     this.order = order;
     this.hold = hold;

@@ -6,7 +6,7 @@ import io.gossip.swim.Rule;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.kernel.StreamPings;
 import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.CompactTrailEntry.Note;
@@ -14,6 +14,7 @@ import io.gossip.swim.view.Peer;
 import io.gossip.swim.view.Suspicion;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * and reports the result to {@link Suspicions} (SWIM §3.1, Lifeguard's LHA-Probe). A probe fails
  * only when all paths have reported, or its time is over.
  */
-public final class Prober implements PendingPings.Sender, StreamPings.Caller {
+public final class Prober implements StreamPings.Caller {
 
   private static final int MAX_EXTRA_PROBES = 64;
   private static final int REMINDER_INTERVALS = 5;
@@ -151,21 +152,16 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller {
   }
 
   private Probe begin(long now, Probe.Kind kind, Peer target) {
-    Probe probe =
-        new Probe(kind, kernel.random.nextLong(), target, now, times.window(now, kind, target));
+    Probe probe = new Probe(kind, target, now, times.window(now, kind, target), kernel, this);
     probe.begunHeld = hold.holds(target);
     probe.mayMeetCut = !hold.rulesOutCut(now, target);
     probes.put(probe.nonce, probe);
-    kernel.pings.add(probe.nonce, this);
+
     kernel.stats.add(Counter.PROBES);
     if (kind != Probe.Kind.LAST_LOOK && kind != Probe.Kind.GREETING) {
-      probe.directTimer =
-          kernel.timers.at(
-              now + times.direct(now, kind, target),
-              Timers.Scope.WHILE_STAYING,
-              then -> directTimedOut(then, probe.nonce));
+      probe.lateness.at(now + times.direct(now, kind, target));
     }
-    kernel.timers.whileStaying(now + probe.window, then -> timedOut(then, probe.nonce));
+    probe.request.orElse(Timers.Scope.WHILE_STAYING, then -> timedOut(then, probe.nonce));
     paths.ping(now, probe);
     if (kind == Probe.Kind.URGENT) {
       paths.stream(now, probe, this);
@@ -174,9 +170,8 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller {
   }
 
   /** Asks relays and pings over TCP, because the direct answer is late. */
-  void directTimedOut(long now, long nonce) {
-    Probe probe = find(nonce);
-    if (probe == null || !probe.target.isActive() || hold.holds(probe.target)) {
+  void directTimedOut(long now, Probe probe) {
+    if (find(probe.nonce) == null || !probe.target.isActive() || hold.holds(probe.target)) {
       return;
     }
     probe.late = true;
@@ -207,17 +202,14 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller {
 
   private void remove(Probe probe) {
     probes.remove(probe.nonce);
-    kernel.pings.remove(probe.nonce);
-    if (probe.directTimer != null) {
-      kernel.timers.cancelIfNext(probe.directTimer);
-    }
+    probe.request.end();
+    probe.lateness.cancel();
   }
 
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    Probe probe = find(answer.nonce());
-    if (probe == null || probe.target != answer.member()) {
-      return PendingPings.Result.UNEXPECTED;
+  /** Handles the direct answer. */
+  Requests.Result acked(long now, Probe probe) {
+    if (find(probe.nonce) == null) {
+      return Requests.Result.UNEXPECTED;
     }
     Peer target = probe.target;
     target.setEchoed(true);
@@ -226,7 +218,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller {
     }
     succeed(now, probe, Counter.PROBES_DIRECT);
     paths.trySize(now, target);
-    return probe.relaysAsked > 0 ? PendingPings.Result.ALIVE : PendingPings.Result.PROOF;
+    return probe.relaysAsked > 0 ? Requests.Result.ALIVE : Requests.Result.PROOF;
   }
 
   /**
@@ -320,8 +312,7 @@ public final class Prober implements PendingPings.Sender, StreamPings.Caller {
         suspicions.arm(probe.target, now);
       }
     }
-    probes.keySet().forEach(kernel.pings::remove);
-    probes.clear();
+    List.copyOf(probes.values()).forEach(this::remove);
   }
 
   private void succeed(long now, Probe probe, Counter path) {

@@ -18,7 +18,7 @@ import java.util.List;
  * recent packets from the member itself count more. Where members sign, enough members have to sign
  * the accusation.
  */
-public final class RemoteSuspicions {
+final class RemoteSuspicions {
 
   /**
    * The number of accusations without a named accuser that are answered per second, where members
@@ -34,7 +34,7 @@ public final class RemoteSuspicions {
   private final TokenBucket anonymousBudget =
       new TokenBucket(3 * ANONYMOUS_PER_SECOND, ANONYMOUS_PER_SECOND);
 
-  public RemoteSuspicions(
+  RemoteSuspicions(
       Kernel kernel,
       LocalMember self,
       Suspicions suspicions,

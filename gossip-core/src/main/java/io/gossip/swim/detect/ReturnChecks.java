@@ -3,14 +3,12 @@ package io.gossip.swim.detect;
 import io.gossip.membership.MemberStatus;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
-import io.gossip.swim.kernel.StreamPings;
+import io.gossip.swim.kernel.ReachCheck;
 import io.gossip.swim.view.Peer;
 import io.gossip.swim.view.Tombstones.Tombstone;
-import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.Update;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,25 +16,24 @@ import org.jspecify.annotations.Nullable;
  * back, this node pings it at its announced address, over UDP and TCP. Otherwise a member that can
  * send, but cannot be reached, would be declared dead and come back again and again.
  */
-public final class ReturnChecks implements PendingPings.Sender, StreamPings.Caller {
+final class ReturnChecks {
 
   /** Takes back a member that has answered at its announced address. */
-  public interface Listener {
+  interface Listener {
     void returned(long now, Update.Alive record);
   }
 
   private static final int MOST = 64;
-  private static final long[] PING_AT_NANOS = {0, 150_000_000L, 400_000_000L};
   private static final long END_NANOS = 1_500_000_000L;
 
   private final Kernel kernel;
 
   private final Listener listener;
 
-  /** The records of the members that are being checked, by the nonce of their pings. */
-  private final Map<Long, Update.Alive> asked = new LinkedHashMap<>();
+  /** The records of the members that are being checked. */
+  private final List<Update.Alive> asked = new ArrayList<>();
 
-  public ReturnChecks(Kernel kernel, Listener listener) {
+  ReturnChecks(Kernel kernel, Listener listener) {
     this.listener = listener;
     this.kernel = kernel;
   }
@@ -72,12 +69,9 @@ public final class ReturnChecks implements PendingPings.Sender, StreamPings.Call
     return peer.status() == MemberStatus.DEAD && !kernel.origin.isOtherThan(peer.handle);
   }
 
-  /**
-   * Begins to ping a member at the address in its record, unless such a check is running. The pings
-   * are not sent as a direct reply: they may be longer than the packet of an unknown sender.
-   */
+  /** Begins to ping a member at the address in its record, unless such a check is running. */
   void ask(long now, Update.Alive record) {
-    for (Update.Alive other : asked.values()) {
+    for (Update.Alive other : asked) {
       if (other.handle() == record.handle() && other.address().equals(record.address())) {
         return;
       }
@@ -86,56 +80,17 @@ public final class ReturnChecks implements PendingPings.Sender, StreamPings.Call
       kernel.stats.drop(Drop.LIMIT);
       return;
     }
-    long nonce = kernel.random.nextLong();
-    asked.put(nonce, record);
-    kernel.pings.add(nonce, this);
-    for (int i = 0; i < PING_AT_NANOS.length; i++) {
-      int step = i;
-      kernel.timers.whileStaying(now + PING_AT_NANOS[i], then -> step(then, nonce, step));
-    }
-    kernel.timers.whileStaying(now + END_NANOS, then -> step(then, nonce, PING_AT_NANOS.length));
-  }
-
-  /** Sends the next ping, or ends the check. */
-  void step(long now, long nonce, int step) {
-    Update.Alive record = asked.get(nonce);
-    if (record == null) {
-      return;
-    }
-    if (step == PING_AT_NANOS.length) {
-      remove(nonce);
-      return;
-    }
-    kernel.outbox.sendBare(now, record.address(), new Ping(nonce, record.handle()));
-    if (step == 1) {
-      kernel.streamPings.ping(
-          record.address(), nonce, record.handle(), now + END_NANOS - PING_AT_NANOS[1], this);
-    }
-  }
-
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    Update.Alive record = asked.get(answer.nonce());
-    if (record == null
-        || record.handle() != answer.handle()
-        || !record.address().equals(answer.from())) {
-      return PendingPings.Result.UNEXPECTED;
-    }
-    remove(answer.nonce());
-    listener.returned(now, record);
-    return PendingPings.Result.PROOF;
-  }
-
-  @Override
-  public void ended(long now, StreamPings.Outcome outcome) {
-    Update.Alive record = outcome.evidence() == null ? remove(outcome.nonce()) : null;
-    if (record != null) {
-      listener.returned(now, record);
-    }
-  }
-
-  private Update.@Nullable Alive remove(long nonce) {
-    kernel.pings.remove(nonce);
-    return asked.remove(nonce);
+    asked.add(record);
+    ReachCheck.begin(
+        kernel,
+        now,
+        record,
+        END_NANOS,
+        (then, isReached) -> {
+          asked.remove(record);
+          if (isReached) {
+            listener.returned(then, record);
+          }
+        });
   }
 }

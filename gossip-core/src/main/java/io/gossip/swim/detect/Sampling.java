@@ -1,9 +1,8 @@
 package io.gossip.swim.detect;
 
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.view.Peer;
-import io.gossip.wire.ProbeMessage.Ping;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * late. The times double, beginning with 1/64 of the gossip interval, and {@link #STEPS} / 2
  * changes cover all of them. Changes that arrive later are seen in the pings of other members.
  */
-public final class Sampling implements PendingPings.Sender {
+final class Sampling {
 
   private static final int QUESTIONS = 2;
   private static final int STEPS = 6;
@@ -24,12 +23,10 @@ public final class Sampling implements PendingPings.Sender {
 
   private final Kernel kernel;
   private final long first;
-  private final long[] nonces = new long[QUESTIONS];
-  private final @Nullable Peer[] asked = new @Nullable Peer[QUESTIONS];
   private long version;
   private int turn;
 
-  public Sampling(Kernel kernel) {
+  Sampling(Kernel kernel) {
     this.kernel = kernel;
     this.first = Math.max(1, kernel.config.gossipInterval().toNanos() / FIRST_SHARE);
   }
@@ -38,29 +35,24 @@ public final class Sampling implements PendingPings.Sender {
    * Plans the questions about a change of this node's state. Questions about earlier changes are no
    * longer asked.
    */
-  public void begin(long now) {
+  void begin(long now) {
     version = kernel.list.self().state.version();
     long changed = version;
     for (int i = 0; i < QUESTIONS; i++) {
-      int question = i;
-      long from = first << (turn + question * STEPS / QUESTIONS);
+      long from = first << (turn + i * STEPS / QUESTIONS);
       kernel.timers.whileStaying(
-          now + from + kernel.random.nextLong(from), then -> ask(then, changed, question));
+          now + from + kernel.random.nextLong(from), then -> ask(then, changed));
     }
     turn = (turn + 1) % (STEPS / QUESTIONS);
   }
 
   /** Asks a random member which version it holds, unless the state has changed again since. */
-  void ask(long now, long askedVersion, int question) {
+  private void ask(long now, long askedVersion) {
     Peer member = askedVersion == version ? randomMember() : null;
-    if (member == null || !kernel.outbox.hasRoom(now)) {
-      return;
+    if (member != null && kernel.outbox.hasRoom(now)) {
+      long deadline = now + kernel.config.probeInterval().toNanos();
+      kernel.requests.ping(now, member, deadline, _ -> Requests.Result.SAMPLE);
     }
-    kernel.pings.remove(nonces[question]);
-    nonces[question] = kernel.random.nextLong();
-    kernel.pings.add(nonces[question], this);
-    asked[question] = member;
-    kernel.outbox.sendBare(now, member.address(), new Ping(nonces[question], member.handle));
   }
 
   private @Nullable Peer randomMember() {
@@ -72,18 +64,5 @@ public final class Sampling implements PendingPings.Sender {
     return drawn == kernel.list.self()
         ? kernel.list.active(others)
         : drawn; // the last one is never drawn
-  }
-
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    for (int question = 0; question < QUESTIONS; question++) {
-      if (nonces[question] == answer.nonce()
-          && answer.member() != null
-          && asked[question] == answer.member()) {
-        asked[question] = null;
-        return PendingPings.Result.SAMPLE;
-      }
-    }
-    return PendingPings.Result.UNEXPECTED;
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * Decides how long a suspicion lasts. That depends on the size of the cluster (Lifeguard §III-B),
  * on whether other members can confirm it, and on whether earlier suspicions were wrong.
  */
-public final class SuspicionTerms {
+final class SuspicionTerms {
 
   private static final long BLOCKED_TCP_FLOOR = 5_000_000_000L;
 
@@ -29,7 +29,7 @@ public final class SuspicionTerms {
 
   private long lastFalse = Long.MIN_VALUE / 2;
 
-  public SuspicionTerms(Kernel kernel, CrashQuorum crashQuorum) {
+  SuspicionTerms(Kernel kernel, CrashQuorum crashQuorum) {
     this.kernel = kernel;
     this.crashQuorum = crashQuorum;
   }
@@ -73,7 +73,7 @@ public final class SuspicionTerms {
    * Returns whether suspicions of this node were wrong recently, so that the next one may be wrong
    * too.
    */
-  public boolean isDoubtful(long now) {
+  boolean isDoubtful(long now) {
     return now - lastFalse < DOUBT_NANOS;
   }
 

@@ -7,6 +7,7 @@ import io.gossip.membership.MembershipEvent;
 import io.gossip.swim.Rule;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.KeyedAlarms;
 import io.gossip.swim.view.CompactTrailEntry.Note;
 import io.gossip.swim.view.Peer;
 import io.gossip.swim.view.Suspicion;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * another member. It ends when the member proves to be alive, or is declared dead (SWIM §4.2,
  * Lifeguard's LHA-Suspicion, and this project's own rules on evidence).
  */
-public final class Suspicions {
+final class Suspicions {
 
   private static final long HELD_RETRY = 500_000_000L;
   private static final long CUT_RETRY = 1_000_000_000L;
@@ -33,9 +34,10 @@ public final class Suspicions {
   private final CrashQuorum crashQuorum;
   private final ConfirmationPolicy confirmationPolicy;
   private final Supplier<Prober> prober;
+  private final KeyedAlarms<Peer> checks;
   private boolean isInputWaiting;
 
-  public Suspicions(
+  Suspicions(
       Kernel kernel,
       ProbeOrder order,
       PartitionHold hold,
@@ -44,6 +46,7 @@ public final class Suspicions {
       ConfirmationPolicy confirmationPolicy,
       Supplier<Prober> prober) {
     this.prober = prober;
+    this.checks = new KeyedAlarms<>(kernel.timers, this::timedOut);
     this.kernel = kernel;
     this.order = order;
     this.hold = hold;
@@ -56,7 +59,7 @@ public final class Suspicions {
   // Accusations
 
   /** Accuses a member that did not answer this node's probe on any path. */
-  public void accused(long now, Peer peer, Evidence evidence) {
+  void accused(long now, Peer peer, Evidence evidence) {
     if (!peer.isActive()) {
       return;
     }
@@ -127,7 +130,7 @@ public final class Suspicions {
   /**
    * Declares a member dead because another process answers at its address. No suspicion is needed.
    */
-  public void wrongIdentity(long now, Peer peer) {
+  void wrongIdentity(long now, Peer peer) {
     if (peer.isActive()) {
       List<Update.Charge> charges = List.of(ownCharge(peer, Evidence.WRONG_IDENTITY));
       declareDead(now, peer, peer.incarnation(), charges, Note.REPLACED);
@@ -205,7 +208,7 @@ public final class Suspicions {
    * Ends this node's suspicion of a member that was heard directly. Other members end theirs when
    * they see its higher incarnation.
    */
-  public void heardDirectly(long now, Peer peer, Note how) {
+  void heardDirectly(long now, Peer peer, Note how) {
     if (kernel.config.has(Rule.LIFE_EVIDENCE)) {
       clearSuspicion(now, peer, how);
     }
@@ -215,7 +218,7 @@ public final class Suspicions {
    * Ends this node's suspicion of the member, if there is one. A member that was suspected only
    * with its zone was not accused to other members, so there is no rumor to retract.
    */
-  public void clearSuspicion(long now, Peer peer, Note how) {
+  void clearSuspicion(long now, Peer peer, Note how) {
     if (peer.status() == MemberStatus.SUSPECT) {
       boolean accused = peer.suspicion() != null;
       alive(now, peer, peer.member.with(MemberStatus.ALIVE), how);
@@ -264,9 +267,9 @@ public final class Suspicions {
 
   // The end of a suspicion
 
-  private void timedOut(long now, long handle, long due) {
-    Peer peer = kernel.list.find(handle);
-    if (peer == null || !expired(now, peer, due, isInputWaiting, prober.get().finalProbes())) {
+  private void timedOut(Peer peer, long now) {
+    if (kernel.list.find(peer.handle) != peer
+        || !expired(now, peer, isInputWaiting, prober.get().finalProbes())) {
 
       return;
     }
@@ -278,23 +281,19 @@ public final class Suspicions {
   }
 
   /** Notes whether input is unread that might refute a suspicion. */
-  public void inputWaiting(boolean isWaiting) {
+  void inputWaiting(boolean isWaiting) {
     isInputWaiting = isWaiting;
   }
 
   /**
    * Checks a suspicion that may have run out.
    *
-   * @param due the time for which the timer was set
    * @param inputWaiting whether input is unread that might refute the suspicion
    * @param finalProbes the number of final probes that are under way
    * @return whether the caller should start the final probe of the member
    */
-  private boolean expired(long now, Peer peer, long due, boolean inputWaiting, int finalProbes) {
-    if (peer.suspicionCheckDue() != due) {
-      return false;
-    }
-    peer.setSuspicionCheckDue(Peer.NEVER);
+  private boolean expired(long now, Peer peer, boolean inputWaiting, int finalProbes) {
+
     Suspicion running = peer.suspicion();
     if (running == null || peer.isInFinalProbe()) {
       return false;
@@ -333,16 +332,9 @@ public final class Suspicions {
     return true;
   }
 
-  /**
-   * Ensures that the suspicion is checked at this time at the latest. Only one timer is valid at a
-   * time.
-   */
-  public void arm(Peer peer, long due) {
-    if (peer.suspicionCheckDue() == Peer.NEVER || due < peer.suspicionCheckDue()) {
-      peer.setSuspicionCheckDue(due);
-      long handle = peer.handle;
-      kernel.timers.whileStaying(due, then -> timedOut(then, handle, due));
-    }
+  /** Ensures that the suspicion is checked at this time at the latest. */
+  void arm(Peer peer, long due) {
+    checks.of(peer).notAfter(due);
   }
 
   /**
@@ -351,7 +343,7 @@ public final class Suspicions {
    *
    * @param wereRelaysSilent whether relays were asked, and none of them has reported
    */
-  public void finalProbeFailed(long now, Peer peer, boolean wereRelaysSilent) {
+  void finalProbeFailed(long now, Peer peer, boolean wereRelaysSilent) {
     Suspicion running = peer.suspicion();
     if (running == null) {
       return;
@@ -394,7 +386,7 @@ public final class Suspicions {
   }
 
   /** Marks a member as dead because another member says so and is believed. */
-  public void declareDead(long now, Peer peer, int incarnation, List<Update.Charge> charges) {
+  void declareDead(long now, Peer peer, int incarnation, List<Update.Charge> charges) {
     if (peer.isActive()) {
       kernel.trails.declaredDeadByOthers(now, peer, charges);
     }
@@ -431,7 +423,7 @@ public final class Suspicions {
    * Handles the first packet after a time in which this node heard no member. Suspicions that went
    * on meanwhile, when nothing could refute them, start again.
    */
-  public void isolationEnded(long now) {
+  void isolationEnded(long now) {
     for (int i = 0; i < kernel.list.activeCount(); i++) {
       Suspicion running = kernel.list.active(i).suspicion();
       if (running != null) {

@@ -3,9 +3,8 @@ package io.gossip.swim.detect;
 import io.gossip.membership.MemberStatus;
 import io.gossip.swim.Rule;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.view.Peer;
-import io.gossip.wire.ProbeMessage.Ping;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,25 +18,14 @@ public final class TcpChecks {
   /** Connections in a row that must fail while the ping after each is answered. */
   private static final int FAILURES = 3;
 
-  private static final class Check implements PendingPings.Sender {
-    final Peer member;
-    final long nonce;
+  private static final class Check {
     int failures;
     boolean isAnswered;
 
-    Check(Peer member, long nonce) {
-      this.member = member;
-      this.nonce = nonce;
-    }
-
-    @Override
-    public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-      if (answer.member() != member || isAnswered) {
-        return PendingPings.Result.UNEXPECTED;
-      }
+    Requests.Result acked() {
+      failures += isAnswered ? 0 : 1;
       isAnswered = true;
-      failures++;
-      return PendingPings.Result.ALIVE;
+      return Requests.Result.ALIVE;
     }
   }
 
@@ -53,40 +41,30 @@ public final class TcpChecks {
     if (!kernel.config.has(Rule.PATH_CHECKS) || member.status() != MemberStatus.ALIVE) {
       return;
     }
-    Check check = checks.computeIfAbsent(member, key -> new Check(key, kernel.random.nextLong()));
+    Check check = checks.computeIfAbsent(member, _ -> new Check());
     if (!check.isAnswered && check.failures < FAILURES) {
       check.failures = 0;
     }
     check.isAnswered = false;
-    kernel.pings.add(check.nonce, check);
-    kernel.outbox.sendBare(now, member.address(), new Ping(check.nonce, member.handle));
+    long deadline = now + kernel.config.probeInterval().toNanos();
+    kernel.requests.ping(now, member, deadline, _ -> check.acked());
   }
 
   /** Ends the check of a member, because a connection has reached it or none is needed. */
   void end(Peer member) {
-    Check check = checks.remove(member);
-    if (check != null) {
-      kernel.pings.remove(check.nonce);
-    }
+    checks.remove(member);
   }
 
   /** Ends the checks of all members but these. */
   void retain(List<Peer> watched) {
-    for (Peer member : List.copyOf(checks.keySet())) {
-      if (!watched.contains(member)) {
-        end(member);
-      }
-    }
+    checks.keySet().retainAll(watched);
   }
 
   /** Returns the members that no connection reaches. */
   public List<Peer> blocked() {
-    if (checks.isEmpty()) {
-      return List.of();
-    }
-    return checks.values().stream()
-        .filter(check -> check.failures >= FAILURES && check.member.isActive())
-        .map(check -> check.member)
+    return checks.entrySet().stream()
+        .filter(check -> check.getValue().failures >= FAILURES && check.getKey().isActive())
+        .map(Map.Entry::getKey)
         .toList();
   }
 }

@@ -4,9 +4,8 @@ import io.gossip.swim.Rule;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.view.Peer;
-import io.gossip.wire.ProbeMessage.Ping;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,25 +33,15 @@ public final class UdpChecks {
    */
   public record Blocked(Peer member, boolean isHeard) {}
 
-  private final class Check implements PendingPings.Sender {
+  private static final class Check {
     final Peer member;
     final long since;
-    final long nonce = kernel.random.nextLong();
     int steps;
     boolean isBlocked;
 
     Check(Peer member, long since) {
       this.member = member;
       this.since = since;
-    }
-
-    @Override
-    public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-      if (answer.member() != member) {
-        return PendingPings.Result.UNEXPECTED;
-      }
-      answeredDirectly(now, member);
-      return PendingPings.Result.ALIVE;
     }
   }
 
@@ -75,7 +64,7 @@ public final class UdpChecks {
       }
     }
     lastAnswer = now;
-    end(member);
+    checks.remove(member.handle);
   }
 
   /** Handles an answer that came through a relay or over TCP. */
@@ -89,7 +78,6 @@ public final class UdpChecks {
     } else if (kernel.config.has(Rule.PATH_CHECKS)) {
       Check begun = new Check(member, now);
       checks.put(member.handle, begun);
-      kernel.pings.add(begun.nonce, begun);
       planStep(now, begun);
     }
   }
@@ -137,23 +125,23 @@ public final class UdpChecks {
     }
     boolean isGone = kernel.list.find(member.handle) != member || !member.isActive();
     if (isGone || (check.steps > PINGS && !check.isBlocked)) {
-      end(member);
+      checks.remove(member.handle);
       return;
     }
     if (kernel.outbox.hasRoom(now)) {
       if (check.steps++ == PINGS) {
         prober.get().verify(now, member);
       } else {
-        kernel.outbox.sendBare(now, member.address(), new Ping(check.nonce, member.handle));
+        kernel.requests.ping(
+            now,
+            member,
+            now + PINGS * kernel.config.probeTimeout().toNanos() / 2,
+            then -> {
+              answeredDirectly(then, member);
+              return Requests.Result.ALIVE;
+            });
       }
     }
     planStep(now, check);
-  }
-
-  private void end(Peer member) {
-    Check check = checks.remove(member.handle);
-    if (check != null) {
-      kernel.pings.remove(check.nonce);
-    }
   }
 }

@@ -2,8 +2,10 @@ package io.gossip.swim.detect;
 
 import io.gossip.swim.StreamEnd;
 import io.gossip.swim.SwimStats.Counter;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.kernel.Streams;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import io.gossip.swim.view.Suspicion;
 import io.gossip.wire.ProbeMessage.Watch;
@@ -81,7 +83,7 @@ public final class WatchLinks implements Streams.Owner {
   private final Map<Long, Link> links = new LinkedHashMap<>(); // by stream
   private final Map<Long, Pause> pauses = new LinkedHashMap<>(); // by handle
   private long firstTick;
-  private long tickDue = Long.MAX_VALUE;
+  private final Alarm nextLook;
   private long hurryUntil = Long.MIN_VALUE;
   private long viewSeen;
   private int incomingSeen;
@@ -100,6 +102,7 @@ public final class WatchLinks implements Streams.Owner {
     this.prober = prober;
     this.incomingLinks = incomingLinks;
     this.tcpChecks = tcpChecks;
+    this.nextLook = kernel.timers.alarm(Timers.Scope.WHILE_STAYING, this::tick);
   }
 
   /** Returns the number of links, open or opening. */
@@ -146,18 +149,11 @@ public final class WatchLinks implements Streams.Owner {
       return;
     }
     long period = now < hurryUntil ? HURRIED_TEND_NANOS : TEND_NANOS;
-    long due = now + period - Math.floorMod(now - firstTick, period);
-    if (due < tickDue) {
-      tickDue = due;
-      kernel.timers.whileStaying(due, this::tick);
-    }
+    nextLook.notAfter(now + period - Math.floorMod(now - firstTick, period));
   }
 
   private void tick(long now) {
-    if (now < tickDue) {
-      return;
-    }
-    tickDue = Long.MAX_VALUE;
+
     viewSeen = kernel.list.version();
     incomingSeen = incomingLinks.size();
     updateLinks(now);

@@ -7,7 +7,7 @@ import io.gossip.swim.explain.Diagnosis;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.join.Joins;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.spread.Spreader;
 import io.gossip.swim.view.Peer;
@@ -171,7 +171,7 @@ final class Receiver {
    * Handles a datagram while this node is silent because another process has its id. Only an answer
    * of that process counts.
    */
-  void whileSilent(InetSocketAddress from, ByteBuffer bytes) {
+  void whileSilent(long now, InetSocketAddress from, ByteBuffer bytes) {
     if (!detector.idConflict.isAwaited()) {
       kernel.stats.drop(Drop.SILENT);
       return;
@@ -181,8 +181,8 @@ final class Receiver {
       return;
     }
     for (Message message : packet.messages()) {
-      if (message instanceof Ack ack) {
-        detector.idConflict.acked(ack.nonce(), packet.header().sender(), from);
+      if (message instanceof Ack ack && detector.idConflict.awaits(ack.nonce())) {
+        acked(now, from, null, packet.header(), ack);
       }
     }
   }
@@ -254,16 +254,16 @@ final class Receiver {
 
   private void acked(
       long now, InetSocketAddress from, @Nullable Peer sender, Header header, Ack ack) {
-    PendingPings.Answer answer =
-        new PendingPings.Answer(ack.nonce(), sender, header.sender(), from, ack.held());
-    PendingPings.Result result = kernel.pings.acked(now, answer);
-    if (result == PendingPings.Result.REPAIRED) {
+    Requests.Answer answer =
+        new Requests.Answer(ack.nonce(), sender, header.sender(), from, ack.held());
+    Requests.Result result = kernel.requests.acked(now, answer);
+    if (result == Requests.Result.REPAIRED) {
       return; // it has what it was just sent: no sample
     }
-    boolean expected = result != PendingPings.Result.UNEXPECTED;
+    boolean expected = result != Requests.Result.UNEXPECTED;
     if (expected && sender != null) {
-      kernel.convergence.answered(now, sender, ack.held(), result == PendingPings.Result.SAMPLE);
-      if (result == PendingPings.Result.PROOF) { // otherwise another node may have sent it
+      kernel.convergence.answered(now, sender, ack.held(), result == Requests.Result.SAMPLE);
+      if (result == Requests.Result.PROOF) { // otherwise another node may have sent it
         kernel.origin.markProven();
       }
     }

@@ -24,6 +24,7 @@ import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.join.Introductions;
 import io.gossip.swim.join.Joins;
 import io.gossip.swim.join.SourceContact;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.spread.Spreader;
@@ -163,11 +164,11 @@ public final class Swim {
     enter(now);
     detector.inputWaiting(inputWaiting);
     for (int i = 0; i < MAX_TIMERS_PER_TURN; i++) {
-      Timers.Timer timer = kernel.timers.poll(now);
-      if (timer == null) {
+      Alarm alarm = kernel.timers.poll(now);
+      if (alarm == null) {
         break;
       }
-      run(now, timer);
+      run(now, alarm);
     }
     settle(now);
   }
@@ -185,7 +186,7 @@ public final class Swim {
         Counter.DATAGRAM_BYTES_RECEIVED, packet.remaining() + kernel.config.datagramOverhead());
     enter(now);
     if (detector.self.isInConflict()) {
-      receiver.whileSilent(from, packet);
+      receiver.whileSilent(now, from, packet);
     } else {
       receiver.datagram(now, from, packet);
     }
@@ -378,12 +379,11 @@ public final class Swim {
     kernel.events.flush(kernel.output);
   }
 
-  private void run(long now, Timers.Timer timer) {
-    if (timer.scope() != Timers.Scope.ALWAYS && detector.self.isInConflict()) {
-      long later = now + kernel.config.probeInterval().toNanos();
-      kernel.timers.at(later, timer.scope(), timer.action());
-    } else if (timer.scope() != Timers.Scope.WHILE_STAYING || !detector.self.isLeaving()) {
-      timer.action().run(now);
+  private void run(long now, Alarm alarm) {
+    if (alarm.scope != Timers.Scope.ALWAYS && detector.self.isInConflict()) {
+      alarm.notAfter(now + kernel.config.probeInterval().toNanos());
+    } else if (alarm.scope != Timers.Scope.WHILE_STAYING || !detector.self.isLeaving()) {
+      alarm.action.run(now);
     }
   }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The claims of other members that this node is dead, and whether they say something about this
  * node. A member that is cut off takes all others for dead, so its word alone does not.
  */
-public final class DeathClaims {
+final class DeathClaims {
   private static final long SECOND = 1_000_000_000L;
 
   /** The longest pause within a series of claims. A member repeats its claim at each ping. */
@@ -31,12 +31,12 @@ public final class DeathClaims {
   /** The time of the last claim of another member than {@link #claimant}. */
   private long otherClaimantAt = LONG_AGO;
 
-  public DeathClaims(MembershipList list) {
+  DeathClaims(MembershipList list) {
     this.list = list;
   }
 
   /** Notes that a member says that this node is dead. */
-  public void add(long now, Peer sender) {
+  void add(long now, Peer sender) {
     if (now - lastAt > PAUSE_NANOS) {
       firstAt = now;
     }
@@ -56,7 +56,7 @@ public final class DeathClaims {
    * Returns whether others keep saying that this node is dead although it refutes that. Then they
    * do not reach it at the address that it announces.
    */
-  public boolean showUnreachable(long now) {
+  boolean showUnreachable(long now) {
     return now - lastAt <= PAUSE_NANOS && isLasting() && isConfirmed();
   }
 

@@ -9,7 +9,7 @@ import java.time.Duration;
  * The counts of the last minute: the difference between the counters and an earlier reading of
  * them.
  */
-public final class LastMinuteStats {
+final class LastMinuteStats {
 
   private static final long STEP_NANOS = 5_000_000_000L;
   private static final int READINGS = 13;
@@ -36,12 +36,12 @@ public final class LastMinuteStats {
   private final long[] readAt = new long[READINGS];
   private int next;
 
-  public LastMinuteStats(Kernel kernel) {
+  LastMinuteStats(Kernel kernel) {
     this.kernel = kernel;
   }
 
   /** Takes a reading, unless the last one is recent. */
-  public void read(long now) {
+  void read(long now) {
     int last = (next + READINGS - 1) % READINGS;
     if (readings[last] != null && now - readAt[last] < STEP_NANOS) {
       return;
@@ -54,7 +54,7 @@ public final class LastMinuteStats {
   /**
    * Returns what was counted since the oldest reading. That is a minute old once there are enough.
    */
-  public SwimReport.LastMinute report(long now) {
+  SwimReport.LastMinute report(long now) {
     int oldest = readings[next] == null ? 0 : next;
     long[] before = readings[oldest];
     if (before == null) {

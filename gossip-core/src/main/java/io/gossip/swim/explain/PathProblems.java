@@ -17,13 +17,13 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /** Describes the problems on the way to members that are alive. */
-public final class PathProblems {
+final class PathProblems {
   private final Kernel kernel;
   private final UdpChecks udp;
   private final TcpChecks tcp;
   private final int smallestPacketSize;
 
-  public PathProblems(Kernel kernel, UdpChecks udp, TcpChecks tcp) {
+  PathProblems(Kernel kernel, UdpChecks udp, TcpChecks tcp) {
     this.kernel = kernel;
     this.udp = udp;
     this.tcp = tcp;

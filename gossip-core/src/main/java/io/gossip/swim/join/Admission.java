@@ -7,8 +7,7 @@ import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.detect.MemberRecords;
 import io.gossip.swim.detect.Reconciler;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
-import io.gossip.swim.kernel.StreamPings;
+import io.gossip.swim.kernel.ReachCheck;
 import io.gossip.swim.view.Peer;
 import io.gossip.swim.view.Tombstones;
 import io.gossip.wire.JoinMessage.Busy;
@@ -17,7 +16,6 @@ import io.gossip.wire.JoinMessage.JoinAccepted;
 import io.gossip.wire.JoinMessage.JoinRefused;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Message;
-import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.RefusalReason;
 import io.gossip.wire.Update;
 import java.net.InetSocketAddress;
@@ -32,9 +30,8 @@ import org.jspecify.annotations.Nullable;
  * it once it has answered. Only then does the joiner get the members, page by page at its own pace.
  * The number of joins at a time is limited; further joiners are sent to other members.
  */
-public final class Admission implements PendingPings.Sender, StreamPings.Caller {
+final class Admission {
 
-  private static final long[] PING_AT_NANOS = {0, 150_000_000L, 400_000_000L};
   private static final long REACH_NANOS = 1_000_000_000L;
 
   private static final String STRANGER =
@@ -51,7 +48,6 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     final Join request;
     final Update.Alive record;
     final List<Update> state;
-    final long checkNonce;
 
     /**
      * The known member with the same id, which is pinged to see whether it is still alive; {@code
@@ -59,7 +55,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
      */
     @Nullable Peer otherProcess;
 
-    long otherNonce;
+    @Nullable ReachCheck check;
     boolean admitted;
 
     /** Whether the joiner gets all members, not just a few. */
@@ -71,11 +67,10 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
     /** Whether the joiner has asked for a page that is not sent yet. */
     boolean waitsForPage;
 
-    Joiner(Join request, Update.Alive record, List<Update> state, long checkNonce) {
+    Joiner(Join request, Update.Alive record, List<Update> state) {
       this.request = request;
       this.record = record;
       this.state = state;
-      this.checkNonce = checkNonce;
     }
   }
 
@@ -88,7 +83,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   private final Pages pages;
   private final Map<Long, Joiner> joiners = new LinkedHashMap<>();
 
-  public Admission(
+  Admission(
       Kernel kernel,
       Joins.Listener listener,
       SeedList seeds,
@@ -106,7 +101,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   }
 
   /** Handles a request to join. */
-  public void requested(
+  void requested(
       long now, long stream, long sender, Join join, Update.Alive record, List<Update> state) {
     if (sender == kernel.list.self().handle) {
       kernel.outbox.frame(
@@ -121,7 +116,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       refuse(now, stream, new JoinRefused(join.nonce(), RefusalReason.STRANGER, 0, STRANGER));
       return;
     }
-    Joiner joiner = new Joiner(join, record, state, kernel.random.nextLong());
+    Joiner joiner = new Joiner(join, record, state);
     if (entries.lacksEntry(now, join, record.handle())) {
       entries.await(
           now,
@@ -150,16 +145,11 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       return;
     }
     joiners.put(stream, joiner);
-    kernel.pings.add(joiner.checkNonce, this);
     if (refuseAtOnce(now, stream, joiner)) {
       return;
     }
     kernel.output.askedToJoin(stream);
-    for (int i = 0; i < PING_AT_NANOS.length; i++) {
-      int step = i;
-      kernel.timers.whileMember(now + PING_AT_NANOS[i], then -> check(then, stream, step));
-    }
-    kernel.timers.whileMember(now + REACH_NANOS, then -> check(then, stream, PING_AT_NANOS.length));
+    check(now, stream, joiner);
   }
 
   /** This node cannot admit its own successor, but another member can. */
@@ -188,7 +178,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       return false;
     }
     if (known.isActive()) {
-      pingFirst(joiner, known);
+      joiner.otherProcess = known;
       return false;
     }
     refuse(now, stream, RefusalReason.IDENTITY, 0, "this id is reserved for another key");
@@ -216,112 +206,61 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
       return false;
     }
     if (known.isActive() && elsewhere) {
-      pingFirst(joiner, known);
+      joiner.otherProcess = known;
       return false;
     }
     refuseStale(now, stream, known.member.generation());
     return true;
   }
 
-  private void pingFirst(Joiner joiner, Peer known) {
-    kernel.pings.remove(joiner.otherNonce);
-    joiner.otherProcess = known;
-    joiner.otherNonce = kernel.random.nextLong();
-    kernel.pings.add(joiner.otherNonce, this);
-  }
-
-  /** Takes the next step of checking whether the joiner can be reached. */
-  void check(long now, long stream, int step) {
-    Joiner joiner = joiners.get(stream);
-    if (joiner == null || joiner.admitted) {
-      return;
-    }
-    Peer otherProcess = joiner.otherProcess;
-    if (otherProcess != null && otherProcess.address().equals(joiner.record.address())) {
-      otherProcess = null; // it is the joiner itself, whose new address is known by now
-      joiner.otherProcess = null;
-    }
-    if (step < PING_AT_NANOS.length) {
-      if (otherProcess != null) {
-        kernel.outbox.sendBare(
-            now, otherProcess.address(), new Ping(joiner.otherNonce, otherProcess.handle));
-        return;
-      }
-      long handle = joiner.record.handle();
-      kernel.outbox.sendBare(now, joiner.record.address(), new Ping(joiner.checkNonce, handle));
-      if (step == 1) {
-        kernel.streamPings.ping(
-            joiner.record.address(), joiner.checkNonce, handle, now + REACH_NANOS / 2, this);
-      }
-    } else if (otherProcess != null) {
-      refuseStale(now, stream, otherProcess.member.generation());
+  /** Pings the other process with the id of the joiner, if there is one, or else the joiner. */
+  private void check(long now, long stream, Joiner joiner) {
+    Peer other = joiner.otherProcess;
+    if (other == null || other.address().equals(joiner.record.address())) {
+      joiner.check =
+          ReachCheck.begin(
+              kernel,
+              now,
+              joiner.record,
+              REACH_NANOS,
+              (then, isReached) -> checked(then, stream, joiner, isReached));
     } else {
-      InetSocketAddress address = joiner.record.address();
-      refuse(
-          now,
-          stream,
-          RefusalReason.UNREACHABLE,
-          0,
+      joiner.check =
+          ReachCheck.begin(
+              kernel,
+              now,
+              other.alive(),
+              REACH_NANOS,
+              (then, isAlive) -> checkedOther(then, stream, joiner, other, isAlive));
+    }
+  }
+
+  private void checked(long now, long stream, Joiner joiner, boolean isReached) {
+    if (isReached) {
+      admit(now, stream, joiner);
+    } else {
+      String detail =
           "no node with your id answers at "
-              + AddressText.of(address)
+              + AddressText.of(joiner.record.address())
               + ", over UDP or TCP: set gossip.advertise.host to where others reach it, or open the"
-              + " port in the firewall");
+              + " port in the firewall";
+      refuse(now, stream, RefusalReason.UNREACHABLE, 0, detail);
     }
   }
 
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    return acked(now, answer.nonce(), answer.handle(), answer.from())
-        ? PendingPings.Result.PROOF
-        : PendingPings.Result.UNEXPECTED;
-  }
-
-  /**
-   * Handles an answer to a ping. Returns whether the ping was for a joiner, or for another process
-   * with the id of a joiner.
-   */
-  private boolean acked(long now, long nonce, long sender, InetSocketAddress from) {
-    for (Map.Entry<Long, Joiner> entry : joiners.entrySet()) {
-      Joiner joiner = entry.getValue();
-      Peer otherProcess = joiner.otherProcess;
-      if (otherProcess != null
-          && joiner.otherNonce == nonce
-          && otherProcess.handle == sender
-          && !from.equals(joiner.record.address())) {
-        refuse(
-            now,
-            entry.getKey(),
-            RefusalReason.CONFLICT,
-            otherProcess.member.generation(),
-            otherProcess.member.id() + " is alive at " + AddressText.of(from));
-        return true;
-      }
-      if (joiner.checkNonce == nonce
-          && joiner.record.handle() == sender
-          && joiner.record.address().equals(from)) {
-        admit(now, entry.getKey(), joiner);
-        return true;
-      }
-    }
-    return false;
-  }
-
-  @Override
-  public void ended(long now, StreamPings.Outcome outcome) {
-    for (Map.Entry<Long, Joiner> entry : joiners.entrySet()) {
-      if (entry.getValue().checkNonce == outcome.nonce()) {
-        if (outcome.evidence() == null) {
-          admit(now, entry.getKey(), entry.getValue());
-        }
-        return;
-      }
+  private void checkedOther(long now, long stream, Joiner joiner, Peer other, boolean isAlive) {
+    if (other.address().equals(joiner.record.address())) {
+      check(now, stream, joiner); // it is the joiner itself, whose new address is known by now
+    } else if (isAlive) {
+      String detail = other.member.id() + " is alive at " + AddressText.of(other.address());
+      refuse(now, stream, RefusalReason.CONFLICT, other.member.generation(), detail);
+    } else {
+      refuseStale(now, stream, other.member.generation());
     }
   }
 
   private void admit(long now, long stream, Joiner joiner) {
-    if (joiner.admitted) {
-      return;
-    }
+
     // Not earlier: a node that is alone may take an address of the joiner's family meanwhile.
     JoinRules.Refusal refusal = rules.checkFamily(stream, joiner.record);
     if (refusal != null) {
@@ -373,7 +312,7 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   }
 
   /** Handles a request for a page of members. Only joiners that were accepted get one. */
-  public void pageRequested(long now, long stream, long after) {
+  void pageRequested(long now, long stream, long after) {
     Joiner joiner = joiners.get(stream);
     if (joiner == null || !joiner.admitted || joiner.waitsForPage) {
       kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
@@ -415,37 +354,36 @@ public final class Admission implements PendingPings.Sender, StreamPings.Caller 
   }
 
   /** Notes that this node starts. */
-  public void begin(long now) {
+  void begin(long now) {
     pages.begin(now);
   }
 
   /** Returns whether a joiner uses this stream. */
-  public boolean owns(long stream) {
+  boolean owns(long stream) {
     return joiners.containsKey(stream) || entries.owns(stream);
   }
 
   /** Returns the number of joiners that are being served. */
-  public int underWay() {
+  int underWay() {
     return joiners.size();
   }
 
   /** Ends the join on this stream if it is that of this process, and returns whether it was. */
-  public boolean withdraw(long stream, long handle) {
+  boolean withdraw(long stream, long handle) {
     Joiner joiner = joiners.get(stream);
     return entries.withdraw(stream, handle)
         || (joiner != null && joiner.record.handle() == handle && remove(stream) != null);
   }
 
-  public void closed(long stream) {
+  void closed(long stream) {
     entries.closed(stream);
     remove(stream);
   }
 
   private @Nullable Joiner remove(long stream) {
     Joiner joiner = joiners.remove(stream);
-    if (joiner != null) {
-      kernel.pings.remove(joiner.checkNonce);
-      kernel.pings.remove(joiner.otherNonce);
+    if (joiner != null && joiner.check != null) {
+      joiner.check.cancel();
     }
     return joiner;
   }

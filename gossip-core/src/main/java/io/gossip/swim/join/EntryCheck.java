@@ -11,7 +11,7 @@ import java.util.Map;
  * Lets a joiner that has found this node in a source wait until this node has found the joiner
  * there too. Otherwise a copy of the source would lead another environment into this cluster.
  */
-public final class EntryCheck {
+final class EntryCheck {
 
   /** It leaves time to answer within the time-out of a join. */
   private static final long WAIT_NANOS = 3_000_000_000L;
@@ -44,7 +44,7 @@ public final class EntryCheck {
   private final RecentKeys<Long> exempt;
   private final Map<Long, Waiting> waiting = new LinkedHashMap<>(); // by stream
 
-  public EntryCheck(Kernel kernel, SeedAddresses seeds, Proofs proofs) {
+  EntryCheck(Kernel kernel, SeedAddresses seeds, Proofs proofs) {
     this.kernel = kernel;
     this.sources = seeds.sources();
     this.proofs = proofs;

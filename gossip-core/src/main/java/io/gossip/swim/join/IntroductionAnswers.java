@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Answers the {@link Introductions} of other processes, after a new look-up of the seeds. */
-public final class IntroductionAnswers {
+final class IntroductionAnswers {
 
   private static final int MAX_WAITING = 64;
 
@@ -23,7 +23,7 @@ public final class IntroductionAnswers {
   /** The streams that wait for a look-up. One that has ended meanwhile ignores its answer. */
   private final Set<Long> waiting = new LinkedHashSet<>();
 
-  public IntroductionAnswers(
+  IntroductionAnswers(
       Kernel kernel, SeedAddresses seeds, Proofs proofs, Strangers strangers, EntryCheck entries) {
     this.kernel = kernel;
     this.seeds = seeds;
@@ -33,7 +33,7 @@ public final class IntroductionAnswers {
   }
 
   /** Handles the introduction of the process with the handle {@code sender}. */
-  public void requested(long now, long stream, long sender, Introduction introduction) {
+  void requested(long now, long stream, long sender, Introduction introduction) {
     if (waiting.size() >= MAX_WAITING || !waiting.add(stream)) {
       kernel.stats.drop(SwimStats.Drop.LIMIT);
       return;

@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for joiners that need no question to another node. */
-public final class JoinRules {
+final class JoinRules {
 
   /** The reason why a joiner is refused; {@code detail} completes "refused: ...". */
   record Refusal(RefusalReason reason, String detail) {}
@@ -26,7 +26,7 @@ public final class JoinRules {
   private final MemberRecords records;
   private final Proofs proofs;
 
-  public JoinRules(
+  JoinRules(
       Kernel kernel,
       LocalMember self,
       DepartedCleanup departedCleanup,

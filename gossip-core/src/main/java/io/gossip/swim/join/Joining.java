@@ -11,8 +11,10 @@ import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.detect.IdConflictCheck;
 import io.gossip.swim.detect.IdConflictCheck.OtherProcess;
 import io.gossip.swim.detect.LocalMember;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.kernel.Streams;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.JoinMessage.Busy;
 import io.gossip.wire.JoinMessage.Join;
@@ -24,7 +26,6 @@ import io.gossip.wire.Proof;
 import io.gossip.wire.RefusalReason;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,6 @@ public final class Joining implements Streams.Owner {
   /** The most attempts of any kind. Where there is no host, an attempt lasts until its timeout. */
   private static final int MAX_ATTEMPTS = 64;
 
-  /** The most addresses that wait for their turn. Others are asked the next time. */
-  private static final int MAX_WAITING = 1_024;
-
   /**
    * The time after which an address without a connection no longer keeps other addresses waiting.
    */
@@ -54,32 +52,18 @@ public final class Joining implements Streams.Owner {
   /** For so long, each page gives an attempt more time, so that a view crosses a slow link. */
   private static final long PAGING_NANOS = 60_000_000_000L;
 
-  /**
-   * The reason to ask at an address.
-   *
-   * @param contact the seed that has the address; {@code null} for none
-   * @param via see {@link Join#via}
-   * @param proof what an introduction has found
-   */
-  private record Lead(
-      InetSocketAddress address, @Nullable SeedContact contact, long via, Proof proof) {
-
-    static Lead via(InetSocketAddress address, long member) {
-      return new Lead(address, null, member, Proof.NONE);
-    }
-  }
-
   private static final class Attempt {
     final Lead lead;
     final long nonce;
     final long since;
     final MergeCheck merge;
-    long deadline;
+    final Alarm timeout;
     boolean isKnock;
     boolean isReached;
     boolean isConnected;
 
-    Attempt(Lead lead, long nonce, long since, MergeCheck merge) {
+    Attempt(Lead lead, long nonce, long since, MergeCheck merge, Alarm timeout) {
+      this.timeout = timeout;
       this.lead = lead;
       this.nonce = nonce;
       this.since = since;
@@ -99,7 +83,8 @@ public final class Joining implements Streams.Owner {
   private final IdConflictCheck idConflict;
   private final PageRequests pages;
   private final Map<Long, Attempt> attempts = new LinkedHashMap<>();
-  private final Map<InetSocketAddress, Lead> waiting = new LinkedHashMap<>();
+  private final Leads leads = new Leads();
+  private final Alarm nextLead;
   private @Nullable Conflict conflict;
 
   /** The first refusal for the other process that seeds have named last, until a join succeeds. */
@@ -108,6 +93,7 @@ public final class Joining implements Streams.Owner {
   public Joining(Kernel kernel, LocalMember self, IdConflictCheck idConflict) {
     this.kernel = kernel;
     this.self = self;
+    this.nextLead = kernel.timers.alarm(Timers.Scope.ALWAYS, this::askWaiting);
     this.idConflict = idConflict;
     this.pages = new PageRequests(kernel, this::end);
   }
@@ -140,38 +126,33 @@ public final class Joining implements Streams.Owner {
     return takesPart()
         && kernel.list.activeAt(address) == null
         && !isAsked(address)
-        && !waiting.containsKey(address);
+        && !leads.has(address);
   }
 
   // Beginning
 
   /** Asks at a current address of a seed, unless a member is known there. */
   void askSeed(long now, InetSocketAddress address, SeedContact contact) {
-    ask(now, new Lead(address, contact, Join.SEED, Proof.NONE));
+    ask(now, new Lead(address, contact, Join.SEED, Proof.NONE, false));
   }
 
   /** Asks at an address for the {@link SeedSearch}, which soon tries again if there is no room. */
   void knock(long now, InetSocketAddress address, SeedContact contact) {
     if (mayAsk(address) && hasRoom(now)) {
-      open(now, new Lead(address, contact, Join.SEED, Proof.NONE)).isKnock = true;
+      open(now, new Lead(address, contact, Join.SEED, Proof.NONE, false)).isKnock = true;
     }
   }
 
   /** Asks the process with this handle, which has found a proof, unless it is a member already. */
   void askProven(long now, InetSocketAddress address, long process, Proof proof) {
     if (!isKnownElsewhere(process, address)) {
-      ask(now, new Lead(address, null, process, proof));
+      ask(now, new Lead(address, null, process, proof, false));
     }
-  }
-
-  /** Asks a process that a previous run of this node knew as a member. */
-  void askMember(long now, InetSocketAddress address, long handle) {
-    ask(now, Lead.via(address, handle));
   }
 
   /** Asks a process that a source lists, and that has just answered at its address. */
   void askListed(long now, ListedProcess process, SeedContact contact) {
-    ask(now, new Lead(process.address(), contact, process.handle(), Proof.NONE));
+    ask(now, new Lead(process.address(), contact, process.handle(), Proof.NONE, false));
   }
 
   /** Asks a member for all members that it knows, as a joiner does. */
@@ -183,37 +164,29 @@ public final class Joining implements Streams.Owner {
 
   /** Asks now or when there is room. A node that is known already is not asked. */
   private void ask(long now, Lead lead) {
-    if (lead.contact != null && kernel.list.activeAt(lead.address) != null) {
-      lead.contact.markReachable();
+    if (lead.contact() != null && kernel.list.activeAt(lead.address()) != null) {
+      lead.contact().markReachable();
     }
-    if (!mayAsk(lead.address)) {
+    if (!mayAsk(lead.address())) {
       return;
     }
     if (hasRoom(now)) {
       open(now, lead);
-    } else if (waiting.size() < MAX_WAITING) {
-      if (waiting.isEmpty()) {
-        kernel.timers.always(now + SLOW_NANOS, this::tick);
-      }
-      waiting.put(lead.address, lead);
+    } else {
+      leads.add(lead, now);
+      nextLead.notAfter(now + SLOW_NANOS);
     }
   }
 
-  /** Asks the addresses that wait, as far as there is room. */
-  void tick(long now) {
-    askWaiting(now);
-    if (!waiting.isEmpty()) {
-      kernel.timers.always(now + SLOW_NANOS, this::tick);
-    }
-  }
-
+  /** Asks the addresses that are due, as far as there is room. */
   private void askWaiting(long now) {
-    while (!waiting.isEmpty() && hasRoom(now)) {
-      Iterator<Lead> first = waiting.values().iterator();
-      Lead next = first.next();
-      first.remove();
-      ask(now, next);
+    for (Lead next; hasRoom(now) && (next = leads.takeDue(now)) != null; ) {
+      if (!next.isAlternative() || kernel.list.activeCount() == 1) {
+        ask(now, next);
+      }
     }
+    long due = leads.nextTry();
+    nextLead.at(due <= now ? now + SLOW_NANOS : due);
   }
 
   private boolean hasRoom(long now) {
@@ -226,7 +199,7 @@ public final class Joining implements Streams.Owner {
 
   private boolean isAsked(InetSocketAddress address) {
     for (Attempt attempt : attempts.values()) {
-      if (attempt.lead.address.equals(address)) {
+      if (attempt.lead.address().equals(address)) {
         return true;
       }
     }
@@ -239,13 +212,13 @@ public final class Joining implements Streams.Owner {
 
   private Attempt open(long now, Lead lead) {
     long stream = kernel.streams.next(this);
+    Alarm timeout = kernel.timers.alarm(Timers.Scope.ALWAYS, then -> timedOut(then, stream));
     Attempt attempt =
-        new Attempt(lead, kernel.random.nextLong(), now, new MergeCheck(now, kernel.list));
+        new Attempt(lead, kernel.random.nextLong(), now, new MergeCheck(now, kernel.list), timeout);
     attempts.put(stream, attempt);
     kernel.stats.add(Counter.JOINS_ATTEMPTED);
-    attempt.deadline = now + kernel.config.joinTimeout().toNanos();
-    kernel.timers.always(attempt.deadline, then -> timedOut(then, stream));
-    kernel.streams.connect(stream, lead.address);
+    timeout.at(now + kernel.config.joinTimeout().toNanos());
+    kernel.streams.connect(stream, lead.address());
     return attempt;
   }
 
@@ -266,7 +239,7 @@ public final class Joining implements Streams.Owner {
       end(now, stream);
     } else if (attempt != null) {
       List<Message> request = new ArrayList<>();
-      request.add(new Join(attempt.nonce, isConnected(), attempt.lead.via));
+      request.add(new Join(attempt.nonce, isConnected(), attempt.lead.via()));
       attempt.isConnected = true;
       kernel.list.self().addRecordTo(0, Peer.STATE_RUMOR_BYTES, request);
       kernel.outbox.frame(now, stream, request);
@@ -280,27 +253,27 @@ public final class Joining implements Streams.Owner {
       kernel.stats.drop(SwimStats.Drop.UNEXPECTED);
       return;
     }
-    SeedContact contact = attempt.lead.contact;
+    SeedContact contact = attempt.lead.contact();
     if (by == kernel.list.self().handle) {
       if (contact != null) {
-        contact.answeredByThisNode(now, attempt.lead.address);
+        contact.answeredByThisNode(now, attempt.lead.address());
       }
       end(now, stream);
       return;
     }
     if (contact != null) {
-      contact.answeredByMember(now, attempt.lead.address);
+      contact.answeredByMember(now, attempt.lead.address());
       contact.answeredBy(by);
     }
     conflict = null;
     firstConflict = null;
     kernel.stats.add(Counter.JOINS_ACCEPTED);
-    if (attempt.lead.proof != Proof.NONE) {
-      boolean bySeed = attempt.lead.proof == Proof.SEED;
+    if (attempt.lead.proof() != Proof.NONE) {
+      boolean bySeed = attempt.lead.proof() == Proof.SEED;
       kernel.output.merged(
-          new Merge(attempt.lead.address, bySeed ? Reason.COMMON_SEED : Reason.COMMON_MEMBER));
+          new Merge(attempt.lead.address(), bySeed ? Reason.COMMON_SEED : Reason.COMMON_MEMBER));
     }
-    if (isKnownElsewhere(by, attempt.lead.address)) {
+    if (isKnownElsewhere(by, attempt.lead.address())) {
       reportIfMerge(attempt, by, List.of());
       end(now, stream); // a virtual address: repair compares the views
     } else {
@@ -326,8 +299,8 @@ public final class Joining implements Streams.Owner {
   }
 
   private void reportIfMerge(Attempt attempt, long seed, List<Message> page) {
-    if (attempt.lead.contact != null && attempt.merge.decide(seed, page)) {
-      kernel.output.merged(new Merge(attempt.lead.address, Reason.OWN_SEED));
+    if (attempt.lead.contact() != null && attempt.merge.decide(seed, page)) {
+      kernel.output.merged(new Merge(attempt.lead.address(), Reason.OWN_SEED));
     }
   }
 
@@ -339,7 +312,7 @@ public final class Joining implements Streams.Owner {
       return;
     }
     if (now - attempt.since < PAGING_NANOS) {
-      attempt.deadline = now + kernel.config.joinTimeout().toNanos();
+      attempt.timeout.at(now + kernel.config.joinTimeout().toNanos());
     }
     pages.applied(now, stream, page);
   }
@@ -360,7 +333,7 @@ public final class Joining implements Streams.Owner {
     } else if (refusal.reason() == RefusalReason.FAMILY) {
       // A machine that has both families is accepted at the address that the seed announces.
       InetSocketAddress announced = AddressText.atEndOf(refusal.detail());
-      if (announced != null && attempt.lead.via != by) {
+      if (announced != null && attempt.lead.via() != by) {
         ask(now, Lead.via(announced, by));
       }
     }
@@ -378,7 +351,7 @@ public final class Joining implements Streams.Owner {
       giveWayIfNoAnswerIsAwaited(now);
     } else if (refusal.reason() == RefusalReason.STALE_GENERATION
         && !self.isFuture(now, refusal.generation())) {
-      self.renew(now, refusal.generation(), attempt.lead.address);
+      self.renew(now, refusal.generation(), attempt.lead.address());
       if (!self.isInConflict()) {
         ask(now, attempt.lead);
       }
@@ -403,7 +376,7 @@ public final class Joining implements Streams.Owner {
    */
   private boolean isLeftUndecided(Conflict last) {
     return firstConflict != null
-        && last.attempt.lead.contact != null
+        && last.attempt.lead.contact() != null
         && last.refusal.generation() > kernel.list.self().member.generation()
         && last.since - firstConflict.since > kernel.config.joinTimeout().toNanos();
   }
@@ -418,7 +391,7 @@ public final class Joining implements Streams.Owner {
     InetSocketAddress named = AddressText.atEndOf(refusal.detail());
     long generation = refusal.generation();
     if (named == null) {
-      idConflict.giveWayTo(new OtherProcess(seed, generation, attempt.lead.address));
+      idConflict.giveWayTo(new OtherProcess(seed, generation, attempt.lead.address()));
     } else {
       long handle = new Identity(kernel.list.self().member.id(), generation).handle();
       idConflict.giveWayTo(new OtherProcess(handle, generation, named));
@@ -433,21 +406,14 @@ public final class Joining implements Streams.Owner {
     }
     end(now, stream);
     reportProblem(attempt, "busy");
-    if (attempt.lead.contact != null) {
-      attempt.lead.contact.answeredBy(by);
+    if (attempt.lead.contact() != null) {
+      attempt.lead.contact().answeredBy(by);
     }
-    for (InetSocketAddress alternative : busy.alternatives()) {
-      kernel.timers.always(
-          now + kernel.random.nextLong(kernel.config.joinRetryInitial().toNanos()),
-          then -> tryAlternative(then, Lead.via(alternative, by)));
+    for (InetSocketAddress address : busy.alternatives()) {
+      long pause = kernel.random.nextLong(kernel.config.joinRetryInitial().toNanos());
+      leads.add(new Lead(address, null, by, Proof.NONE, true), now + pause);
     }
-  }
-
-  /** Tries an address that a busy seed named. */
-  private void tryAlternative(long now, Lead lead) {
-    if (kernel.list.activeCount() == 1) {
-      ask(now, lead);
-    }
+    askWaiting(now);
   }
 
   // Ending
@@ -488,9 +454,7 @@ public final class Joining implements Streams.Owner {
 
   void timedOut(long now, long stream) {
     Attempt attempt = attempts.get(stream);
-    if (attempt != null && now < attempt.deadline) {
-      kernel.timers.always(attempt.deadline, then -> timedOut(then, stream));
-    } else if (attempt != null) {
+    if (attempt != null) {
       end(now, stream);
       reportProblem(attempt, "no answer within " + kernel.config.joinTimeout().toMillis() + " ms");
       giveWayIfNoAnswerIsAwaited(now);
@@ -506,10 +470,15 @@ public final class Joining implements Streams.Owner {
   private @Nullable Attempt remove(long now, long stream) {
     pages.forget(stream);
     Attempt attempt = attempts.remove(stream);
-    if (attempt != null && attempt.lead.contact != null) {
-      attempt.lead.contact.attemptEnded(
+    if (attempt == null) {
+      return null;
+    }
+    attempt.timeout.cancel();
+    SeedContact contact = attempt.lead.contact();
+    if (contact != null) {
+      contact.attemptEnded(
           now,
-          attempt.lead.address,
+          attempt.lead.address(),
           attempt.isReached || attempt.isConnected,
           kernel.config.joinRetryMax().toNanos());
     }
@@ -518,7 +487,7 @@ public final class Joining implements Streams.Owner {
 
   private void reportProblem(Attempt attempt, String problem) {
     kernel.stats.add(Counter.JOINS_FAILED);
-    SeedContact contact = attempt.lead.contact;
+    SeedContact contact = attempt.lead.contact();
     if (contact != null) {
       contact.failed(problem);
     }

@@ -84,7 +84,13 @@ public final class Joins {
 
   /** Joins through members that the failed run before this one knew, if they still run. */
   public void returnTo(long now, List<Member> former) {
-    new FormerMembers(kernel, joining).returnTo(now, former);
+    List<ListedProcess> processes = new ArrayList<>();
+    for (Member member : former) {
+      processes.add(
+          kernel.random.nextInt(processes.size() + 1),
+          new ListedProcess(member.identity().handle(), member.address()));
+    }
+    new ProcessSearch(kernel, joining).search(now, processes);
   }
 
   /**

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Joins the processes that one source lists and this node does not know. Most of them may have
- * ended, and their addresses may belong to another cluster. So each is pinged first, and asked only
- * if that very process answers.
+ * Joins the processes on a list that this node does not know: the list of a source, or the view of
+ * a run that has failed. Most of them may have ended, and their addresses may belong to another
+ * cluster. So each is pinged first, and asked only if that very process answers.
  */
 final class ProcessSearch {
 

@@ -14,7 +14,7 @@ import java.util.Set;
  * the process that is there today, so the seeds are looked up again whenever a decision rests on
  * them.
  */
-public final class SeedAddresses {
+final class SeedAddresses {
 
   /** The least time between the beginnings of two such look-ups. Requests wait for the next one. */
   private static final long PAUSE_NANOS = 500_000_000L;
@@ -39,7 +39,7 @@ public final class SeedAddresses {
   private LookUp next = new LookUp();
   private long nextAt;
 
-  public SeedAddresses(Kernel kernel, List<Seed> seeds) {
+  SeedAddresses(Kernel kernel, List<Seed> seeds) {
     this.kernel = kernel;
     for (Seed seed : seeds) {
       contacts.add(new SeedContact(seed, kernel.config.joinRetryInitial().toNanos()));

@@ -4,8 +4,9 @@ import io.gossip.swim.Seed;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimReport.SeedReport;
 import io.gossip.swim.detect.LocalMember;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.view.Peer;
+import io.gossip.swim.kernel.Timers;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,7 +54,7 @@ public final class SeedList {
    */
   private boolean hasMetASeed;
 
-  private long nextTick = Peer.NEVER;
+  private final Alarm lookUp;
   private boolean looksUpOften;
 
   public SeedList(
@@ -68,6 +69,7 @@ public final class SeedList {
     this.joining = joining;
     this.introductions = introductions;
     this.contacts = seeds.contacts();
+    this.lookUp = kernel.timers.alarm(Timers.Scope.ALWAYS, then -> lookUpDue(then, false));
   }
 
   /** Adds a source before the start. */
@@ -121,13 +123,6 @@ public final class SeedList {
     }
   }
 
-  /** Asks the seeds that are due, if {@code due} is the time of the timer that was set last. */
-  void tick(long now, long due) {
-    if (due == nextTick) {
-      lookUpDue(now, false);
-    }
-  }
-
   private void lookUpDue(long now, boolean all) {
     if (self.isLeaving() || self.isInConflict()) {
       return;
@@ -156,11 +151,7 @@ public final class SeedList {
     for (SeedContact contact : contacts) {
       next = Math.min(next, contact.lookUpAt);
     }
-    if (next < Long.MAX_VALUE) {
-      long due = next;
-      nextTick = due;
-      kernel.timers.always(due, then -> tick(then, due));
-    }
+    lookUp.at(next);
   }
 
   /**

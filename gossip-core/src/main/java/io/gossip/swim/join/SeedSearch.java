@@ -12,7 +12,7 @@ import java.util.List;
  * that starts has nobody to ask, so the others must find it before its application is ready. The
  * search ends when departed members are forgotten; {@link SeedList} goes on at its slow pace.
  */
-public final class SeedSearch {
+final class SeedSearch {
 
   private static final long PAUSE_NANOS = 250_000_000L;
 
@@ -32,7 +32,7 @@ public final class SeedSearch {
   private long missingSince = Peer.NEVER;
   private boolean wasAlone = true;
 
-  public SeedSearch(
+  SeedSearch(
       Kernel kernel, LocalMember self, SeedAddresses addresses, SeedList seeds, Joining joining) {
     this.kernel = kernel;
     this.self = self;
@@ -42,7 +42,7 @@ public final class SeedSearch {
   }
 
   /** Begins, continues or ends the search. It has to be called after every input. */
-  public void proceed(long now) {
+  void proceed(long now) {
     if (now < nextAt || self.isLeaving() || self.isInConflict()) {
       return;
     }

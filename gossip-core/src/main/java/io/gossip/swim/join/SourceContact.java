@@ -2,9 +2,10 @@ package io.gossip.swim.join;
 
 import io.gossip.membership.Member;
 import io.gossip.swim.Seed;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.MembershipList;
-import io.gossip.swim.view.Peer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,9 +58,9 @@ public final class SourceContact {
   private final Requests requests;
   private final boolean replacesConfigured;
   private long pause;
-  private long nextAt = Peer.NEVER;
+  private final Alarm nextAsking;
   private long readAt = -READ_PAUSE_NANOS;
-  private boolean isReadDue;
+  private final Alarm nextRead;
   private final Set<Long> listed = new LinkedHashSet<>();
   private @Nullable String problem = "has not answered yet";
 
@@ -79,40 +80,31 @@ public final class SourceContact {
     this.name = name;
     this.requests = requests;
     this.replacesConfigured = kind == Kind.REPLACES_CONFIGURED;
+    this.nextAsking = kernel.timers.alarm(Timers.Scope.WHILE_STAYING, this::ask);
+    this.nextRead =
+        kernel.timers.alarm(
+            Timers.Scope.WHILE_STAYING, _ -> requests.ask(kernel.list.self().member, true));
   }
 
   /** Asks now, and then with growing pauses. */
   void begin(long now) {
     pause = FIRST_PAUSE_NANOS;
-    askAt(now);
+    nextAsking.at(now);
   }
 
-  private void askAt(long due) {
-    nextAt = due;
-    kernel.timers.whileStaying(due, then -> ask(then, due));
-  }
-
-  private void ask(long now, long due) {
-    if (due == nextAt) {
-      MembershipList list = kernel.list;
-      pause = Math.min(pause, list.activeCount() == 1 ? ALONE_PAUSE_NANOS : MEMBER_PAUSE_NANOS);
-      askAt(now + seeds.jittered(pause));
-      requests.ask(list.self().member, pause <= ALONE_PAUSE_NANOS || seeds.isChosenToAsk());
-      pause *= 2;
-    }
+  private void ask(long now) {
+    MembershipList list = kernel.list;
+    pause = Math.min(pause, list.activeCount() == 1 ? ALONE_PAUSE_NANOS : MEMBER_PAUSE_NANOS);
+    nextAsking.at(now + seeds.jittered(pause));
+    requests.ask(list.self().member, pause <= ALONE_PAUSE_NANOS || seeds.isChosenToAsk());
+    pause *= 2;
   }
 
   /** Reads the list once more, for a joiner that waits. */
   void readSoon(long now) {
-    if (!isReadDue) {
-      isReadDue = true;
+    if (!nextRead.isSet()) {
       readAt = Math.max(now, readAt + READ_PAUSE_NANOS);
-      kernel.timers.whileStaying(
-          readAt,
-          _ -> {
-            isReadDue = false;
-            requests.ask(kernel.list.self().member, true);
-          });
+      nextRead.at(readAt);
     }
   }
 

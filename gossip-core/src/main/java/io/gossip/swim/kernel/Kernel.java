@@ -51,7 +51,7 @@ public final class Kernel {
 
   // What comes in and goes out
   public final Timers timers = new Timers();
-  public final PendingPings pings = new PendingPings();
+  public final Requests requests = new Requests(this);
   public final PendingEvents events = new PendingEvents();
   public final PacketOrigin origin = new PacketOrigin();
   public final Signatures signatures;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * a fifth of all datagrams is lost, one trial in a million gets ten answers to small pings and none
  * to a large one. The answers are small, so each node tests only its own direction.
  */
-public final class PacketSizeProbes implements PendingPings.Sender {
+public final class PacketSizeProbes {
 
   private static final int PAIRS = 10;
 
@@ -54,6 +54,7 @@ public final class PacketSizeProbes implements PendingPings.Sender {
   private final Kernel kernel;
   private final TokenBucket regularBudget = new TokenBucket(FIRST_MEMBERS, REGULAR_PER_SECOND);
   private final TokenBucket differingViewsBudget = new TokenBucket(1, DIFFERING_VIEWS_PER_SECOND);
+  private final Alarm nextStep;
   private @Nullable Trial trial;
 
   /** The time since which no member that answered a probe had the same view as this node. */
@@ -62,24 +63,19 @@ public final class PacketSizeProbes implements PendingPings.Sender {
   private static final class Trial {
     final Peer peer;
 
-    /** The nonce of all large pings, so that a late answer to the first one still counts. */
-    final long nonce;
-
     final int pairs;
-    long smallNonce;
-    boolean smallAnswered;
     int steps;
     int answered;
 
-    Trial(Peer peer, long nonce, int pairs) {
+    Trial(Peer peer, int pairs) {
       this.peer = peer;
-      this.nonce = nonce;
       this.pairs = pairs;
     }
   }
 
   public PacketSizeProbes(Kernel kernel) {
     this.kernel = kernel;
+    this.nextStep = kernel.timers.alarm(Timers.Scope.WHILE_STAYING, this::step);
     this.enabled = kernel.config.has(Rule.SIZE_TRIALS);
   }
 
@@ -123,67 +119,53 @@ public final class PacketSizeProbes implements PendingPings.Sender {
   }
 
   private void begin(long now, Peer peer, int pairs) {
-    trial = new Trial(peer, kernel.random.nextLong(), pairs);
-    kernel.pings.add(trial.nonce, this);
+    trial = new Trial(peer, pairs);
     // Not at once: the sender that led here must not get more bytes than it sent (ADR 10).
-    long nonce = trial.nonce;
-    kernel.timers.whileStaying(now + DELAY_NANOS, then -> timedOut(then, nonce));
+    nextStep.at(now + DELAY_NANOS);
   }
 
+  /** Only an answer to the latest small ping counts, but a late one to any large ping does. */
   private void sendPair(long now, Trial current) {
     Peer peer = current.peer;
     current.steps++;
-    current.smallAnswered = false;
-    kernel.pings.remove(current.smallNonce);
-    current.smallNonce = kernel.random.nextLong();
-    kernel.pings.add(current.smallNonce, this);
-    kernel.outbox.sendBare(now, peer.address(), new Ping(current.smallNonce, peer.handle));
-    kernel.outbox.sendFilled(now, peer.address(), new Ping(current.nonce, peer.handle));
     long pause = Math.max(STEP_NANOS, kernel.roundTrips.timeout(peer));
-    kernel.timers.whileStaying(now + pause, then -> timedOut(then, current.nonce));
+    kernel.requests.ping(
+        now,
+        peer,
+        now + pause,
+        _ -> {
+          current.answered++;
+          return Requests.Result.PROOF;
+        });
+    Requests.Request large =
+        kernel.requests.ask(
+            peer,
+            now + PAIRS * pause,
+            then -> {
+              trial = trial == current ? null : trial;
+              kernel.packetSizes.reached(then, peer);
+              return Requests.Result.PROOF;
+            });
+    kernel.outbox.sendFilled(now, peer.address(), new Ping(large.nonce, peer.handle));
+    nextStep.at(now + pause);
   }
 
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
+  /** Continues a trial : sends the next pair of pings, or ends the trial. */
+  private void step(long now) {
     Trial current = trial;
-    if (current == null || current.peer != answer.member()) {
-      return PendingPings.Result.UNEXPECTED;
-    }
-    if (answer.nonce() == current.nonce) {
-      end(current);
-      kernel.packetSizes.reached(now, current.peer);
-      return PendingPings.Result.PROOF;
-    }
-    if (answer.nonce() == current.smallNonce) {
-      current.smallAnswered = true;
-      return PendingPings.Result.PROOF;
-    }
-    return PendingPings.Result.UNEXPECTED;
-  }
-
-  private void end(Trial current) {
-    trial = null;
-    kernel.pings.remove(current.nonce);
-    kernel.pings.remove(current.smallNonce);
-  }
-
-  /** Continues a trial when its timer fires: sends the next pair of pings, or ends the trial. */
-  void timedOut(long now, long nonce) {
-    Trial current = trial;
-    if (current == null || current.nonce != nonce) {
+    if (current == null) {
       return;
     }
     Peer peer = current.peer;
-    current.answered += current.smallAnswered ? 1 : 0;
     if (current.answered >= current.pairs) {
-      end(current);
+      trial = null;
       kernel.packetSizes.missed(now, peer);
       kernel.stats.add(Counter.PATHS_NARROW);
     } else if (kernel.list.find(peer.handle) != peer
         || !peer.isActive()
         || current.steps >= MOST_STEPS
         || (current.answered == 0 && current.steps >= MOST_UNANSWERED)) {
-      end(current);
+      trial = null;
     } else {
       sendPair(now, current);
     }
@@ -193,8 +175,6 @@ public final class PacketSizeProbes implements PendingPings.Sender {
    * Ends the trial without a result, because this process was paused and may have missed answers.
    */
   public void discard() {
-    if (trial != null) {
-      end(trial);
-    }
+    trial = null;
   }
 }

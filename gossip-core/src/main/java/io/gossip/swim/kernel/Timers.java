@@ -1,13 +1,9 @@
 package io.gossip.swim.kernel;
 
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The actions that are due at a certain time, soonest first. Actions for the same time run in the
- * order in which they were set. Each one finds out whether it is still needed; it is only cancelled
- * so that an idle node sleeps longer.
- */
+/** The alarms that are set. Those for the same time run in the order in which they were set. */
 public final class Timers {
 
   /** Something to do at a certain time. */
@@ -25,68 +21,61 @@ public final class Timers {
     WHILE_STAYING
   }
 
-  /** An action that is set. */
-  public record Timer(long due, long sequence, Scope scope, Action action)
-      implements Comparable<Timer> {
-    @Override
-    public int compareTo(Timer other) {
-      int byTime = Long.compare(due, other.due);
-      return byTime != 0 ? byTime : Long.compare(sequence, other.sequence);
-    }
-  }
-
-  private final PriorityQueue<Timer> queue = new PriorityQueue<>();
+  private final TreeSet<Alarm> queue = new TreeSet<>(Timers::compare);
   private long sequence;
 
-  public Timer at(long due, Scope scope, Action action) {
-    Timer timer = new Timer(due, sequence++, scope, action);
-    queue.add(timer);
-    return timer;
+  /** Returns an alarm that is not set yet. */
+  public Alarm alarm(Scope scope, Action action) {
+    return new Alarm(this, scope, action);
   }
 
-  /** Sets an action that runs in all phases of this node. */
+  /** Runs an action once, in any phase of this node. */
   public void always(long due, Action action) {
-    at(due, Scope.ALWAYS, action);
+    alarm(Scope.ALWAYS, action).at(due);
   }
 
-  /** Sets an action that runs as long as this node is a member, also while it leaves. */
+  /** Runs an action once, as long as this node is a member, also while it leaves. */
   public void whileMember(long due, Action action) {
-    at(due, Scope.WHILE_MEMBER, action);
+    alarm(Scope.WHILE_MEMBER, action).at(due);
   }
 
-  /** Sets an action that runs as long as this node is a member and does not leave. */
+  /** Runs an action once, as long as this node is a member and does not leave. */
   public void whileStaying(long due, Action action) {
-    at(due, Scope.WHILE_STAYING, action);
-  }
-
-  /**
-   * Removes a timer if it is the next one. A search for any other would cost more than running it.
-   */
-  public void cancelIfNext(Timer timer) {
-    Timer head = queue.peek();
-    if (head != null && head.sequence == timer.sequence) {
-      queue.remove();
-    }
+    alarm(Scope.WHILE_STAYING, action).at(due);
   }
 
   public int size() {
     return queue.size();
   }
 
-  /** Returns the time of the next timer; {@link Long#MAX_VALUE} for never. */
+  /** Returns the time of the next alarm; {@link Alarm#NEVER} if none is set. */
   public long next() {
-    Timer head = queue.peek();
-    return head == null ? Long.MAX_VALUE : head.due;
+    return queue.isEmpty() ? Alarm.NEVER : queue.first().due;
   }
 
-  /** Removes and returns the next timer that is due; {@code null} if none is. */
-  @Nullable
-  public Timer poll(long now) {
-    Timer head = queue.peek();
-    if (head == null || head.due > now) {
+  /** Returns the next alarm that is due, and unsets it; {@code null} if none is. */
+  public @Nullable Alarm poll(long now) {
+    if (queue.isEmpty() || queue.first().due > now) {
       return null;
     }
-    queue.remove();
-    return head;
+    Alarm first = queue.removeFirst();
+    first.due = Alarm.NEVER;
+    return first;
+  }
+
+  void move(Alarm alarm, long due) {
+    if (alarm.isSet()) {
+      queue.remove(alarm);
+    }
+    alarm.due = due;
+    alarm.sequence = sequence++;
+    if (alarm.isSet()) {
+      queue.add(alarm);
+    }
+  }
+
+  private static int compare(Alarm one, Alarm other) {
+    int byTime = Long.compare(one.due, other.due);
+    return byTime != 0 ? byTime : Long.compare(one.sequence, other.sequence);
   }
 }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * contradicts. It does not probe if the death is so recent that the other side has probably not
  * heard of it yet.
  */
-public final class AntiEntropy {
+final class AntiEntropy {
 
   private static final int MAX_DATAGRAMS = 16;
   private static final int PACKETS_PER_ANSWER = 8;
@@ -107,7 +107,7 @@ public final class AntiEntropy {
 
   private int different;
 
-  public AntiEntropy(
+  AntiEntropy(
       Kernel kernel,
       RepliesToDeparted repliesToDeparted,
       Reconciler reconciler,
@@ -135,7 +135,7 @@ public final class AntiEntropy {
    * member that has not, so that it returns one. In a large cluster a pair meets only once in many
    * periods; if this node waited for that, there would be no repair at all.
    */
-  public void heard(long now, Peer peer) {
+  void heard(long now, Peer peer) {
     time.heard(now, peer);
     boolean called = peer.isEchoed() && peer.handle == unverifiedCaller;
     if (peer.viewHash() == kernel.list.viewHash()
@@ -176,7 +176,7 @@ public final class AntiEntropy {
    * gets no long answer. This node probes the member, and begins the repair itself once the member
    * has answered. In a cluster of thousands most pairs meet like this.
    */
-  public void requestedByUnverified(long now, Peer peer) {
+  void requestedByUnverified(long now, Peer peer) {
     unverifiedCaller = peer.handle;
     prober.probeAgain(now, peer);
   }
@@ -209,7 +209,7 @@ public final class AntiEntropy {
   }
 
   /** Answers the bucket hashes of a member with digests of the buckets that differ. */
-  public void bucketHashes(long now, Peer from, BucketHashes theirs) {
+  void bucketHashes(long now, Peer from, BucketHashes theirs) {
     rememberPartner(now, from);
     if (!kernel.outbox.hasRoom(now)) {
       return;
@@ -283,7 +283,7 @@ public final class AntiEntropy {
    * Handles a digest of a member: sends the member what it lacks, and asks for what this node
    * lacks.
    */
-  public void digest(long now, Peer from, Digest digest) {
+  void digest(long now, Peer from, Digest digest) {
     rememberPartner(now, from);
     Comparison comparison = compare(now, from);
     comparison.with(digest);
@@ -296,7 +296,7 @@ public final class AntiEntropy {
    * Handles records that a member offers: applies or fetches those that are new here, and returns
    * their number.
    */
-  public int offer(long now, Peer from, Offer offer) {
+  int offer(long now, Peer from, Offer offer) {
     rememberPartner(now, from);
     Comparison comparison = compare(now, from);
     comparison.with(offer);
@@ -359,10 +359,10 @@ public final class AntiEntropy {
   private void answer(long now, Peer to, List<Message> messages) {
     if (!messages.isEmpty()) {
       messages.addAll(kernel.list.zones().describeUnreachable(now, partitionHold));
-    }
-    Ping question = time.question(to);
-    if (question != null && !messages.isEmpty()) {
-      messages.add(question);
+      Ping question = time.question(now, to);
+      if (question != null) {
+        messages.add(question);
+      }
     }
     kernel.outbox.sendAll(now, to, messages, PACKETS_PER_ANSWER);
   }
@@ -381,7 +381,7 @@ public final class AntiEntropy {
   }
 
   /** Answers a member that asks for records. */
-  public void fetch(long now, Peer from, Fetch fetch) {
+  void fetch(long now, Peer from, Fetch fetch) {
     rememberPartner(now, from);
     if (!kernel.outbox.hasRoom(now)) {
       datagramsAtOnce = Math.max(1, datagramsAtOnce / 2);
@@ -430,7 +430,7 @@ public final class AntiEntropy {
   /**
    * Fetches the state that is missing before the state that a member sent, from the same member.
    */
-  public void fillGap(long now, Peer from, long handle) {
+  void fillGap(long now, Peer from, long handle) {
     Peer subject = kernel.list.find(handle);
     if (subject != null && kernel.outbox.hasRoom(now) && mayAskForRest(now, from, subject)) {
       kernel.outbox.send(now, from, null, new Fetch(List.of(Digests.entry(subject))));

@@ -2,6 +2,7 @@ package io.gossip.swim.spread;
 
 import io.gossip.membership.MemberStatus;
 import io.gossip.swim.SwimStats;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.BandwidthShares;
 import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.kernel.Timers;
@@ -82,7 +83,7 @@ public final class Broadcast {
   private Timers.Action onEnd = now -> {};
   private int reachedByFinished;
   private int packetsLeft;
-  private long timerDue = Long.MAX_VALUE;
+  private final Alarm nextTry;
   private boolean lacksBandwidth;
 
   /**
@@ -96,6 +97,7 @@ public final class Broadcast {
     this.news = news;
     this.isCounted = waitNanos > 0;
     this.deadline = now + (isCounted ? waitNanos : UNCOUNTED_NANOS);
+    this.nextTry = kernel.timers.alarm(Timers.Scope.ALWAYS, this::proceed);
   }
 
   /** Sets what happens when a member answers that it has the news. */
@@ -117,6 +119,7 @@ public final class Broadcast {
   /** Ends the broadcast. What has been counted stays. */
   void cancel() {
     List.copyOf(parts.values()).forEach(this::finish);
+    nextTry.cancel();
   }
 
   public boolean isDone() {
@@ -174,17 +177,10 @@ public final class Broadcast {
       next = Math.min(next, part.due);
     }
     if (parts.isEmpty()) {
+      nextTry.cancel();
       onEnd.run(now);
-    } else if (next < timerDue) {
-      timerDue = next;
-      kernel.timers.always(next, this::timedOut);
-    }
-  }
-
-  private void timedOut(long now) {
-    if (now >= timerDue && !isDone()) {
-      timerDue = Long.MAX_VALUE;
-      proceed(now);
+    } else {
+      nextTry.at(next);
     }
   }
 

@@ -2,27 +2,27 @@ package io.gossip.swim.spread;
 
 import io.gossip.membership.MemberStatus;
 import io.gossip.swim.TokenBucket;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.kernel.Storm;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.ViewFilter;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Asks one member after the other what this node lacks, as long as a {@link Storm} lasts. The
  * question is a {@link ViewFilter}. The answer is an offer, which {@link AntiEntropy} handles, so
  * each record is fetched once.
  */
-public final class CatchUp implements PendingPings.Sender {
+final class CatchUp {
   private static final long ROUND_NANOS = 100_000_000L;
-  private static final int MAX_UNANSWERED = 8;
+  private static final long ANSWER_NANOS = 1_000_000_000L;
 
   /** A filter that has found so many differences was worth its bytes. */
   private static final int MANY = 32;
@@ -35,35 +35,31 @@ public final class CatchUp implements PendingPings.Sender {
   private final Kernel kernel;
   private final TokenBucket budget = new TokenBucket(BYTES_AT_ONCE, BYTES_PER_SECOND);
 
-  /** The members whose answers may still come, by nonce; the oldest first. */
-  private final Map<Long, Peer> asked = new LinkedHashMap<>();
-
-  private boolean isArmed;
+  private final Alarm nextRound;
   private int foundSinceLastFilter;
 
   /** The handle at which the next filter begins, because the last one had no room for it. */
   private long cursor;
 
-  public CatchUp(Kernel kernel) {
+  CatchUp(Kernel kernel) {
     this.kernel = kernel;
+    this.nextRound = kernel.timers.alarm(Timers.Scope.WHILE_STAYING, this::round);
   }
 
   /** Sets the timer for the next round if one is needed. It has to be called after every input. */
-  public void arm(long now) {
-    if (!isArmed && kernel.storm.isOn(now)) {
-      isArmed = true;
-      kernel.timers.whileStaying(
-          now + ROUND_NANOS / 2 + kernel.random.nextLong(ROUND_NANOS), this::round);
+  void arm(long now) {
+    if (!nextRound.isSet() && kernel.storm.isOn(now)) {
+      nextRound.at(now + ROUND_NANOS / 2 + kernel.random.nextLong(ROUND_NANOS));
     }
   }
 
   /** Notes that an offer has shown this many differences. */
-  public void found(int differences) {
+  void found(int differences) {
     foundSinceLastFilter = Math.min(MANY, foundSinceLastFilter + differences);
   }
 
   private void round(long now) {
-    isArmed = false;
+
     boolean isFarBehind = foundSinceLastFilter == MANY;
     if (!kernel.outbox.isWithinCap(now) || !(isFarBehind || budget.has(now, 1))) {
       return;
@@ -86,19 +82,23 @@ public final class CatchUp implements PendingPings.Sender {
       packet.add(kernel.list.self().alive());
       bytes += PacketWriter.ADDRESSEE_BYTES + PacketWriter.sizeOf(packet.get(0));
     }
-    ViewFilter filter =
-        nextFilter(Math.max(1, ViewFilter.capacity(kernel.outbox.room(member) - bytes)));
+    // The answer begins with an ack of the filter's nonce.
+    Requests.Request request =
+        kernel.requests.ask(
+            member,
+            now + ANSWER_NANOS,
+            _ -> {
+              member.setEchoed(true);
+              return Requests.Result.REPAIRED;
+            });
+    int capacity = Math.max(1, ViewFilter.capacity(kernel.outbox.room(member) - bytes));
+    ViewFilter filter = nextFilter(request.nonce, capacity);
     packet.add(filter);
-    if (asked.size() == MAX_UNANSWERED) {
-      forget(asked.keySet().iterator().next());
-    }
-    asked.put(filter.nonce(), member);
-    kernel.pings.add(filter.nonce(), this);
     kernel.outbox.sendAll(now, member, packet, packet.size());
     return bytes + PacketWriter.sizeOf(filter);
   }
 
-  private ViewFilter nextFilter(int capacity) {
+  private ViewFilter nextFilter(long nonce, int capacity) {
     int filters = (kernel.list.activeCount() + capacity - 1) / capacity;
     long[] terms =
         new long[Math.min(capacity, kernel.list.activeCount() / filters + capacity / 8 + 1)];
@@ -115,23 +115,6 @@ public final class CatchUp implements PendingPings.Sender {
       }
       terms[count++] = peer.term();
     }
-    return ViewFilter.of(kernel.random.nextLong(), from, cursor - 1, Arrays.copyOf(terms, count));
-  }
-
-  /** Handles the nonce that comes in front of an offer. */
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    Peer member = answer.member();
-    if (member == null || asked.get(answer.nonce()) != member) {
-      return PendingPings.Result.UNEXPECTED;
-    }
-    forget(answer.nonce());
-    member.setEchoed(true);
-    return PendingPings.Result.REPAIRED;
-  }
-
-  private void forget(long nonce) {
-    asked.remove(nonce);
-    kernel.pings.remove(nonce);
+    return ViewFilter.of(nonce, from, cursor - 1, Arrays.copyOf(terms, count));
   }
 }

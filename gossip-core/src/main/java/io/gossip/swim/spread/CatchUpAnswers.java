@@ -4,28 +4,23 @@ import io.gossip.swim.SwimStats;
 import io.gossip.swim.TokenBucket;
 import io.gossip.swim.kernel.BandwidthShares.Share;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.PacketWriter;
 import io.gossip.wire.ProbeMessage.Ack;
-import io.gossip.wire.ProbeMessage.Ping;
 import io.gossip.wire.RepairMessage.DigestEntry;
 import io.gossip.wire.RepairMessage.Offer;
 import io.gossip.wire.Update;
 import io.gossip.wire.ViewFilter;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Answers the filters of members that {@linkplain CatchUp catch up}, with an offer of as much as
  * this node has bandwidth for.
  */
-public final class CatchUpAnswers implements PendingPings.Sender {
-  private static final int MAX_WAITING = 8;
+final class CatchUpAnswers {
 
   /** An answer looks at many members. A node gets ten filters a second on average. */
   private static final int ANSWERS_PER_SECOND = 100;
@@ -38,20 +33,15 @@ public final class CatchUpAnswers implements PendingPings.Sender {
   /** The bytes of an entry in an offer and of a record, without its texts. */
   private static final int BYTES_PER_MEMBER = 36;
 
-  private record Question(Peer from, ViewFilter filter) {}
-
   private final Kernel kernel;
   private final TokenBucket answers = new TokenBucket(ANSWERS_PER_SECOND, ANSWERS_PER_SECOND);
 
-  /** The questions whose senders have to return a nonce first, by that nonce; the oldest first. */
-  private final Map<Long, Question> waiting = new LinkedHashMap<>();
-
-  public CatchUpAnswers(Kernel kernel) {
+  CatchUpAnswers(Kernel kernel) {
     this.kernel = kernel;
   }
 
   /** Handles the filter of an active member whose view has this hash. */
-  public void asked(long now, Peer from, long viewHash, ViewFilter filter) {
+  void asked(long now, Peer from, long viewHash, ViewFilter filter) {
     if (filter.leastMembers() > kernel.list.activeCount()) {
       kernel.storm.begin(now); // this node lacks members itself
     }
@@ -60,39 +50,15 @@ public final class CatchUpAnswers implements PendingPings.Sender {
     }
     if (!answers.take(now, 1)) {
       kernel.stats.drop(SwimStats.Drop.LIMIT);
-    } else if (from.isEchoed()) {
-      answer(now, from, filter);
     } else {
-      if (waiting.size() == MAX_WAITING) {
-        forget(waiting.keySet().iterator().next());
-      }
-      long nonce = kernel.random.nextLong();
-      waiting.put(nonce, new Question(from, filter));
-      kernel.pings.add(nonce, this);
-      kernel.outbox.sendBare(now, from.address(), new Ping(nonce, from.handle));
+      kernel.requests.whenProven(now, from, then -> answer(then, from, filter));
     }
-  }
-
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    Question question = waiting.get(answer.nonce());
-    if (question == null || question.from != answer.member()) {
-      return PendingPings.Result.UNEXPECTED;
-    }
-    forget(answer.nonce());
-    question.from.setEchoed(true);
-    if (question.from.isActive() && kernel.outbox.hasRoom(now)) {
-      answer(now, question.from, question.filter);
-    }
-    return PendingPings.Result.PROOF;
-  }
-
-  private void forget(long nonce) {
-    waiting.remove(nonce);
-    kernel.pings.remove(nonce);
   }
 
   private void answer(long now, Peer to, ViewFilter filter) {
+    if (!to.isActive() || !kernel.outbox.hasRoom(now)) {
+      return;
+    }
     List<Peer> missing = new ArrayList<>();
     for (Peer peer : kernel.list.kept(filter.from(), filter.to())) {
       if (peer.isActive() && peer != to && filter.lacks(peer.term())) {

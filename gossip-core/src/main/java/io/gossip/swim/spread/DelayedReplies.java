@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Requests for records that came while this node had no bandwidth left. Each is answered once there
  * is some. A member that asks lacks something, while rumors mostly repeat what is known already.
  */
-public final class DelayedReplies {
+final class DelayedReplies {
 
   /**
    * The members that can wait for an answer. Others ask again when their next repair finds the
@@ -23,7 +23,7 @@ public final class DelayedReplies {
   private static final int MAX_WAITING = 8;
 
   /** A request for records by a member. */
-  public record Question(Peer from, Fetch fetch) {}
+  record Question(Peer from, Fetch fetch) {}
 
   private final Kernel kernel;
   private final Timers.Action answer;
@@ -34,7 +34,7 @@ public final class DelayedReplies {
    *
    * @param answer sends the {@linkplain #next next} answer
    */
-  public DelayedReplies(Kernel kernel, Timers.Action answer) {
+  DelayedReplies(Kernel kernel, Timers.Action answer) {
     this.kernel = kernel;
     this.answer = answer;
   }
@@ -43,7 +43,7 @@ public final class DelayedReplies {
    * Keeps a request that cannot be answered now. Only the last request of a member is kept: the
    * next repair finds again what the earlier ones asked for.
    */
-  public void add(long now, Peer from, Fetch fetch) {
+  void add(long now, Peer from, Fetch fetch) {
     if (waiting.size() == MAX_WAITING && !waiting.containsKey(from.handle)) {
       kernel.stats.drop(Drop.LIMIT);
       return;
@@ -55,8 +55,7 @@ public final class DelayedReplies {
   }
 
   /** Returns the request that has waited longest, if there is bandwidth for its answer now. */
-  @Nullable
-  public Question next(long now) {
+  @Nullable Question next(long now) {
     if (waiting.isEmpty()) {
       return null;
     }

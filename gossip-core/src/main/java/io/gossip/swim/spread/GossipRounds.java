@@ -5,7 +5,9 @@ import io.gossip.swim.Rule;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.TokenBucket;
 import io.gossip.swim.detect.PartitionHold;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,7 +19,7 @@ import java.util.function.Predicate;
  * Runs the rounds of gossip. While there is news, this node sends it to a few members in every
  * interval. Without news there are no rounds, except in pull mode.
  */
-public final class GossipRounds {
+final class GossipRounds {
 
   /** So many rumors mean more news than broadcasts carry. Rounds are then faster for a while. */
   private static final int STORM_RUMORS = 4;
@@ -36,13 +38,11 @@ public final class GossipRounds {
 
   private long informedOfHash;
 
-  /** When the next round begins; {@link Long#MAX_VALUE} for none. */
-  private long next = Long.MAX_VALUE;
+  private final Alarm nextRound;
 
-  private long round;
   private long dropsCounted;
 
-  public GossipRounds(Kernel kernel, PartitionHold hold) {
+  GossipRounds(Kernel kernel, PartitionHold hold) {
     this.kernel = kernel;
     this.interval = kernel.config.gossipInterval().toNanos();
     this.fanout = kernel.config.fanout();
@@ -55,10 +55,11 @@ public final class GossipRounds {
                 : 0,
             1e9 / interval);
     this.hold = hold;
+    this.nextRound = kernel.timers.alarm(Timers.Scope.WHILE_MEMBER, this::round);
   }
 
   /** Sets the timer for the next round if one is needed. It has to be called after every input. */
-  public void arm(long now) {
+  void arm(long now) {
     kernel.rumors.adaptCapacity(kernel.list.activeCount());
     long dropped = kernel.rumors.dropped();
     kernel.stats.add(Counter.RUMORS_DROPPED, dropped - dropsCounted);
@@ -68,18 +69,13 @@ public final class GossipRounds {
     }
 
     long soon = now + fastInterval;
-    armAt(
-        soon < next && kernel.rumors.size() >= STORM_RUMORS && fastRounds.take(now, 1)
+    nextRound.notAfter(
+        soon < nextRound.due() && kernel.rumors.size() >= STORM_RUMORS && fastRounds.take(now, 1)
             ? soon
             : now + interval);
   }
 
-  /** Runs a round, if the timer that asks for it is the one that was set last. */
-  void tick(long now, long armedAs) {
-    if (armedAs != round || next == Long.MAX_VALUE) {
-      return;
-    }
-    next = Long.MAX_VALUE;
+  private void round(long now) {
 
     List<Peer> peers = peers();
     if (!kernel.outbox.hasRoom(now)) {
@@ -118,14 +114,6 @@ public final class GossipRounds {
       peers.addAll(
           kernel.selector.pickForGossip(
               fanout - peers.size(), peer -> !hold.holds(peer) && eligible.test(peer)));
-    }
-  }
-
-  private void armAt(long due) {
-    if (due < next) {
-      next = due;
-      long next = ++round;
-      kernel.timers.whileMember(due, then -> tick(then, next));
     }
   }
 }

@@ -14,11 +14,11 @@ import java.util.List;
  * member leaves takes the leave for a death, and the view hash does not show the difference. A
  * member that knows of the leave answers with it, as it answers any fetch.
  */
-public final class LeaveQueries {
+final class LeaveQueries {
 
   private final Kernel kernel;
 
-  public LeaveQueries(Kernel kernel) {
+  LeaveQueries(Kernel kernel) {
     this.kernel = kernel;
   }
 

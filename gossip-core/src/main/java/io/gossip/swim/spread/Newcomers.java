@@ -1,7 +1,9 @@
 package io.gossip.swim.spread;
 
 import io.gossip.swim.TokenBucket;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.Update;
@@ -15,7 +17,7 @@ import java.util.Map;
  * Broadcasts the members that have joined through this node. The first ones are told at once; those
  * that follow closely share a broadcast.
  */
-public final class Newcomers {
+final class Newcomers {
   /**
    * A broadcast costs two packets for each member, so only a few follow each other without a pause.
    */
@@ -40,12 +42,13 @@ public final class Newcomers {
 
   private final TokenBucket turns = new TokenBucket(TURNS_AT_ONCE, 1e9 / PAUSE_NANOS);
   private long pauseEnd = Long.MIN_VALUE;
-  private long timerDue = Long.MAX_VALUE;
+  private final Alarm nextTurn;
 
-  public Newcomers(Kernel kernel, Broadcasts broadcasts, UrgentNews urgentNews) {
+  Newcomers(Kernel kernel, Broadcasts broadcasts, UrgentNews urgentNews) {
     this.kernel = kernel;
     this.broadcasts = broadcasts;
     this.urgentNews = urgentNews;
+    this.nextTurn = kernel.timers.alarm(Timers.Scope.WHILE_STAYING, this::timedOut);
   }
 
   void admitted(long now, Peer joiner, boolean asSeed, boolean isAdditional) {
@@ -60,7 +63,7 @@ public final class Newcomers {
   }
 
   /** Notes the members that the broadcast of another seed has brought. */
-  public void cameByBroadcast(List<Message> packet) {
+  void cameByBroadcast(List<Message> packet) {
     for (int i = 0; i < packet.size() && !waiting.isEmpty(); i++) {
       if (packet.get(i) instanceof Update.Alive alive) {
         waiting.remove(kernel.list.subjectOf(alive));
@@ -69,18 +72,11 @@ public final class Newcomers {
   }
 
   private void arm(long earliest) {
-    long due = Math.max(earliest, pauseEnd);
-    if (due < timerDue) {
-      timerDue = due;
-      kernel.timers.whileStaying(due, this::timedOut);
-    }
+    nextTurn.notAfter(Math.max(earliest, pauseEnd));
   }
 
   private void timedOut(long now) {
-    if (now < timerDue) {
-      return;
-    }
-    timerDue = Long.MAX_VALUE;
+
     waiting.values().removeIf(due -> now - due > MAX_DELAY_NANOS);
     waiting.keySet().removeIf(peer -> !peer.isActive() || kernel.list.find(peer.handle) != peer);
     broadcastDue(now);

@@ -2,7 +2,7 @@ package io.gossip.swim.spread;
 
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.PendingPings;
+import io.gossip.swim.kernel.Requests;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.ProbeMessage.Ping;
 import org.jspecify.annotations.Nullable;
@@ -13,14 +13,12 @@ import org.jspecify.annotations.Nullable;
  * is unfinished if the hashes still differ when its time is over or the next repair begins. In a
  * cluster that always changes, few repairs finish.
  */
-final class RepairTime implements PendingPings.Sender {
+final class RepairTime {
 
   private final Kernel kernel;
   private final long longest;
   private @Nullable Peer partner;
-  private @Nullable Peer asked;
   private long begunAt;
-  private long nonce;
 
   RepairTime(Kernel kernel, long longest) {
     this.kernel = kernel;
@@ -33,27 +31,19 @@ final class RepairTime implements PendingPings.Sender {
       finish(now, Counter.SYNCS_UNFINISHED);
     }
     partner = with;
-    asked = with;
     begunAt = now;
-    kernel.pings.remove(nonce);
-    nonce = kernel.random.nextLong();
-    kernel.pings.add(nonce, this);
   }
 
   /**
    * Returns the ping that follows the records sent to a member; {@code null} if no repair with it
    * was begun.
    */
-  @Nullable Ping question(Peer told) {
-    return told == partner ? new Ping(nonce, told.handle) : null;
-  }
-
-  /** Handles an answer to the ping of a repair. It may come after the end of the repair. */
-  @Override
-  public PendingPings.Result acked(long now, PendingPings.Answer answer) {
-    return answer.member() != null && answer.member() == asked
-        ? PendingPings.Result.REPAIRED
-        : PendingPings.Result.UNEXPECTED;
+  @Nullable Ping question(long now, Peer told) {
+    if (told != partner) {
+      return null;
+    }
+    long nonce = kernel.requests.ask(told, now + longest, _ -> Requests.Result.REPAIRED).nonce;
+    return new Ping(nonce, told.handle);
   }
 
   /**

@@ -7,8 +7,10 @@ import io.gossip.swim.Rule;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimStats.Counter;
 import io.gossip.swim.TokenBucket;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.BandwidthShares.Share;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.Update;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * cluster as a whole makes only a limited number of broadcasts; each member counts those that it
  * gets.
  */
-public final class UrgentNews {
+final class UrgentNews {
 
   /** An accusation of a crash that is not proven within this time goes to all members. */
   private static final long PROOF_NANOS = 20_000_000L;
@@ -38,9 +40,9 @@ public final class UrgentNews {
   private final int watchers;
   private final TokenBucket livenessBudget;
   private final TokenBucket changesBudget;
-  private boolean isArmed;
+  private final Alarm sending;
 
-  public UrgentNews(Kernel kernel, Broadcasts broadcasts) {
+  UrgentNews(Kernel kernel, Broadcasts broadcasts) {
     this.kernel = kernel;
     this.broadcasts = broadcasts;
     SwimConfig config = kernel.config;
@@ -49,21 +51,21 @@ public final class UrgentNews {
     double perSecond = 1e9 / config.eagerInterval().toNanos();
     this.livenessBudget = new TokenBucket(config.eagerRounds(), perSecond);
     this.changesBudget = new TokenBucket(config.eagerRounds(), perSecond);
+    this.sending = kernel.timers.alarm(Timers.Scope.WHILE_MEMBER, this::send);
   }
 
   /**
    * Plans the broadcast of urgent rumors. It has to be called after every input. They are not sent
    * as a reply, and those of one read from the socket share packets.
    */
-  public void arm(long now) {
-    if (!isArmed && kernel.rumors.hasUrgent()) {
-      isArmed = true;
-      kernel.timers.whileMember(now + 1, this::send);
+  void arm(long now) {
+    if (kernel.rumors.hasUrgent()) {
+      sending.notAfter(now + 1);
     }
   }
 
   private void send(long now) {
-    isArmed = false;
+
     List<Update> forAll = new ArrayList<>();
     for (Update update : kernel.rumors.takeUrgent()) {
       Peer subject = kernel.list.find(update.handle());
@@ -124,7 +126,7 @@ public final class UrgentNews {
    * Returns what this node passes on for the updates of a broadcast; {@code null} if it has not
    * accepted one of them.
    */
-  public @Nullable News accepted(long now, List<Message> packet) {
+  @Nullable News accepted(long now, List<Message> packet) {
     List<Update> own = new ArrayList<>();
     boolean isSame = true; // what is only known here still needs its own broadcast
 
@@ -154,7 +156,7 @@ public final class UrgentNews {
    * Returns whether many members have begun such broadcasts at once, so that gossip carries them
    * better.
    */
-  public boolean isFlooded(long now, News news) {
+  boolean isFlooded(long now, News news) {
     return news.share().isAboutMembers() && budget(news).level(now) < -FLOOD;
   }
 

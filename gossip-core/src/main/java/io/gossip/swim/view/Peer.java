@@ -66,7 +66,6 @@ public final class Peer {
   /** Observations from accusations. Most members have never been accused. */
   private static final class SuspicionData {
     @Nullable Suspicion suspicion;
-    long verdictDue = NEVER;
     boolean finalProbe;
     long closedAt = NEVER;
     List<Update.Charge> charges = List.of();
@@ -237,15 +236,6 @@ public final class Peer {
     if (suspicionData != null) {
       suspicionData.suspicion = null;
     }
-  }
-
-  /** The time of the next check of the suspicion; {@link #NEVER} if no timer is set. */
-  public long suspicionCheckDue() {
-    return suspicionData == null ? NEVER : suspicionData.verdictDue;
-  }
-
-  public void setSuspicionCheckDue(long due) {
-    suspicionData().verdictDue = due;
   }
 
   /** Returns whether a final probe of the member is running. */

@@ -54,9 +54,6 @@ public final class Zone {
   /** The number of times that its state was checked since it was asked. */
   public int checksDone;
 
-  /** The time of the timer that is valid for it. */
-  public long due = Peer.NEVER;
-
   /** The time at which a member last answered a probe. */
   public long lastAnswer = Peer.NEVER;
 

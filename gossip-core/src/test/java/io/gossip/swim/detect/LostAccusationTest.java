@@ -107,7 +107,7 @@ class LostAccusationTest {
     while (node.kernel.timers.next() <= end) {
       now = node.kernel.timers.next();
       node.kernel.isolation.heard(now);
-      Objects.requireNonNull(node.kernel.timers.poll(now)).action().run(now);
+      Objects.requireNonNull(node.kernel.timers.poll(now)).action.run(now);
     }
     now = end;
   }

@@ -59,7 +59,7 @@ class SuspicionsTest {
     assertThat(deadline(subject)).isEqualTo(13 * SECOND);
     node.detector.suspicions.isolationEnded(4 * SECOND);
     assertThat(deadline(subject)).isEqualTo(6 * SECOND);
-    assertThat(subject.suspicionCheckDue()).isEqualTo(6 * SECOND);
+    assertThat(node.kernel.timers.next()).isEqualTo(6 * SECOND);
   }
 
   @Test

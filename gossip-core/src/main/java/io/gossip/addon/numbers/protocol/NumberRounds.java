@@ -5,8 +5,10 @@ import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.TokenBucket;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.BandwidthShares.Share;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.spread.News;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
@@ -36,13 +38,14 @@ public final class NumberRounds implements Extension {
   private final TokenBucket lateReports = new TokenBucket(2, 1);
   private int round;
   private boolean isInStep;
-  private long nextRoundAt = Long.MAX_VALUE;
+  private final Alarm nextRound;
 
   public NumberRounds(ExtensionHost host, NumberOutput output) {
     this.kernel = host.kernel();
     this.output = output;
     this.reporters = new Reporters(kernel);
     this.collector = new Collector(kernel, host.broadcasts());
+    this.nextRound = kernel.timers.alarm(Timers.Scope.WHILE_STAYING, this::beginRound);
   }
 
   @Override
@@ -54,7 +57,7 @@ public final class NumberRounds implements Extension {
   @Override
   public void stateChanged(long now) {
     if (!isReporting() && Reporters.includes(kernel.list.self())) {
-      planRound(now + Collector.GATHER_NANOS);
+      nextRound.at(now + Collector.GATHER_NANOS);
     }
   }
 
@@ -102,22 +105,15 @@ public final class NumberRounds implements Extension {
   }
 
   private boolean isReporting() {
-    return nextRoundAt != Long.MAX_VALUE;
-  }
-
-  private void planRound(long due) {
-    nextRoundAt = due;
-    kernel.timers.whileStaying(due, this::beginRound);
+    return nextRound.isSet();
   }
 
   private void beginRound(long now) {
-    if (!Reporters.includes(kernel.list.self())) {
-      nextRoundAt = Long.MAX_VALUE;
-    } else if (now >= nextRoundAt) {
+    if (Reporters.includes(kernel.list.self())) {
       round++;
       isInStep = false;
       report(now);
-      planRound(now + reporters.roundNanos());
+      nextRound.at(now + reporters.roundNanos());
     }
   }
 
@@ -174,7 +170,7 @@ public final class NumberRounds implements Extension {
     }
     if (itsRound == round && !isInStep) {
       isInStep = true;
-      planRound(beganAt + reporters.roundNanos());
+      nextRound.at(beganAt + reporters.roundNanos());
     }
   }
 }

@@ -4,7 +4,9 @@ import io.gossip.registry.WriteResult;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.extension.Extension;
 import io.gossip.swim.extension.ExtensionHost;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.LeaseEntry;
 import io.gossip.wire.LeaseRenewals;
@@ -32,9 +34,9 @@ public final class LeaseProtocol implements Extension {
   private final LeaseReceiver receiver;
   private final LeaseWriter writer;
   private @Nullable LeaseTimes times; // only at a keeper
-  private boolean isTicking;
-  private boolean isTurnSet;
-  private boolean isChoiceSet;
+  private final Alarm nextSecond;
+  private final Alarm nextTurn;
+  private final Alarm nextChoice;
   private long chosenFor;
 
   public LeaseProtocol(ExtensionHost host, LeaseOutput output, Trust trust) {
@@ -45,6 +47,9 @@ public final class LeaseProtocol implements Extension {
     this.links = new LeaseLinks(host, table, trust);
     this.receiver = new LeaseReceiver(host, table, links, trust);
     this.writer = new LeaseWriter(host, table, links, trust);
+    this.nextSecond = kernel.timers.alarm(Timers.Scope.WHILE_MEMBER, this::tick);
+    this.nextTurn = kernel.timers.alarm(Timers.Scope.WHILE_MEMBER, this::writeSome);
+    this.nextChoice = kernel.timers.alarm(Timers.Scope.WHILE_MEMBER, this::followView);
   }
 
   /**
@@ -130,9 +135,8 @@ public final class LeaseProtocol implements Extension {
 
   @Override
   public void settle(long now) {
-    if (isTicking && !isChoiceSet && chosenFor != kernel.list.viewHash()) {
-      isChoiceSet = true;
-      kernel.timers.whileMember(now + CHOICE_NANOS, this::followView);
+    if (nextSecond.isSet() && chosenFor != kernel.list.viewHash()) {
+      nextChoice.notAfter(now + CHOICE_NANOS);
     }
   }
 
@@ -149,20 +153,20 @@ public final class LeaseProtocol implements Extension {
   }
 
   private void followView(long now) {
-    isChoiceSet = false;
+
     chosenFor = kernel.list.viewHash();
     links.choose();
     proceed(now);
   }
 
   private void writeSome(long now) {
-    isTurnSet = false;
+
     writer.proceed(now);
     proceed(now);
   }
 
   private void tick(long now) {
-    isTicking = false;
+
     table.tick();
     show(now);
     List<LeaseRow> doubted = times == null ? List.of() : times.tick(now);
@@ -177,13 +181,11 @@ public final class LeaseProtocol implements Extension {
   private void proceed(long now) {
     show(now);
     links.proceed(now);
-    if (!isTurnSet && writer.hasWork()) {
-      isTurnSet = true;
-      kernel.timers.whileMember(now + TURN_NANOS, this::writeSome);
+    if (writer.hasWork()) {
+      nextTurn.notAfter(now + TURN_NANOS);
     }
-    if (!isTicking && !table.isEmpty()) {
-      isTicking = true;
-      kernel.timers.whileMember(now + SECOND, this::tick);
+    if (!table.isEmpty()) {
+      nextSecond.notAfter(now + SECOND);
     }
   }
 

@@ -1,8 +1,10 @@
 package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.StreamEnd;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.kernel.Streams;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.TableMessage.TablePage;
 import io.gossip.wire.TableMessage.TableRequest;
@@ -24,10 +26,12 @@ final class TableDownload implements Streams.Owner {
   private long notBefore = Long.MIN_VALUE;
   private long open; // 0 for no stream
   private long nextHash;
+  private final Alarm pageTimeout;
 
   TableDownload(Kernel kernel, TableName name) {
     this.kernel = kernel;
     this.name = name;
+    this.pageTimeout = kernel.timers.alarm(Timers.Scope.ALWAYS, _ -> close());
   }
 
   /** Notes that a member has more entries from this hash on. */
@@ -40,7 +44,7 @@ final class TableDownload implements Streams.Owner {
     attemptsLeft--;
     notBefore = now + PAUSE_NANOS;
     nextHash = hash;
-    awaitPage(now, stream);
+    pageTimeout.at(now + TIMEOUT_NANOS);
     kernel.streams.connect(stream, member.address());
   }
 
@@ -56,10 +60,10 @@ final class TableDownload implements Streams.Owner {
   void pageReceived(long now, TablePage page) {
     if (page.last() == -1) {
       attemptsLeft = 0;
-      close(open);
+      close();
     } else {
       nextHash = page.last() + 1;
-      awaitPage(now, open);
+      pageTimeout.at(now + TIMEOUT_NANOS);
       ask(now);
     }
   }
@@ -69,25 +73,14 @@ final class TableDownload implements Streams.Owner {
     open = 0;
   }
 
-  private void awaitPage(long now, long stream) {
-    long awaited = nextHash;
-    kernel.timers.always(
-        now + TIMEOUT_NANOS,
-        _ -> {
-          if (nextHash == awaited) {
-            close(stream);
-          }
-        });
-  }
-
   private void ask(long now) {
     kernel.outbox.frame(now, open, List.of(new TableRequest(name, 0, nextHash, -1, List.of())));
   }
 
-  private void close(long stream) {
-    if (owns(stream)) {
+  private void close() {
+    if (open != 0) {
+      kernel.streams.close(open);
       open = 0;
-      kernel.streams.close(stream);
     }
   }
 }

@@ -2,9 +2,11 @@ package io.gossip.addon.table.protocol;
 
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.detect.LocalMember;
+import io.gossip.swim.kernel.Alarm;
 import io.gossip.swim.kernel.BandwidthShares;
 import io.gossip.swim.kernel.BandwidthShares.Share;
 import io.gossip.swim.kernel.Kernel;
+import io.gossip.swim.kernel.Timers;
 import io.gossip.swim.spread.Broadcast;
 import io.gossip.swim.spread.Broadcasts;
 import io.gossip.swim.spread.News;
@@ -39,8 +41,8 @@ final class TablePublisher {
   private final Set<String> unsent = new LinkedHashSet<>();
   private final Map<Long, Unconfirmed> unconfirmed = new LinkedHashMap<>();
   private @Nullable Broadcast last;
-  private boolean isTimerSet;
-  private boolean isRepeating;
+  private final Alarm sending;
+  private final Alarm repetition;
 
   TablePublisher(
       Kernel kernel, LocalMember self, Table table, TableOutput output, Broadcasts broadcasts) {
@@ -49,6 +51,8 @@ final class TablePublisher {
     this.table = table;
     this.output = output;
     this.broadcasts = broadcasts;
+    this.sending = kernel.timers.alarm(Timers.Scope.WHILE_MEMBER, this::send);
+    this.repetition = kernel.timers.alarm(Timers.Scope.ALWAYS, this::repeat);
   }
 
   void publish(long now, long ticket, List<TableEntry> entries) {
@@ -60,11 +64,8 @@ final class TablePublisher {
     entries.forEach(entry -> write.holders.put(entry.key(), new LinkedHashSet<>()));
     unconfirmed.put(ticket, write);
     unsent.addAll(write.holders.keySet());
-    if (!isRepeating) {
-      isRepeating = true;
-      kernel.timers.always(now + REPEAT_NANOS, this::repeat);
-    }
-    if (!isTimerSet && !self.isInConflict()) {
+    repetition.notAfter(now + REPEAT_NANOS);
+    if (!sending.isSet() && !self.isInConflict()) {
       send(now);
     }
   }
@@ -77,9 +78,8 @@ final class TablePublisher {
 
   /** Sends what has waited for a receiver or for bandwidth. */
   void resume(long now) {
-    if (!isTimerSet && !unsent.isEmpty() && broadcasts.receivers() > 0) {
-      isTimerSet = true;
-      kernel.timers.whileMember(now + BandwidthShares.RETRY_NANOS, this::send);
+    if (!unsent.isEmpty() && broadcasts.receivers() > 0) {
+      sending.notAfter(now + BandwidthShares.RETRY_NANOS);
     }
   }
 
@@ -107,14 +107,13 @@ final class TablePublisher {
           }
         });
     unsent.removeIf(key -> table.find(key) == null);
-    isRepeating = !unconfirmed.isEmpty();
-    if (isRepeating) {
-      kernel.timers.always(now + REPEAT_NANOS, this::repeat);
+    if (!unconfirmed.isEmpty()) {
+      repetition.at(now + REPEAT_NANOS);
     }
   }
 
   private void send(long now) {
-    isTimerSet = false;
+
     unsent.removeIf(key -> table.find(key) == null);
     while (!unsent.isEmpty()
         && broadcasts.receivers() > 0
