@@ -13,7 +13,7 @@ final class Direction {
   private static final int LENGTH_BYTES = 4;
 
   private final Subkey key;
-  private final Gcm gcm = new Gcm();
+  private final Gcm gcm;
   private final long maxFrames;
   private long counter;
 
@@ -22,7 +22,8 @@ final class Direction {
 
   private byte[] plain = new byte[0];
 
-  Direction(Subkey key, long maxFrames) {
+  Direction(Gcm gcm, Subkey key, long maxFrames) {
+    this.gcm = gcm;
     this.key = key;
     this.maxFrames = maxFrames;
   }

@@ -61,7 +61,9 @@ public final class FrameCipher {
   /** The initiator's session, then the acceptor's. */
   private final byte[] sessions = new byte[2 * SESSION_BYTES];
 
+  private final Gcm gcm = new Gcm();
   private Key key;
+  private @Nullable Hkdf derivation;
   private @Nullable Direction outbound;
   private @Nullable Direction inbound;
 
@@ -133,11 +135,12 @@ public final class FrameCipher {
     }
     byte[] answer = initiator ? null : handshakeMessage(ACCEPTANCE, SESSION_BYTES);
     Direction toAcceptor =
-        new Direction(subkey("gossip-stream-i2a-v1", sessions.length), maxFrames);
+        new Direction(gcm, subkey("gossip-stream-i2a-v1", sessions.length), maxFrames);
     Direction toInitiator =
-        new Direction(subkey("gossip-stream-a2i-v1", sessions.length), maxFrames);
+        new Direction(gcm, subkey("gossip-stream-a2i-v1", sessions.length), maxFrames);
     outbound = initiator ? toAcceptor : toInitiator;
     inbound = initiator ? toInitiator : toAcceptor;
+    derivation = null;
     state = State.OPEN;
     return answer == null ? NO_BYTES.duplicate() : ByteBuffer.wrap(answer);
   }
@@ -248,8 +251,7 @@ public final class FrameCipher {
     System.arraycopy(bytes, SESSION_AT, sessions, at, SESSION_BYTES);
     Subkey subkey = handshakeKey(kind);
     int opened =
-        new Gcm()
-            .open(subkey, HANDSHAKE_COUNTER, bytes, TAG_AT, Gcm.TAG_BYTES, new byte[Gcm.TAG_BYTES]);
+        gcm.open(subkey, HANDSHAKE_COUNTER, bytes, TAG_AT, Gcm.TAG_BYTES, new byte[Gcm.TAG_BYTES]);
     subkey.wipe();
     return opened < 0 ? StreamFailure.TAG : null;
   }
@@ -262,7 +264,7 @@ public final class FrameCipher {
     byte[] bytes = new byte[HANDSHAKE_BYTES];
     ByteBuffer.wrap(bytes).putShort(MAGIC).put(VERSION).put(kind).putInt(key.id()).put(session);
     Subkey subkey = handshakeKey(kind);
-    new Gcm().seal(subkey, HANDSHAKE_COUNTER, bytes, TAG_AT, 0);
+    gcm.seal(subkey, HANDSHAKE_COUNTER, bytes, TAG_AT, 0);
     subkey.wipe();
     return bytes;
   }
@@ -276,7 +278,10 @@ public final class FrameCipher {
   private Subkey subkey(String label, int sessionBytes) {
     byte[] info = new byte[label.length() + sessionBytes];
     ByteBuffer.wrap(info).put(label.getBytes(US_ASCII)).put(sessions, 0, sessionBytes);
-    return Hkdf.of(key, cluster).subkey(info);
+    if (derivation == null) { // the key is certain from its first use on
+      derivation = Hkdf.of(key, cluster);
+    }
+    return derivation.subkey(info);
   }
 
   private @Nullable ByteBuffer fail(StreamFailure reason) {

@@ -52,11 +52,11 @@ public final class PacketCipher {
   /** The ids of keys that have been removed from the ring. */
   private final Set<Integer> retired = new LinkedHashSet<>();
 
-  private final byte[] buffer = new byte[SealedLayout.MAX_BYTES];
-  private final ByteBuffer reader = ByteBuffer.wrap(buffer);
-  private final byte[] plain = new byte[MAX_PLAIN_BYTES];
-  private final ByteBuffer message = ByteBuffer.wrap(plain);
-  private final OpenResult delivery = OpenResult.of(Outcome.DELIVER, message);
+  private Gcm gcm = new Gcm();
+
+  // They grow with the datagrams.
+  private ByteBuffer reader = ByteBuffer.allocate(OVERHEAD);
+  private byte[] plain = {};
   private final OpenResult nothing = OpenResult.of(Outcome.NOTHING, NO_BYTES);
 
   private long delivered;
@@ -140,7 +140,11 @@ public final class PacketCipher {
     if (length < OVERHEAD || length > SealedLayout.MAX_BYTES) {
       return rejections.reject(Rejection.MALFORMED);
     }
-    datagram.get(datagram.position(), buffer, 0, length);
+    if (plain.length < length) {
+      reader = ByteBuffer.allocate(length);
+      plain = new byte[length];
+    }
+    reader.put(0, datagram, datagram.position(), length);
     return open(length, from, now);
   }
 
@@ -156,6 +160,7 @@ public final class PacketCipher {
     keys = after;
     senders.forget(id -> !after.sharesWith(before, id));
     addresses.forget(id -> !after.sharesWith(before, id));
+    gcm = new Gcm(); // it may hold a key that is gone
     if (sealer.keys(after, now)) {
       windowLost = false;
     }
@@ -202,7 +207,7 @@ public final class PacketCipher {
 
   /** Makes the cheap checks first, and changes no state before the tag has been checked. */
   private OpenResult open(int length, SocketAddress from, long now) {
-    byte kind = buffer[SealedLayout.KIND_AT];
+    byte kind = reader.get(SealedLayout.KIND_AT);
     long receiver = reader.getLong(SealedLayout.RECEIVER_AT);
     long counter = Integer.toUnsignedLong(reader.getInt(SealedLayout.COUNTER_AT));
     if (!isWellFormed(kind, receiver, counter, length)) {
@@ -230,7 +235,14 @@ public final class PacketCipher {
     } else if (!sender.window.isFresh(counter)) {
       return rejections.reject(Rejection.REPLAY);
     }
-    int opened = senders.open(sender, counter, buffer, length, plain);
+    int opened =
+        gcm.open(
+            sender.subkey,
+            counter,
+            reader.array(),
+            SealedLayout.HEADER_BYTES,
+            length - SealedLayout.HEADER_BYTES,
+            plain);
     if (opened < 0) {
       return rejections.reject(Rejection.TAG);
     }
@@ -244,7 +256,7 @@ public final class PacketCipher {
 
   private boolean isWellFormed(byte kind, long receiver, long counter, int length) {
     return reader.getShort(SealedLayout.MAGIC_AT) == SealedLayout.MAGIC
-        && buffer[SealedLayout.VERSION_AT] == SealedLayout.VERSION
+        && reader.get(SealedLayout.VERSION_AT) == SealedLayout.VERSION
         && counter > 0
         && switch (kind) {
           case SealedLayout.FIRST -> receiver == 0;
@@ -293,8 +305,7 @@ public final class PacketCipher {
 
   private OpenResult deliver(int length) {
     delivered++;
-    message.clear().limit(length);
-    return delivery;
+    return OpenResult.of(Outcome.DELIVER, ByteBuffer.wrap(plain, 0, length));
   }
 
   /**

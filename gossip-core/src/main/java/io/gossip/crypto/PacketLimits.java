@@ -10,18 +10,15 @@ package io.gossip.crypto;
  * @param greeted number of remembered sessions that have only been answered with a HELLO
  * @param addresses number of addresses whose session is remembered
  * @param kept number of addresses for which the last packet is kept in case it must be sent again
- * @param ciphers number of senders that have a cipher of their own
  */
-public record PacketLimits(
-    long sessionPackets, int senders, int greeted, int addresses, int kept, int ciphers) {
+public record PacketLimits(long sessionPackets, int senders, int greeted, int addresses, int kept) {
 
   /**
    * The default limits. AES-GCM may seal 2^28 packets with one key if none is longer than 2,048
    * bytes (RFC 9001, appendix B.1.1). At 20 packets a second this takes 155 days. A sender takes
    * about 370 bytes of memory, so a full table of senders takes 12 MB.
    */
-  public static final PacketLimits DEFAULT =
-      new PacketLimits(1L << 28, 32_768, 256, 32_768, 256, 128);
+  public static final PacketLimits DEFAULT = new PacketLimits(1L << 28, 32_768, 256, 32_768, 256);
 
   /** Checks the limits. */
   public PacketLimits {
@@ -33,7 +30,6 @@ public record PacketLimits(
     positive("greeted", greeted);
     positive("addresses", addresses);
     positive("kept", kept);
-    positive("ciphers", ciphers);
   }
 
   private static void positive(String name, int value) {

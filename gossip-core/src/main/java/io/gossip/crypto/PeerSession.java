@@ -1,16 +1,11 @@
 package io.gossip.crypto;
 
-import org.jspecify.annotations.Nullable;
-
 /** A session of another member that has sent an authentic packet. */
 final class PeerSession {
   final Session session;
   final int keyId;
   final Subkey subkey;
   final ReplayWindow window = new ReplayWindow();
-
-  /** The cipher that is set up with the subkey, if the sender has been active recently. */
-  @Nullable Gcm gcm;
 
   /** The time of the last HELLO to this session, or a time long ago if there was none. */
   long helloSentAt = Long.MIN_VALUE / 2;

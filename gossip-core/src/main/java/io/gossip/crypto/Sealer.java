@@ -13,14 +13,9 @@ final class Sealer {
   private final RandomGenerator random;
   private final long sessionPackets;
   private final Gcm gcm = new Gcm();
-  private final byte[] buffer = new byte[SealedLayout.MAX_BYTES];
-  private final ByteBuffer writer = ByteBuffer.wrap(buffer);
 
-  /**
-   * The buffer that callers get. It has its own position and limit, so callers cannot change those
-   * of the writer.
-   */
-  private final ByteBuffer result = ByteBuffer.wrap(buffer);
+  /** It grows with the datagrams. */
+  private byte[] buffer = {};
 
   private RingKeys keys;
   private Session session;
@@ -49,6 +44,10 @@ final class Sealer {
     }
     counter++;
     int length = plain.remaining();
+    if (buffer.length < length + SealedLayout.OVERHEAD) {
+      buffer = new byte[length + SealedLayout.OVERHEAD];
+    }
+    ByteBuffer writer = ByteBuffer.wrap(buffer, 0, length + SealedLayout.OVERHEAD);
     writer
         .putShort(SealedLayout.MAGIC_AT, SealedLayout.MAGIC)
         .put(SealedLayout.VERSION_AT, SealedLayout.VERSION)
@@ -61,7 +60,7 @@ final class Sealer {
     plain.get(plain.position(), buffer, SealedLayout.HEADER_BYTES, length);
     gcm.seal(subkey, counter, buffer, SealedLayout.HEADER_BYTES, length);
     sealed++;
-    return result.clear().limit(length + SealedLayout.OVERHEAD);
+    return writer;
   }
 
   /**

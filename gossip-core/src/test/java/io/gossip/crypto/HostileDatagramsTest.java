@@ -184,9 +184,9 @@ class HostileDatagramsTest {
   }
 
   @Test
-  void packetsOfAMemberWithoutItsOwnCipherAreStillOpened() {
+  void packetsOfMembersInTurnAreOpenedBetweenForgedOnes() {
     Party small = Party.on(2, new SplittableRandom(2), SMALL);
-    Party[] members = new Party[2 * SMALL.ciphers()];
+    Party[] members = new Party[6];
     for (int i = 0; i < members.length; i++) {
       members[i] = Party.on(10 + i);
     }

@@ -24,7 +24,7 @@ class NonceTest {
   private static final long STEP_NANOS = 1_000_000L;
 
   /** So few packets per session that some senders use one up between two restarts. */
-  private static final PacketLimits LIMITS = new PacketLimits(400, 64, 16, 64, 16, 8);
+  private static final PacketLimits LIMITS = new PacketLimits(400, 64, 16, 64, 16);
 
   private final SplittableRandom random = new SplittableRandom(1);
   private final SecureRandom secure = new SecureRandom();

@@ -186,7 +186,7 @@ class PacketCipherTest {
   @Test
   void noKeyAndNonceAreUsedTwiceOverRestartsAndSessions() {
     SplittableRandom random = new SplittableRandom(7);
-    PacketLimits limits = new PacketLimits(100, 16, 16, 16, 16, 16);
+    PacketLimits limits = new PacketLimits(100, 16, 16, 16, 16);
     Set<String> used = new HashSet<>();
     int packets = 0;
     for (int restart = 0; restart < 10; restart++) {
@@ -214,7 +214,7 @@ class PacketCipherTest {
 
   @Test
   void nothingIsLostWhenASessionReachesItsLimit() {
-    PacketLimits limits = new PacketLimits(10, 16, 4, 8, 4, 3);
+    PacketLimits limits = new PacketLimits(10, 16, 4, 8, 4);
     Party busy = Party.on(3, new SplittableRandom(3), limits);
     busy.tell("hi", bob, 0);
     for (int i = 0; i < 200; i++) {
@@ -246,11 +246,11 @@ class PacketCipherTest {
 
   @Test
   void impossibleLimitsAreRefused() {
-    assertThatThrownBy(() -> new PacketLimits(0, 1, 1, 1, 1, 1))
+    assertThatThrownBy(() -> new PacketLimits(0, 1, 1, 1, 1))
         .hasMessageContaining("sessionPackets must be from 1 to 2^32 - 1, but was 0");
-    assertThatThrownBy(() -> new PacketLimits(1L << 32, 1, 1, 1, 1, 1))
+    assertThatThrownBy(() -> new PacketLimits(1L << 32, 1, 1, 1, 1))
         .hasMessageContaining("sessionPackets");
-    assertThatThrownBy(() -> new PacketLimits(1, 1, 0, 1, 1, 1))
+    assertThatThrownBy(() -> new PacketLimits(1, 1, 0, 1, 1))
         .hasMessage("greeted must be positive, but was 0");
     assertThat(SMALL.senders()).isEqualTo(16);
   }

@@ -17,7 +17,7 @@ final class Party {
   static final Key OTHER_KEY = Key.random(new SplittableRandom(5));
 
   /** Limits so small that a test can reach them. */
-  static final PacketLimits SMALL = new PacketLimits(1 << 20, 16, 4, 8, 4, 3);
+  static final PacketLimits SMALL = new PacketLimits(1 << 20, 16, 4, 8, 4);
 
   final SocketAddress address;
   final PacketCipher cipher;

@@ -12,18 +12,7 @@ class PeerSessionsTest {
   private final List<PeerSession> all = new ArrayList<>();
 
   @Test
-  void onlyTheSendersThatWereActiveLastHaveACipher() {
-    for (int i = 1; i <= 10; i++) {
-      senders.addKnown(sender(i));
-    }
-    senders.addKnown(all.get(7));
-    senders.addKnown(all.get(0));
-
-    assertThat(ready()).containsExactly(1L, 8L, 10L);
-  }
-
-  @Test
-  void forgottenSenderHasNoCipherAndNoKeyAnyMore() {
+  void forgottenSenderHasNoKeyAnyMore() {
     PeerSession forgotten = sender(1);
     senders.addKnown(forgotten);
     PeerSession greeted = sender(2);
@@ -31,7 +20,6 @@ class PeerSessionsTest {
 
     senders.forget(id -> true);
 
-    assertThat(forgotten.gcm).isNull();
     assertThat(forgotten.subkey.getEncoded()).containsOnly(0);
     assertThat(greeted.subkey.getEncoded()).containsOnly(0);
     assertThat(senders.find(forgotten.session)).isNull();
@@ -45,7 +33,6 @@ class PeerSessionsTest {
     }
 
     assertThat(all.get(0).subkey.getEncoded()).containsOnly(0);
-    assertThat(all.get(0).gcm).isNull();
     assertThat(all.get(1).subkey.getEncoded()).contains(1);
   }
 
@@ -55,9 +42,5 @@ class PeerSessionsTest {
     PeerSession sender = new PeerSession(new Session(number, 0), 1, new Subkey(secret));
     all.add(sender);
     return sender;
-  }
-
-  private List<Long> ready() {
-    return all.stream().filter(s -> s.gcm != null).map(s -> s.session.head()).toList();
   }
 }

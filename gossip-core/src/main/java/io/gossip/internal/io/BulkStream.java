@@ -2,6 +2,7 @@ package io.gossip.internal.io;
 
 import io.gossip.netty.ShellStats;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -54,6 +55,7 @@ final class BulkStream extends SimpleChannelInboundHandler<ByteBuf> {
         .config()
         .setWriteBufferWaterMark(new WriteBufferWaterMark(BUFFER_BYTES / 2, BUFFER_BYTES));
     if (greeting == null) {
+      channel.config().setAllocator(ByteBufAllocator.DEFAULT);
       channel.config().<ReadSize>getRecvByteBufAllocator().set(BUFFER_BYTES);
     }
     (greeting == null ? Keepalive.ACCEPTOR : Keepalive.OPENER).applyTo(channel);

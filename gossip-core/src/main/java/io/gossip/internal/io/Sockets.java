@@ -104,6 +104,7 @@ public record Sockets(Channel streams, Channel datagrams) {
             .group(loop)
             .channelFactory(transport.datagrams())
             .option(ChannelOption.SO_RCVBUF, RECEIVE_BUFFER) // the kernel may give less
+            .option(ChannelOption.ALLOCATOR, Buffers.SMALL_POOL)
             .option(ChannelOption.RECVBUF_ALLOCATOR, buffer)
             .option(
                 ChannelOption.WRITE_BUFFER_WATER_MARK,

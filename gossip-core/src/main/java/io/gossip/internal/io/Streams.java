@@ -370,6 +370,7 @@ public final class Streams {
             .setWriteBufferWaterMark(
                 new WriteBufferWaterMark(
                     StreamLimits.PENDING_BYTES / 2, StreamLimits.PENDING_BYTES));
+        channel.config().setAllocator(Buffers.SMALL_POOL);
         addFraming(channel, encryption != null);
         addNotices(channel.pipeline(), handler);
         addProtection(channel, initiator, encryption);
