@@ -8,6 +8,7 @@ import (
 	"io"
 	"log"
 	"os"
+	"runtime"
 	"strconv"
 	"sync"
 	"time"
@@ -15,13 +16,29 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
+var members []*memberlist.Memberlist
+var began time.Time
+
 func main() {
-	began := time.Now()
-	seeds := os.Args[5:]
-	members := make([]*memberlist.Memberlist, number(os.Args[3]))
-	members[0] = start(0, seeds)
+	fmt.Println(beginCluster())
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		switch lines.Text() {
+		case "again":
+			fmt.Println(beginCluster())
+		case "heap":
+			fmt.Println(heapOfOneMember())
+		default:
+			fmt.Println(awaitSize(number(lines.Text())))
+		}
+	}
+}
+
+func beginCluster() string {
+	stopAll()
+	began = time.Now()
+	members = make([]*memberlist.Memberlist, number(os.Args[3]))
+	members[0] = start(0, os.Args[5:])
 	seed := members[0].LocalNode().Address()
-	fmt.Println(seed)
 
 	var started sync.WaitGroup
 	for i := 1; i < len(members); i++ {
@@ -32,15 +49,40 @@ func main() {
 		}(i)
 	}
 	started.Wait()
+	return seed
+}
 
-	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
-		size := number(lines.Text())
-		for _, member := range members {
-			for member.NumMembers() != size {
-				time.Sleep(time.Millisecond)
-			}
+func awaitSize(size int) float64 {
+	for _, member := range members {
+		for member.NumMembers() != size {
+			time.Sleep(time.Millisecond)
 		}
-		fmt.Println(time.Since(began).Seconds())
+	}
+	return time.Since(began).Seconds()
+}
+
+func heapOfOneMember() int64 {
+	count := int64(len(members))
+	running := liveHeap()
+	stopAll()
+	return (running - liveHeap()) / count
+}
+
+func liveHeap() int64 {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.GC()
+	runtime.ReadMemStats(&stats)
+	return int64(stats.HeapAlloc)
+}
+
+func stopAll() {
+	if len(members) > 0 {
+		for _, member := range members {
+			member.Shutdown()
+		}
+		members = nil
+		time.Sleep(500 * time.Millisecond)
 	}
 }
 

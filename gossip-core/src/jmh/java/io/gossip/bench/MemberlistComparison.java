@@ -3,6 +3,7 @@ package io.gossip.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ public final class MemberlistComparison {
   private static final int MEMBERS = 63;
   private static final String GO_LIBRARIES = "/usr/share/gocode";
   private static final int REST_SECONDS = 40;
+  private static final int WARMING_STARTS = 20;
 
   private final int rounds;
   private final boolean isEncrypted;
@@ -80,8 +82,35 @@ public final class MemberlistComparison {
         }
       }
       System.out.println(product + " starts: " + times);
-      table.times(product + ": all start at one seed, until all know all", times);
+      table.times(product + ": all start at one seed in a new process, until all know all", times);
+      try (Members members = startCluster(product)) {
+        measureWarmStarts(members);
+      }
     }
+  }
+
+  /** A process with a compiler is warmed first. Traffic is measured while no other cluster runs. */
+  private void measureWarmStarts(Members members) throws IOException {
+    int warming = members.product.equals("gossip") ? WARMING_STARTS : 0;
+    List<Double> times = new ArrayList<>();
+    for (int round = 0; round < warming + rounds; round++) {
+      members.ask("again");
+      times.add(members.awaitSize(MEMBERS));
+    }
+    System.out.println(members.product + " starts again: " + times);
+    table.times(
+        members.product + ": the same in a warm process", times.subList(warming, times.size()));
+
+    Cluster.pause(REST_SECONDS * 1_000L);
+    long before = members.bytesOnLoopback();
+    Cluster.pause(REST_SECONDS * 1_000L);
+    double sent = members.bytesOnLoopback() - before;
+    table.value(
+        members.product + ": sent by each member at rest", sent / REST_SECONDS / MEMBERS, "B/s");
+    table.value(
+        members.product + ": live heap of each member",
+        Long.parseLong(members.ask("heap")) / 1e6,
+        "MB");
   }
 
   /**
@@ -161,8 +190,23 @@ public final class MemberlistComparison {
 
     /** Waits until all views have this size, and returns the seconds since the start. */
     double awaitSize(int size) throws IOException {
-      process.outputWriter(UTF_8).append(size + "\n").flush();
-      return Double.parseDouble(nextLine());
+      return Double.parseDouble(ask(String.valueOf(size)));
+    }
+
+    String ask(String line) throws IOException {
+      process.outputWriter(UTF_8).append(line + "\n").flush();
+      return nextLine();
+    }
+
+    /** Returns the bytes that the members of its host have sent each other, with IP headers. */
+    long bytesOnLoopback() throws IOException {
+      for (String line : Files.readAllLines(Path.of("/proc", "" + process.pid(), "net", "dev"))) {
+        String[] columns = line.strip().split("[:\\s]+", -1);
+        if (columns[0].equals("lo")) {
+          return Long.parseLong(columns[1]);
+        }
+      }
+      throw new IllegalStateException("the host of " + product + " has no loopback interface");
     }
 
     double cpuSeconds() {

@@ -29,6 +29,19 @@ class StormTest {
   }
 
   @Test
+  void servicesThatStartTogetherDoNotWaitForTheBroadcastsOfTheirSeed() {
+    Seeds.each(
+        5,
+        seed -> {
+          Simulation sim = new Simulation(seed).seeds(1).initialState(SERVICE);
+          for (int i = 0; i < 20; i++) {
+            sim.run(Duration.ofMillis(2)).add();
+          }
+          sim.runUntilConverged(Duration.ofMillis(600));
+        });
+  }
+
+  @Test
   void aSeedWithoutSeedsOfItsOwnSendsNoJoinerAway() {
     Simulation sim = new Simulation(1).seeds(1);
     SimNode founder = sim.start(sim.spec(0).withSeeds(List.of()));

@@ -205,6 +205,7 @@ public final class MemberRecords {
               : new MembershipEvent.Joined(peer.member, previous.member));
     }
     order.add(peer.handle);
+    kernel.storm.memberAdded(now, self.wallMillis(now), member.generation());
     if (spread && kernel.storm.allowsRumor(now, update)) {
       kernel.rumors.add(peer.alive(), false);
     }

@@ -19,9 +19,13 @@ public final class Storm {
   /** A storm lasts this much longer than its news, so that the last ones reach all members. */
   private static final long AFTERMATH_NANOS = 2_000_000_000L;
 
+  private static final int STARTS_TOGETHER = 4;
+  private static final long TOGETHER_MILLIS = 2_000;
+
   private final Kernel kernel;
   private final TokenBucket news = new TokenBucket(NEWS_AT_ONCE, NEWS_PER_SECOND);
   private long end = Long.MIN_VALUE;
+  private int startedTogether;
 
   public Storm(Kernel kernel) {
     this.kernel = kernel;
@@ -38,6 +42,21 @@ public final class Storm {
       begin(now);
     }
     return !isOn(now);
+  }
+
+  /**
+   * Counts a new member, also one on the page of a join. If several have started together with this
+   * node, more are on their way, and the seed's broadcasts would bring them late.
+   *
+   * @param wallMillis the time of day, in which generations count
+   */
+  public void memberAdded(long now, long wallMillis, long generation) {
+    long own = kernel.list.self().member.generation();
+    if (wallMillis - own < TOGETHER_MILLIS
+        && Math.abs(generation - own) < TOGETHER_MILLIS
+        && ++startedTogether == STARTS_TOGETHER) {
+      begin(now);
+    }
   }
 
   /** Begins a storm, or prolongs it. */

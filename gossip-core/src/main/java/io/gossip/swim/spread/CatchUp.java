@@ -21,7 +21,12 @@ import java.util.List;
  * each record is fetched once.
  */
 final class CatchUp {
-  private static final long ROUND_NANOS = 100_000_000L;
+  private static final long LONGEST_PAUSE_NANOS = 100_000_000L;
+  private static final long SHORTEST_PAUSE_NANOS = 15_000_000L;
+
+  /** A filter grows with the view, so a large cluster has the longest pause. */
+  private static final long PAUSE_PER_MEMBER_NANOS = 300_000L;
+
   private static final long ANSWER_NANOS = 1_000_000_000L;
 
   /** A filter that has found so many differences was worth its bytes. */
@@ -36,6 +41,8 @@ final class CatchUp {
   private final TokenBucket budget = new TokenBucket(BYTES_AT_ONCE, BYTES_PER_SECOND);
 
   private final Alarm nextRound;
+  private long pause = SHORTEST_PAUSE_NANOS;
+  private long hashAtLastRound;
   private int foundSinceLastFilter;
 
   /** The handle at which the next filter begins, because the last one had no room for it. */
@@ -49,7 +56,7 @@ final class CatchUp {
   /** Sets the timer for the next round if one is needed. It has to be called after every input. */
   void arm(long now) {
     if (!nextRound.isSet() && kernel.storm.isOn(now)) {
-      nextRound.at(now + ROUND_NANOS / 2 + kernel.random.nextLong(ROUND_NANOS));
+      nextRound.at(now + pause / 2 + kernel.random.nextLong(pause));
     }
   }
 
@@ -60,6 +67,7 @@ final class CatchUp {
 
   private void round(long now) {
 
+    adaptPause();
     boolean isFarBehind = foundSinceLastFilter == MANY;
     if (!kernel.outbox.isWithinCap(now) || !(isFarBehind || budget.has(now, 1))) {
       return;
@@ -72,6 +80,14 @@ final class CatchUp {
         budget.spend(now, bytes);
       }
     }
+  }
+
+  /** Rounds follow each other closely while they change the view, and then slow down. */
+  private void adaptPause() {
+    long least = Math.max(SHORTEST_PAUSE_NANOS, kernel.list.activeCount() * PAUSE_PER_MEMBER_NANOS);
+    boolean hasChanged = kernel.list.viewHash() != hashAtLastRound;
+    pause = Math.min(LONGEST_PAUSE_NANOS, hasChanged ? least : pause + pause / 2);
+    hashAtLastRound = kernel.list.viewHash();
   }
 
   /** Sends a filter, and returns the bytes of its packet. */
