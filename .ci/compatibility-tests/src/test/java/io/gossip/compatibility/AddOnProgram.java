@@ -59,21 +59,16 @@ final class AddOnProgram {
               .getBean(ClusterMessages.class)
               .publish(new AddOnApplication.Greeting(words[1]));
       case "import" -> {
-        int tooOld = 0;
         for (int i = 0; i < Integer.parseInt(words[1]); i++) {
-          tooOld =
-              Math.max(
-                  tooOld,
-                  application
-                      .getBean(ClusterMessages.class)
-                      .publish(new AddOnApplication.Row("x".repeat(Integer.parseInt(words[2]))))
-                      .tooOld());
+          application
+              .getBean(ClusterMessages.class)
+              .publish(new AddOnApplication.Row("x".repeat(Integer.parseInt(words[2]))));
         }
-        System.out.println("imported, too old " + tooOld);
       }
       case "set" -> settings.set(words[1], words[2]);
       case "remove" -> settings.remove(words[1]);
-      case "outcome" -> System.out.println("too old " + settings.outcome(words[1]).tooOld());
+      case "outcome" ->
+          System.out.println("not answered " + settings.outcome(words[1]).notAnswered());
       case "number" -> numbers.set("queue", Double.parseDouble(words[1]));
       case "revoke" ->
           revocations.revoke(Revocation.member(words[1], Instant.now().plus(Duration.ofHours(1))));

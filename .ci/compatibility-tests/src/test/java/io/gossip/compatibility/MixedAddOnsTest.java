@@ -1,7 +1,5 @@
 package io.gossip.compatibility;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +43,7 @@ class MixedAddOnsTest {
     assertShares(released, present);
     assertShares(present, released);
     present.tell("outcome shop.writer");
-    present.awaitLine("too old []");
+    present.awaitLine("not answered []");
 
     released.tell("number 3");
     present.tell("number 4");
@@ -65,7 +63,6 @@ class MixedAddOnsTest {
     present.tell("import 5000 10");
 
     running.forEach(each -> each.awaitReport("rows", "10002 missed false"));
-    running.forEach(each -> assertThat(each.last("imported, ")).isEqualTo("too old 0"));
   }
 
   @ParameterizedTest

@@ -39,7 +39,6 @@ final class CachePair implements Messages {
   final LostMembers lostMembers;
   final Queue<MessageRefusedException.Reason> refusals = new ArrayDeque<>();
 
-  int tooOld;
   boolean isCutOff;
 
   private record Timer(long dueAt, Runnable task) {}
@@ -129,7 +128,7 @@ final class CachePair implements Messages {
     }
     published.add(Objects.requireNonNull(Eviction.read(payload)));
     deliver(false, name, payload);
-    return new Publication(1, tooOld, new CompletableFuture<>());
+    return new Publication(1, new CompletableFuture<>());
   }
 
   @Override

@@ -205,11 +205,4 @@ class EvictionsTest {
     pair.here.sender().start(pair);
     assertThat(pair.published).containsExactly(prices("sa"));
   }
-
-  @Test
-  void membersThatAreTooOldCauseOneWarning(CapturedOutput output) {
-    pair.tooOld = 2;
-    IntStream.range(0, 20).forEach(here::evict);
-    assertThat(output.getAll()).containsOnlyOnce("do not reach 2 of the members");
-  }
 }

@@ -55,7 +55,7 @@ class BesideAnotherRegistryTest {
             Shop.class,
             "shop",
             "gossip.loadbalancer.suspect=include", // a member without CPU time may be suspected
-            "gossip.loadbalancer.feedback.patience=2s");
+            "gossip.loadbalancer.feedback.min-wait=2s");
     both = servers.start("both");
     old = servers.start("old");
     member = cluster.plain("stock", Servers.offering(both));
