@@ -67,7 +67,7 @@ public final class LocalMessages implements Messages {
     thread.soon(() -> deliver(message));
     published++;
     waitingBytes += MESSAGE_OVERHEAD + message.size();
-    return new Publication(0, 0, CompletableFuture.completedStage(null));
+    return new Publication(0, CompletableFuture.completedStage(null));
   }
 
   @Override
@@ -79,7 +79,7 @@ public final class LocalMessages implements Messages {
   @Override
   public synchronized MessageStats stats() {
     return new MessageStats(
-        published, delivered, 0, refused, Duration.ZERO, Duration.ZERO, waiting(), 0);
+        published, delivered, 0, refused, Duration.ZERO, Duration.ZERO, waiting());
   }
 
   private int waiting() {

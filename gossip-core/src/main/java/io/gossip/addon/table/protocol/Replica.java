@@ -5,7 +5,6 @@ import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.extension.ExtensionHost;
 import io.gossip.swim.kernel.Kernel;
-import io.gossip.swim.kernel.Outbox;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.Message;
 import io.gossip.wire.TableEntry;
@@ -39,7 +38,6 @@ final class Replica implements TableInput {
   Replica(ExtensionHost host, TableName name, TableOutput output) {
     this.kernel = host.kernel();
     this.output = output;
-    Outbox outbox = kernel.outbox;
     this.table = new Table(name, () -> kernel.stats.drop(Drop.LIMIT));
     this.pages = new TablePages(kernel, table);
     this.publisher = new TablePublisher(kernel, host.self(), table, output, host.broadcasts());

@@ -33,7 +33,6 @@ final class TablePublisher {
   /** A write, with the members that are known to hold each key that still has too few. */
   private record Unconfirmed(long since, Map<String, Set<Peer>> holders) {}
 
-  private final Kernel kernel;
   private final LocalMember self;
   private final Table table;
   private final TableOutput output;
@@ -46,7 +45,6 @@ final class TablePublisher {
 
   TablePublisher(
       Kernel kernel, LocalMember self, Table table, TableOutput output, Broadcasts broadcasts) {
-    this.kernel = kernel;
     this.self = self;
     this.table = table;
     this.output = output;

@@ -404,7 +404,7 @@ final class Stub implements AutoCloseable {
             2.1,
             4),
         new GossipDescriptor.LastMinute(60, 130 + 30 * wave, 120 + 40 * wave, 2, 2, 1, 3, 0, 2, 0),
-        new MessageCounts(12, 40, 1, 2, 3, 0, 0, 0, 0, 7),
+        new MessageCounts(12, 40, 1, 2, 3, 0, 0, 0, 7),
         calls,
         outside);
   }
