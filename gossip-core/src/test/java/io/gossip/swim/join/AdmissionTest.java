@@ -151,6 +151,7 @@ class AdmissionTest {
   }
 
   @Test
+  @DisplayName("T-F 142: a joiner from before protocol version 6 is refused with the reason")
   void joinerFromBeforeTheReleaseIsToldToUpgrade() {
     SingleNodeHarness harness = new SingleNodeHarness();
     Actor joiner = harness.stranger("joiner");
