@@ -26,10 +26,39 @@ enum DeliberateBreak {
   GENERATED_SUBJECT("A generated node id cannot be revoked."),
   FIRST_REVOCATIONS("An instance is not ready before its first revocation list."),
   OWN_ROW("A process joins through the table of seeds only with a row of its own."),
-  MESSAGES_OF_OLD_MEMBERS(
-      "Members of the second release get and send no messages.",
+  OLD_MEMBERS(
+      "Members from before 661aeba6 cannot join.",
       "io.gossip.wire.MessageType.JOURNAL_",
-      "meter gossip.messages: COUNTER, no unit, tag type = journal");
+      "meter gossip.messages: COUNTER, no unit, tag type = journal",
+      "endpoint gossip, field messages.tooOld:",
+      "io.gossip.message.MessageStats(",
+      "io.gossip.message.MessageStats.tooOld()",
+      "io.gossip.message.MessageStats: had the components",
+      "io.gossip.message.Publication(",
+      "io.gossip.message.Publication.tooOld()",
+      "io.gossip.message.Publication: had the components",
+      "io.gossip.spring.settings.SettingOutcome(",
+      "io.gossip.spring.settings.SettingOutcome.tooOld()",
+      "io.gossip.spring.settings.SettingOutcome: had the components",
+      "io.gossip.registry.WriteResult.TOO_OLD:",
+      "io.gossip.setting.SettingUse$State.TOO_OLD:",
+      "io.gossip.swim.Rule.BROADCASTS:"),
+  OLD_NAMES(
+      "Names that served programs from before 661aeba6 are gone.",
+      "meter gossip.shell:",
+      "property gossip.loadbalancer.feedback.patience:",
+      "property gossip.loadbalancer.feedback.min-wait: java.time.Duration (is now",
+      "io.gossip.spring.GossipProperties$Feedback.patience()",
+      "io.gossip.spring.autoconfigure.GossipMessagesReportAutoConfiguration:",
+      "io.gossip.membership.MembershipEvent$Failed(",
+      "io.gossip.membership.MembershipEvent$Joined(",
+      "io.gossip.membership.MembershipEvent$Recovered(",
+      "io.gossip.membership.MembershipEvent$Suspected(",
+      "io.gossip.swim.SwimConfig(",
+      "io.gossip.swim.SwimConfig.further()",
+      "io.gossip.swim.SwimConfig.get(",
+      "io.gossip.swim.SwimConfigBuilder.set(",
+      "io.gossip.swim.SwimSetting:");
 
   private final String title;
 
