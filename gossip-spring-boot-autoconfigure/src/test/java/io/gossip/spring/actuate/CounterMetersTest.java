@@ -37,11 +37,7 @@ class CounterMetersTest {
             + 2 * List.of("range", "number", "table").size()
             + io.gossip.swim.SwimStats.Drop.values().length
             + io.gossip.netty.Refusals.Reason.values().length
-            + io.gossip.netty.ShellStats.Counter.values().length
-            + registry
-                .get("gossip.transport.events")
-                .meters()
-                .size(); // also under their former name
+            + io.gossip.netty.ShellStats.Counter.values().length;
     assertThat(registry.getMeters()).extracting(Meter::getId).hasSize(expected);
   }
 }

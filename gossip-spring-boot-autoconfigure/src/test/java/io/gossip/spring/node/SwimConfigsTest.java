@@ -152,10 +152,10 @@ class SwimConfigsTest {
   }
 
   @Test
-  void aSettingThatIsNoComponentIsCheckedLikeTheOthers() {
+  void negativeDurationIsRefusedWithItsProperty() {
     environment.setProperty("gossip.swim.pause-warning", "-1s");
     assertThatThrownBy(this::config)
-        .hasMessage("gossip.swim.pause-warning must be at least PT0S, but was 'PT-1S'");
+        .hasMessage("gossip.swim.pause-warning must not be negative, but was 'PT-1S'");
   }
 
   private SwimConfig config() {
