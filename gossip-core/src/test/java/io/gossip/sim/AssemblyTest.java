@@ -40,6 +40,7 @@ class AssemblyTest {
   @Test
   void assembledProcessesDoNotProbeAtTheSameTime() {
     Simulation sim = new Simulation(1).assembled(50);
+    sim.run(Duration.ofSeconds(3)); // members that start together fetch from each other at first
     List<Long> probes = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       long before = sent(sim);

@@ -107,6 +107,8 @@ class SignedTest {
 
   @Test
   void acceptedStatementsArePassedOnWithTheirSignatures() {
+    harness.advanceTime(Duration.ofSeconds(3)); // just after a common start, states are fetched
+
     insider.says(victim.refuted(3), stateOf(victim, "blue"), members.get(2).left());
     harness.advanceTime(Duration.ofSeconds(1));
 
