@@ -4,8 +4,6 @@ import io.gossip.Messages;
 import io.gossip.message.ReceivedMessage;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConstants;
 import org.springframework.cloud.bus.event.AckRemoteApplicationEvent;
@@ -15,7 +13,6 @@ import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 public final class GossipBusBridge implements BusBridge {
 
   private static final String NAME = "gossip.bus";
-  private static final Logger log = LoggerFactory.getLogger(GossipBusBridge.class);
 
   private final Messages messages;
   private final String name;

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,8 +30,7 @@ final class EvictionSender {
   private static final Logger log = LoggerFactory.getLogger(EvictionSender.class);
 
   private final CacheCounts counts;
-  private final LongSupplier clock;
-  private final long createdAt;
+
   private final BiConsumer<Runnable, Duration> timer;
 
   private final UnaryOperator<String> keyVersions;
@@ -45,14 +43,11 @@ final class EvictionSender {
   private boolean paused;
 
   EvictionSender(
-      CacheCounts counts,
-      LongSupplier clock,
-      BiConsumer<Runnable, Duration> timer,
-      UnaryOperator<String> keyVersions) {
+      CacheCounts counts, BiConsumer<Runnable, Duration> timer, UnaryOperator<String> keyVersions) {
+
     this.keyVersions = keyVersions;
     this.counts = counts;
-    this.clock = clock;
-    this.createdAt = clock.getAsLong();
+
     this.timer = timer;
   }
 

@@ -62,7 +62,7 @@ public final class SharedCaches {
     this.clock = clock;
     this.timer = timer;
     this.waitingThreads = waitingThreads;
-    this.sender = new EvictionSender(counts, clock, timer, cache -> keyVersions.of(cache));
+    this.sender = new EvictionSender(counts, timer, cache -> keyVersions.of(cache));
   }
 
   static boolean isPattern(String name) {
