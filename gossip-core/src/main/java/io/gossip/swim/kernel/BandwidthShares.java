@@ -15,9 +15,7 @@ public final class BandwidthShares {
     LIVENESS,
     /** New members and changes of state. They leave room for one datagram. */
     CHANGES,
-    /**
-     * Urgent news of extensions. It leaves room for two datagrams, and beyond that counts as DATA.
-     */
+    /** Urgent news of extensions. It leaves room for changes, and beyond that counts as DATA. */
     URGENT_DATA,
     /**
      * All other traffic of extensions. It gets what the others leave, and at least a quarter of the
@@ -55,6 +53,9 @@ public final class BandwidthShares {
   private final TokenBucket messages;
   private final double datagram;
 
+  /** Below this level, one more packet could take the room that changes need. */
+  private final double reserve;
+
   /**
    * Until then, extensions have had more than their quarter as urgent news. They must not take the
    * room that this leaves to members as well.
@@ -69,6 +70,7 @@ public final class BandwidthShares {
     this.messages = new TokenBucket(burst / MESSAGE_SHARE, rate / MESSAGE_SHARE);
     this.leftOver = new TokenBucket(burst / 2, rate);
     this.datagram = Math.min(config.maxPacketSize(), burst / MESSAGE_SHARE);
+    this.reserve = datagram + config.maxPacketSize();
   }
 
   /**
@@ -81,9 +83,9 @@ public final class BandwidthShares {
         switch (share) {
           case LIVENESS -> Math.max(level, departures.level(now));
           case CHANGES -> level - datagram;
-          case URGENT_DATA -> Math.max(level - 2 * datagram, room(now, Share.DATA));
+          case URGENT_DATA -> Math.max(level - reserve, room(now, Share.DATA));
           case DATA -> {
-            double free = now < urgentUntil ? level - 2 * datagram : level;
+            double free = now < urgentUntil ? level - reserve : level;
             yield Math.max(leftOver.level(now), Math.min(free, messages.level(now)));
           }
         };
@@ -97,7 +99,7 @@ public final class BandwidthShares {
 
   /** Counts a packet of a share. */
   void spend(long now, Share share, int bytes) {
-    if (share == Share.DATA || (share == Share.URGENT_DATA && !membership.has(now, 2 * datagram))) {
+    if (share == Share.DATA || (share == Share.URGENT_DATA && !membership.has(now, reserve))) {
       if (!leftOver.has(now, 1) && messages.has(now, 1)) {
         membership.spend(now, bytes);
       }

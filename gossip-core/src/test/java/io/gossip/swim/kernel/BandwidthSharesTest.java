@@ -6,6 +6,8 @@ import io.gossip.swim.SwimConfig;
 import io.gossip.swim.kernel.BandwidthShares.Share;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BandwidthSharesTest {
 
@@ -13,10 +15,12 @@ class BandwidthSharesTest {
   private static final int PACKET = 900;
 
   private final SwimConfig config = SwimConfig.lan();
-  private final BandwidthShares shares = new BandwidthShares(config);
+  private BandwidthShares shares = new BandwidthShares(config);
 
-  @Test
-  void burstOfSettingsLeavesRoomForAChangeAtAllTimes() {
+  @ParameterizedTest
+  @ValueSource(ints = {8_192, 16_384, 65_536})
+  void burstOfSettingsLeavesRoomForAChangeAtAllTimes(int bandwidth) {
+    shares = new BandwidthShares(config.toBuilder().bandwidth(bandwidth).build());
     for (long now = 0; now < 2_000 * MILLI; now += MILLI) {
       for (Share share : List.of(Share.URGENT_DATA, Share.DATA)) {
         sendAll(now, share);
