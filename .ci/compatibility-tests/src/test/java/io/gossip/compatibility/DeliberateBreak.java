@@ -47,7 +47,7 @@ enum DeliberateBreak {
       "Names that served programs from before 661aeba6 are gone.",
       "meter gossip.shell:",
       "property gossip.loadbalancer.feedback.patience:",
-      "property gossip.loadbalancer.feedback.min-wait: java.time.Duration (is now",
+      "property gossip.loadbalancer.feedback.min-wait:",
       "io.gossip.spring.GossipProperties$Feedback.patience()",
       "io.gossip.spring.autoconfigure.GossipMessagesReportAutoConfiguration:",
       "io.gossip.membership.MembershipEvent$Failed(",
