@@ -46,7 +46,7 @@ final class Replica implements TableInput {
     this.firstFetch = new FirstFetch(host, repair, output);
     this.download = new TableDownload(kernel, name);
     this.surveys = new Surveys(kernel, table, output);
-    this.successor = new SuccessorSearch(kernel, table, output);
+    this.successor = new SuccessorSearch(kernel, table, repair, output);
   }
 
   @Override
@@ -167,7 +167,7 @@ final class Replica implements TableInput {
           && checks.admits(sender, entry)
           && merge(entry)) {
         won.add(entry);
-        repair.entryReceived(now, sender);
+        repair.entryReceived(now, sender, entry);
       }
     }
     if (!won.isEmpty()) {

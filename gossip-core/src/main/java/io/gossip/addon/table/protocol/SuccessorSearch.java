@@ -18,14 +18,17 @@ final class SuccessorSearch {
 
   private final Kernel kernel;
   private final Table table;
+  private final TableRepair repair;
   private final TableOutput output;
   private long nonce;
   private boolean hasBegun;
+  private boolean isReliedOn;
   private long confirmedRoot;
 
-  SuccessorSearch(Kernel kernel, Table table, TableOutput output) {
+  SuccessorSearch(Kernel kernel, Table table, TableRepair repair, TableOutput output) {
     this.kernel = kernel;
     this.table = table;
+    this.repair = repair;
     this.output = output;
   }
 
@@ -47,6 +50,7 @@ final class SuccessorSearch {
   /** Answers the search of a member. Two that leave together must not rely on each other. */
   void requested(long now, Peer member, TableRequest request) {
     if (!hasBegun) {
+      isReliedOn = true;
       kernel.outbox.sendBare(
           now,
           member.address(),
@@ -63,9 +67,12 @@ final class SuccessorSearch {
     return isAnswer;
   }
 
-  /** Returns whether this node may be the last one that holds an entry. */
+  /**
+   * Returns whether this node may be the last one that holds an entry. A newcomer in the middle of
+   * its first copy is not, unless the member that it copies from is handing the table over.
+   */
   boolean isOpen() {
-    return confirmedRoot != table.root();
+    return confirmedRoot != table.root() && (isReliedOn || !repair.hasSuppliedAll());
   }
 
   void end() {

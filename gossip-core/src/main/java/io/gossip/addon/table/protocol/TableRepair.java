@@ -5,6 +5,7 @@ import io.gossip.swim.SwimStats.Drop;
 import io.gossip.swim.kernel.Kernel;
 import io.gossip.swim.view.Peer;
 import io.gossip.wire.Limits;
+import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableMessage.TablePage;
 import io.gossip.wire.TableMessage.TableRequest;
 import io.gossip.wire.TableMessage.TableRoot;
@@ -36,6 +37,9 @@ final class TableRepair {
     long firstRoot;
     int pages;
     boolean isWhole;
+
+    /** The sum of the hashes of the entries that the member has sent. */
+    long supplied;
   }
 
   /** The state of a repair after a page. */
@@ -73,10 +77,21 @@ final class TableRepair {
   }
 
   /** Notes that a member has sent a new entry. */
-  void entryReceived(long now, Peer member) {
-    if (isAsking(member)) {
+  void entryReceived(long now, Peer member, TableEntry entry) {
+    Walk walk = walks.get(member);
+    if (walk != null) {
       progressAt = now;
+      walk.supplied += entry.hash();
     }
+  }
+
+  /** Returns whether all entries come from active members that this node is still asking. */
+  boolean hasSuppliedAll() {
+    return table.root()
+        == walks.entrySet().stream()
+            .filter(walk -> walk.getKey().isActive())
+            .mapToLong(walk -> walk.getValue().supplied)
+            .sum();
   }
 
   /**

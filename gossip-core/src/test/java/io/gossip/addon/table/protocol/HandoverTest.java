@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossip.membership.MemberStatus;
 import io.gossip.sim.RollingRestarts;
 import io.gossip.sim.Seeds;
 import io.gossip.sim.SimNode;
@@ -11,6 +12,7 @@ import io.gossip.sim.SimTable;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.Clusters;
 import io.gossip.swim.SwimReport.Phase;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of a table when its holders come and go. */
@@ -56,6 +58,26 @@ class HandoverTest {
   }
 
   @Test
+  void aNewcomerThatIsStillCopyingTheTableLeavesAtOnce() {
+    Simulation sim = withFullTable();
+    SimNode newcomer = copyingNewcomer(sim);
+    newcomer.leave();
+    sim.runUntil("left", () -> sim.node(0).status(newcomer) == MemberStatus.LEFT, ofMillis(10));
+    assertThat(newcomer.settings().wasLastHolder()).isFalse();
+  }
+
+  @Test
+  void aNewcomerThatIsStillCopyingTheTableHandsOverWhatItHasWritten() {
+    Simulation sim = withFullTable();
+    SimNode newcomer = copyingNewcomer(sim);
+    newcomer.settings().write("payments", "off");
+    newcomer.leave();
+    sim.runUntil("left", () -> newcomer.phase() == Phase.LEFT, ofSeconds(5));
+    assertThat(List.of(sim.node(0), sim.node(1)))
+        .anyMatch(member -> member.settings().values().containsKey("payments"));
+  }
+
+  @Test
   void beingAloneDoesNotCountAsHavingTheTable() {
     Simulation sim = new Simulation(1).seeds(1).nodes(1);
     SimTable first = sim.node(0).settings();
@@ -81,6 +103,17 @@ class HandoverTest {
           sim.runUntil("answered", restarted::isAnsweredByMember, ofSeconds(1));
           assertThat(restarted.values()).containsOnlyKeys("payments");
         });
+  }
+
+  /** Adds a node that has no streams, and returns when it has a part of the table. */
+  private static SimNode copyingNewcomer(Simulation sim) {
+    SimNode newcomer = sim.add();
+    sim.runUntilConverged(ofSeconds(1));
+    sim.running().forEach(each -> sim.paths().blockStreams(newcomer.address(), each.address()));
+    newcomer.settings().fetch();
+    sim.runUntil("copying", () -> newcomer.settings().values().size() > 20, ofSeconds(2));
+    assertThat(newcomer.settings().values()).hasSizeLessThan(500);
+    return newcomer;
   }
 
   private static Simulation withFullTable() {
