@@ -23,6 +23,7 @@ final class BroadcastTrial implements AutoCloseable {
     GOSSIP,
     GOSSIP_KEYS,
     JGROUPS,
+    JGROUPS_KEYS,
     REDIS
   }
 
@@ -44,7 +45,8 @@ final class BroadcastTrial implements AutoCloseable {
         switch (carrier) {
           case GOSSIP -> new GossipBroadcast(false, listeners);
           case GOSSIP_KEYS -> new GossipBroadcast(true, listeners);
-          case JGROUPS -> new JGroupsBroadcast(listeners);
+          case JGROUPS -> new JGroupsBroadcast(false, listeners);
+          case JGROUPS_KEYS -> new JGroupsBroadcast(true, listeners);
           case REDIS -> new RedisBroadcast(listeners);
         };
     send(new byte[BYTES]); // opens the connections

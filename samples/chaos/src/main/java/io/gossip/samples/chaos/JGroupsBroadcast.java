@@ -5,22 +5,29 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import javax.crypto.spec.SecretKeySpec;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.Receiver;
 import org.jgroups.conf.ConfiguratorFactory;
 import org.jgroups.conf.ProtocolStackConfigurator;
+import org.jgroups.protocols.SYM_ENCRYPT;
+import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.stack.ProtocolStack;
 
 /** Channels of JGroups with its {@code tcp.xml}, on loopback and without diagnostics. */
 final class JGroupsBroadcast implements Broadcast {
 
   private final List<JChannel> channels = new ArrayList<>();
 
-  JGroupsBroadcast(List<Consumer<byte[]>> listeners) throws Exception {
+  JGroupsBroadcast(boolean withKeys, List<Consumer<byte[]>> listeners) throws Exception {
     List<Integer> ports = FreePorts.find(MEMBERS);
     for (Consumer<byte[]> listener : listeners) {
       JChannel channel = new JChannel(stack(ports.get(channels.size()), ports.get(0)));
+      if (withKeys) {
+        encrypt(channel.getProtocolStack());
+      }
       channel.name("member-" + channels.size());
       channel.setReceiver(
           new Receiver() {
@@ -37,6 +44,14 @@ final class JGroupsBroadcast implements Broadcast {
     Wait.until(
         "all channels have joined",
         () -> channels.stream().allMatch(channel -> channel.getView().size() == MEMBERS));
+  }
+
+  /** Adds {@code SYM_ENCRYPT} with its default cipher, where the manual of JGroups places it. */
+  private static void encrypt(ProtocolStack stack) throws Exception {
+    SYM_ENCRYPT encryption = new SYM_ENCRYPT();
+    encryption.setSecretKey(new SecretKeySpec(new byte[32], "AES"));
+    stack.insertProtocol(encryption, ProtocolStack.Position.BELOW, NAKACK2.class);
+    encryption.init();
   }
 
   private static ProtocolStackConfigurator stack(int port, int seedPort) throws Exception {

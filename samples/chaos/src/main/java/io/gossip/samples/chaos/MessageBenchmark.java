@@ -28,9 +28,6 @@ import picocli.CommandLine;
 @CommandLine.Command(name = "MessageBenchmark", showDefaultValues = true)
 public final class MessageBenchmark extends Measurement {
 
-  private static final List<Carrier> WITHOUT_BROKER =
-      List.of(Carrier.GOSSIP, Carrier.GOSSIP_KEYS, Carrier.JGROUPS);
-
   enum Part {
     /** How many messages a second arrive at all members. */
     RATE,
@@ -47,6 +44,12 @@ public final class MessageBenchmark extends Measurement {
       names = "--rounds",
       description = "Rounds of each carrier for rate and delay, after as many that do not count.")
   int rounds = 5;
+
+  @CommandLine.Option(
+      names = "--carrier",
+      split = ",",
+      description = "For rate and burst; the last one is the peer. Of ${COMPLETION-CANDIDATES}.")
+  List<Carrier> carriers = new ArrayList<>(List.of(Carrier.GOSSIP_KEYS, Carrier.JGROUPS_KEYS));
 
   @CommandLine.Option(names = "--seconds", description = "Length of a round.")
   int seconds = 3;
@@ -79,11 +82,11 @@ public final class MessageBenchmark extends Measurement {
   private void rates() throws Exception {
     Map<Carrier, long[]> rates =
         alternate(
-            WITHOUT_BROKER,
+            carriers,
             trial -> trial.rate(warmUp, window),
             trial -> LongStream.of(Math.round(trial.rate(seconds, window))));
-    long peer = percentile(Objects.requireNonNull(rates.get(Carrier.JGROUPS)), 50);
-    System.out.println("\n| carrier | messages a second, median (least to most) | of JGroups |");
+    long peer = percentile(Objects.requireNonNull(rates.get(carriers.getLast())), 50);
+    System.out.println("\n| carrier | messages a second, median (least to most) | of the peer |");
     System.out.println("|---|---|---|");
     rates.forEach((carrier, sorted) ->
         System.out.printf(
@@ -98,7 +101,7 @@ public final class MessageBenchmark extends Measurement {
   private void delays() throws Exception {
     Map<Carrier, long[]> delays =
         alternate(
-            List.of(Carrier.GOSSIP, Carrier.REDIS),
+            List.of(Carrier.GOSSIP_KEYS, Carrier.REDIS),
             trial -> {
               trial.rate(warmUp, 2); // so that the code for single messages is compiled
               trial.delayNanos(warmUp);
@@ -113,14 +116,14 @@ public final class MessageBenchmark extends Measurement {
 
   /** Lets the carriers take turns, and returns the sorted values of all rounds. */
   private Map<Carrier, long[]> alternate(
-      List<Carrier> carriers,
+      List<Carrier> compared,
       Consumer<BroadcastTrial> warm,
       Function<BroadcastTrial, LongStream> measure)
       throws Exception {
     Map<Carrier, BroadcastTrial> trials = new TreeMap<>();
     Map<Carrier, long[]> values = new TreeMap<>();
     try {
-      for (Carrier carrier : carriers) {
+      for (Carrier carrier : compared) {
         trials.put(carrier, new BroadcastTrial(carrier));
       }
       trials.values().forEach(warm);
@@ -150,7 +153,7 @@ public final class MessageBenchmark extends Measurement {
         "\n| carrier | messages | bytes | at all five | refused | time | retained heap a member |");
     System.out.println("|---|---|---|---|---|---|---|");
     boolean complete = true;
-    for (Carrier carrier : WITHOUT_BROKER) {
+    for (Carrier carrier : carriers) {
       if (!parts.contains(Part.RATE)) {
         warm(carrier);
       }
