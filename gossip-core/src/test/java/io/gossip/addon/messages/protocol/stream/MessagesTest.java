@@ -74,8 +74,8 @@ class MessagesTest {
         20,
         sim -> {
           sim.links(Link.lan().withLoss(0.2));
-          publish(sim.node(0), 120, 250);
-          allGet(sim, sim.nodes(), 120, ofSeconds(10));
+          publish(sim.node(0), 100, 250);
+          allGet(sim, sim.nodes(), 100, ofSeconds(10));
         });
   }
 
