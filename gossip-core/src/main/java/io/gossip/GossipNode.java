@@ -175,9 +175,9 @@ public final class GossipNode implements AutoCloseable {
   private void adopt(Shell started, Map<String, String> initial) {
     shell = started;
     try {
-      runs = runs.next(started.swimStats());
-      started.joined().thenAcceptAsync(joined::complete, dispatcher::execute);
-      state.attach(started, initial);
+      runs = runs.next(started.driver.swimStats());
+      started.driver.joined().thenAcceptAsync(joined::complete, dispatcher::execute);
+      state.attach(started.driver, initial);
     } catch (OutOfMemoryError e) {
       started.fail(e); // it is replaced in turn
     }
@@ -247,7 +247,7 @@ public final class GossipNode implements AutoCloseable {
    */
   public @Nullable CompletionStage<Void> catchingUp() {
     Shell running = running();
-    CompletableFuture<Void> end = running == null ? null : running.whenCaughtUp();
+    CompletableFuture<Void> end = running == null ? null : running.driver.whenCaughtUp();
     return end == null || end.isDone() ? null : end.minimalCompletionStage();
   }
 
@@ -362,7 +362,7 @@ public final class GossipNode implements AutoCloseable {
   public void forget(NodeId id) {
     Shell running = shell;
     if (running != null) {
-      running.forget(id);
+      running.driver.forget(id);
     }
   }
 
@@ -370,14 +370,14 @@ public final class GossipNode implements AutoCloseable {
   public void rejoin() {
     Shell running = shell;
     if (running != null) {
-      running.rejoin();
+      running.driver.rejoin();
     }
   }
 
   /** Returns the phase of this node; {@link SwimReport.Phase#LEFT} when it is not running. */
   public SwimReport.Phase phase() {
     Shell running = running();
-    return running == null ? SwimReport.Phase.LEFT : running.phase();
+    return running == null ? SwimReport.Phase.LEFT : running.driver.phase();
   }
 
   /**
@@ -386,7 +386,16 @@ public final class GossipNode implements AutoCloseable {
    */
   public boolean isSeedAlone() {
     Shell running = running();
-    return running != null && running.isSeedAlone();
+    return running != null && running.driver.isSeedAlone();
+  }
+
+  /**
+   * Returns whether a member has accepted this node, and has yet to send the rest of its view.
+   * Until then, {@link #members()} may lack most of the cluster.
+   */
+  public boolean isFetchingMembers() {
+    Shell running = running();
+    return running != null && running.driver.isFetchingMembers();
   }
 
   /** Returns what is wrong at this node, the most serious first; at most a second old. */
@@ -452,7 +461,7 @@ public final class GossipNode implements AutoCloseable {
       protection.keyring(keys);
       Shell running = shell;
       if (running != null) {
-        running.keyring(keys);
+        running.driver.keyring(keys);
       }
     } finally {
       lifecycle.unlock();
@@ -470,6 +479,7 @@ public final class GossipNode implements AutoCloseable {
       return notRunning();
     }
     return running
+        .driver
         .report()
         .thenApply(swim ->
             new NodeReport(
@@ -491,7 +501,7 @@ public final class GossipNode implements AutoCloseable {
    */
   public CompletionStage<List<TrailEntry>> trail(NodeId id) {
     Shell running = running();
-    return running == null ? notRunning() : running.trail(id);
+    return running == null ? notRunning() : running.driver.trail(id);
   }
 
   /**

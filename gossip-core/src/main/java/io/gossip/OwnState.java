@@ -1,7 +1,7 @@
 package io.gossip;
 
+import io.gossip.internal.run.NodeDriver;
 import io.gossip.internal.run.RunSettings;
-import io.gossip.internal.run.Shell;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class OwnState {
 
   private Map<String, String> current;
-  private @Nullable Shell running;
+  private @Nullable NodeDriver running;
 
   OwnState(Map<String, String> initial) {
     current = checked(new TreeMap<>(initial));
@@ -38,7 +38,8 @@ final class OwnState {
     });
     Map<String, String> valid = checked(next);
     if (running != null) {
-      running.update(copy); // first: on a full heap it throws, and nothing has changed
+      // First: on a full heap it throws, and nothing has changed.
+      running.update(copy);
     }
     current = valid;
   }
@@ -47,7 +48,7 @@ final class OwnState {
    * Connects a new run that was started with {@code initial}, and tells it what has changed since.
    */
   @SuppressWarnings("ReferenceEquality") // each change creates a new map
-  synchronized void attach(Shell started, Map<String, String> initial) {
+  synchronized void attach(NodeDriver started, Map<String, String> initial) {
     running = started;
     if (current == initial) {
       return;

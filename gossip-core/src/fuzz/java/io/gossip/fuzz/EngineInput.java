@@ -151,7 +151,6 @@ final class EngineInput {
   private long acceptStream() {
     InetSocketAddress from = source();
     output.setOtherEnd(--lastAccepted, from);
-    swim.accepted(now, lastAccepted, from);
     return lastAccepted;
   }
 

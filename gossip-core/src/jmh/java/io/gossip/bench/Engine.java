@@ -9,6 +9,7 @@ import io.gossip.membership.ProtocolRange;
 import io.gossip.sim.QuietExtensions;
 import io.gossip.swim.Output;
 import io.gossip.swim.Seed;
+import io.gossip.swim.Sharing;
 import io.gossip.swim.SwimConfig;
 import io.gossip.swim.engine.Swim;
 import io.gossip.wire.Header;
@@ -64,7 +65,9 @@ final class Engine implements Output {
             PROTOCOL,
             0,
             record(0));
-    swim = new Swim(self, SwimConfig.lan(), List.of(), new SplittableRandom(1), this);
+    swim =
+        new Swim(
+            self, SwimConfig.lan(), List.of(), new SplittableRandom(1), this, Sharing.NONE, null);
     QuietExtensions.addTo(swim);
     swim.start(0);
     for (int i = 1; i < size; i++) {

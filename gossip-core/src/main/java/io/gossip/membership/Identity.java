@@ -2,8 +2,6 @@ package io.gossip.membership;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * The identity of one process of a member: the member's id and the generation of the process.
@@ -23,13 +21,8 @@ public record Identity(NodeId id, long generation) {
     byte[] name = id.value().getBytes(StandardCharsets.UTF_8);
     ByteBuffer input = ByteBuffer.allocate(name.length + 1 + Long.BYTES);
     input.put(name).put((byte) 0).putLong(generation);
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(input.array());
-      long handle = ByteBuffer.wrap(digest).getLong();
-      return handle == 0 ? 1 : handle;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    long handle = ByteBuffer.wrap(Sha256.of(input.array())).getLong();
+    return handle == 0 ? 1 : handle;
   }
 
   @Override

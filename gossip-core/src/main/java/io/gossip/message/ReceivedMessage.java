@@ -1,6 +1,7 @@
 package io.gossip.message;
 
 import io.gossip.membership.NodeId;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
@@ -15,11 +16,18 @@ public final class ReceivedMessage {
 
   /** Creates a message with a copy of the payload. */
   public ReceivedMessage(NodeId publisher, boolean own, String name, byte[] payload, Duration age) {
+    this(publisher, own, name, ByteBuffer.wrap(payload), age);
+  }
+
+  /** Creates a message with a copy of the remaining bytes of a buffer, which stays unchanged. */
+  public ReceivedMessage(
+      NodeId publisher, boolean own, String name, ByteBuffer payload, Duration age) {
     this.publisher = publisher;
     this.own = own;
     this.name = name;
-    this.payload = payload.clone();
+    this.payload = new byte[payload.remaining()];
     this.age = age;
+    payload.get(payload.position(), this.payload);
   }
 
   /** Returns the member that published it. */

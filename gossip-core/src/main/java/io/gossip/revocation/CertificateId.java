@@ -1,7 +1,7 @@
 package io.gossip.revocation;
 
 import io.gossip.membership.Member;
-import io.gossip.wire.Sha256;
+import io.gossip.membership.Sha256;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;

@@ -2,8 +2,7 @@ package io.gossip.swim;
 
 import io.gossip.membership.OneLine;
 import java.net.IDN;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.Inet6Address;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,10 +161,9 @@ final class SeedText {
       return false;
     }
     try {
-      // Text in brackets that contains a colon is never looked up.
-      InetAddress.getByName("[" + (zone < 0 ? text : text.substring(0, zone)) + "]");
-      return text.indexOf(':') >= 0;
-    } catch (UnknownHostException e) {
+      Inet6Address.ofLiteral("[" + (zone < 0 ? text : text.substring(0, zone)) + "]");
+      return true;
+    } catch (IllegalArgumentException e) {
       return false;
     }
   }

@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.membership.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 

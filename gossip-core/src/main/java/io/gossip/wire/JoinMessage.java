@@ -30,11 +30,6 @@ public sealed interface JoinMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.JOIN;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(nonce);
       if (isAdditional) {
@@ -53,11 +48,6 @@ public sealed interface JoinMessage extends Message {
 
     static JoinAccepted read(ByteSource in) throws MalformedPacketException {
       return new JoinAccepted(in.int64(), (int) in.varint(Integer.MAX_VALUE));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.JOIN_ACCEPTED;
     }
 
     @Override
@@ -90,11 +80,6 @@ public sealed interface JoinMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.JOIN_REFUSED;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(nonce).int8(reason.code()).varint(generation).text(detail);
     }
@@ -111,11 +96,6 @@ public sealed interface JoinMessage extends Message {
 
     static Busy read(ByteSource in) throws MalformedPacketException {
       return new Busy(in.int64(), in.addresses(Limits.ALTERNATIVES));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.BUSY;
     }
 
     @Override
@@ -140,11 +120,6 @@ public sealed interface JoinMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.PAGE_REQUEST;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(after);
     }
@@ -159,11 +134,6 @@ public sealed interface JoinMessage extends Message {
 
     static Page read(ByteSource in) throws MalformedPacketException {
       return new Page(in.int64());
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.PAGE;
     }
 
     @Override
@@ -194,11 +164,6 @@ public sealed interface JoinMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.INTRODUCTION;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(nonce).address(address).longs(members).addresses(seeds);
     }
@@ -218,11 +183,6 @@ public sealed interface JoinMessage extends Message {
 
     static IntroductionAnswer read(ByteSource in) throws MalformedPacketException {
       return new IntroductionAnswer(in.int64(), Proof.ofCode(in.int8()));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.INTRODUCTION_ANSWER;
     }
 
     @Override

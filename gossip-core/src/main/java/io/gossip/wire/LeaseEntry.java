@@ -1,5 +1,6 @@
 package io.gossip.wire;
 
+import io.gossip.membership.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -93,10 +94,5 @@ public record LeaseEntry(
         (int) in.varint(Limits.LEASE_SECONDS),
         Fields.read(in),
         in.signature());
-  }
-
-  @Override
-  public MessageType type() {
-    return MessageType.LEASE_ENTRY;
   }
 }

@@ -14,11 +14,6 @@ public record LeaseRenewals(List<Long> keys) implements AddOnMessage {
   }
 
   @Override
-  public MessageType type() {
-    return MessageType.LEASE_RENEWALS;
-  }
-
-  @Override
   public void write(ByteSink to) {
     to.longs(keys);
   }

@@ -24,11 +24,6 @@ public record LeaseSums(int heldSeconds, List<Long> sums) implements AddOnMessag
   }
 
   @Override
-  public MessageType type() {
-    return MessageType.LEASE_SUMS;
-  }
-
-  @Override
   public void write(ByteSink to) {
     to.varint(heldSeconds).longs(sums);
   }

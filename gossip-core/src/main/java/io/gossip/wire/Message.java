@@ -19,7 +19,9 @@ public sealed interface Message
         RangeMessage,
         AddOnMessage {
 
-  MessageType type();
+  default MessageType type() {
+    return MessageType.of(this);
+  }
 
   /** Writes the body. {@link MessageType} reads it. */
   void write(ByteSink to);

@@ -1,64 +1,75 @@
 package io.gossip.wire;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of {@link Message} and the codes they have in packets. */
+/** The kinds of {@link Message}, each with its code in packets and its record. */
 public enum MessageType {
-  PING(1),
-  ACK(2),
-  WRONG_TARGET(3),
-  PING_REQ(4),
-  RELAYED_ACK(5),
-  NACK(6),
-  WATCH(7),
-  ALIVE(16),
-  SUSPECT(17),
-  DEAD(18),
-  LEFT(19),
-  STATE(20),
-  REFUTED(21),
-  BUCKET_HASHES(32),
-  DIGEST(33),
-  FETCH(34),
-  OFFER(35),
-  VIEW_FILTER(36),
-  UNREACHABLE_ZONE(37),
-  JOIN(48),
-  JOIN_ACCEPTED(49),
-  JOIN_REFUSED(50),
-  BUSY(51),
-  PAGE_REQUEST(52),
-  PAGE(53),
-  INTRODUCTION(54),
-  INTRODUCTION_ANSWER(55),
-  RANGE(56),
-  RANGE_ACK(57),
+  PING(1, ProbeMessage.Ping.class),
+  ACK(2, ProbeMessage.Ack.class),
+  WRONG_TARGET(3, ProbeMessage.WrongTarget.class),
+  PING_REQ(4, ProbeMessage.PingReq.class),
+  RELAYED_ACK(5, ProbeMessage.RelayedAck.class),
+  NACK(6, ProbeMessage.Nack.class),
+  WATCH(7, ProbeMessage.Watch.class),
+  ALIVE(16, Update.Alive.class),
+  SUSPECT(17, Update.Suspect.class),
+  DEAD(18, Update.Dead.class),
+  LEFT(19, Update.Left.class),
+  STATE(20, Update.State.class),
+  REFUTED(21, Update.Refuted.class),
+  BUCKET_HASHES(32, RepairMessage.BucketHashes.class),
+  DIGEST(33, RepairMessage.Digest.class),
+  FETCH(34, RepairMessage.Fetch.class),
+  OFFER(35, RepairMessage.Offer.class),
+  VIEW_FILTER(36, ViewFilter.class),
+  UNREACHABLE_ZONE(37, UnreachableZone.class),
+  JOIN(48, JoinMessage.Join.class),
+  JOIN_ACCEPTED(49, JoinMessage.JoinAccepted.class),
+  JOIN_REFUSED(50, JoinMessage.JoinRefused.class),
+  BUSY(51, JoinMessage.Busy.class),
+  PAGE_REQUEST(52, JoinMessage.PageRequest.class),
+  PAGE(53, JoinMessage.Page.class),
+  INTRODUCTION(54, JoinMessage.Introduction.class),
+  INTRODUCTION_ANSWER(55, JoinMessage.IntroductionAnswer.class),
+  RANGE(56, RangeMessage.Range.class),
+  RANGE_ACK(57, RangeMessage.RangeAck.class),
   // 64 to 66 are reserved. Members of 661aeba6 still send the first, which is skipped.
-  NUMBER_LIST(72),
-  TABLE_ROOT(80),
-  TABLE_ENTRY(81),
-  TABLE_REQUEST(82),
-  TABLE_PAGE(83),
-  TABLE_QUESTION(84),
-  TABLE_ANSWER(85),
-  LEASE_ENTRY(88),
-  LEASE_SUMS(89),
-  LEASE_RENEWALS(90),
-  STATUS_REQUEST(96),
-  STATUS_ANSWER(97);
+  NUMBER_LIST(72, NumberList.class),
+  TABLE_ROOT(80, TableMessage.TableRoot.class),
+  TABLE_ENTRY(81, TableEntry.class),
+  TABLE_REQUEST(82, TableMessage.TableRequest.class),
+  TABLE_PAGE(83, TableMessage.TablePage.class),
+  TABLE_QUESTION(84, TableMessage.TableQuestion.class),
+  TABLE_ANSWER(85, TableMessage.TableAnswer.class),
+  LEASE_ENTRY(88, LeaseEntry.class),
+  LEASE_SUMS(89, LeaseSums.class),
+  LEASE_RENEWALS(90, LeaseRenewals.class),
+  STATUS_REQUEST(96, StatusRequest.class),
+  STATUS_ANSWER(97, StatusAnswer.class);
 
   private static final @Nullable MessageType[] BY_CODE = new @Nullable MessageType[256];
+  private static final Map<Class<?>, MessageType> BY_RECORD = new LinkedHashMap<>();
 
   static {
     for (MessageType type : values()) {
       BY_CODE[type.code] = type;
+      BY_RECORD.put(type.record, type);
     }
   }
 
   private final int code;
+  private final Class<? extends Message> record;
 
-  MessageType(int code) {
+  MessageType(int code, Class<? extends Message> record) {
     this.code = code;
+    this.record = record;
+  }
+
+  static MessageType of(Message message) {
+    return Objects.requireNonNull(BY_RECORD.get(message.getClass()));
   }
 
   /** Returns the number of this type in packets, 1 to 255. */

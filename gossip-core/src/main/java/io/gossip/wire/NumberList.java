@@ -83,11 +83,6 @@ public record NumberList(boolean isReport, int round, long ageMillis, List<Line>
         : null;
   }
 
-  @Override
-  public MessageType type() {
-    return MessageType.NUMBER_LIST;
-  }
-
   private static short encode(double value) {
     int bits = Float.floatToIntBits((float) Math.max(-LARGEST, Math.min(LARGEST, value)));
     return (short) (Double.isFinite(value) ? (bits + 0x8000) >>> Short.SIZE : NONE);

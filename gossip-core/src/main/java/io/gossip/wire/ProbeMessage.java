@@ -22,11 +22,6 @@ public sealed interface ProbeMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.PING;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(nonce).int64(target).zeros(RESERVED);
     }
@@ -41,11 +36,6 @@ public sealed interface ProbeMessage extends Message {
 
     static Ack read(ByteSource in) throws MalformedPacketException {
       return new Ack(in.int64(), in.version());
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.ACK;
     }
 
     @Override
@@ -70,11 +60,6 @@ public sealed interface ProbeMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.WRONG_TARGET;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(nonce).int64(target);
     }
@@ -93,11 +78,6 @@ public sealed interface ProbeMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.PING_REQ;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(nonce).int64(target).zeros(RESERVED);
     }
@@ -113,11 +93,6 @@ public sealed interface ProbeMessage extends Message {
 
     static RelayedAck read(ByteSource in) throws MalformedPacketException {
       return new RelayedAck(in.int64(), in.int64(), in.incarnation());
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.RELAYED_ACK;
     }
 
     @Override
@@ -142,11 +117,6 @@ public sealed interface ProbeMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.NACK;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(nonce).int64(target);
     }
@@ -165,11 +135,6 @@ public sealed interface ProbeMessage extends Message {
 
     static Watch read(ByteSource in) throws MalformedPacketException {
       return new Watch(in.int64(), in.int64());
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.WATCH;
     }
 
     @Override

@@ -22,11 +22,6 @@ public sealed interface RangeMessage extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.RANGE;
-    }
-
-    @Override
     public void write(ByteSink sink) {
       sink.int64(nonce).int64(from).int64(to).varint(members).varint(waitMillis);
     }
@@ -48,11 +43,6 @@ public sealed interface RangeMessage extends Message {
 
     static RangeAck read(ByteSource in) throws MalformedPacketException {
       return new RangeAck(in.int64(), RangeStatus.ofCode(in.int8()), readNumber(in));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.RANGE_ACK;
     }
 
     @Override

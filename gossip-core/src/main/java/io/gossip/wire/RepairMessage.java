@@ -25,11 +25,6 @@ public sealed interface RepairMessage extends Message
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.BUCKET_HASHES;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int8(bits).varint(first).longs(sums);
     }
@@ -53,11 +48,6 @@ public sealed interface RepairMessage extends Message
 
     static Digest read(ByteSource in) throws MalformedPacketException {
       return new Digest(in.int64(), in.int64(), DigestEntry.readAll(in));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.DIGEST;
     }
 
     @Override
@@ -93,11 +83,6 @@ public sealed interface RepairMessage extends Message
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.FETCH;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.list(entries, DigestEntry::write);
     }
@@ -118,11 +103,6 @@ public sealed interface RepairMessage extends Message
 
     static Offer read(ByteSource in) throws MalformedPacketException {
       return new Offer(DigestEntry.readAll(in));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.OFFER;
     }
 
     @Override

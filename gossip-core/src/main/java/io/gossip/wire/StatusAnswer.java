@@ -13,11 +13,6 @@ public record StatusAnswer(long nonce, long last, boolean isRefused) implements 
   }
 
   @Override
-  public MessageType type() {
-    return MessageType.STATUS_ANSWER;
-  }
-
-  @Override
   public void write(ByteSink to) {
     to.int64(nonce).int64(last).flag(isRefused);
   }

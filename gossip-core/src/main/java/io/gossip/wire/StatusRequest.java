@@ -45,9 +45,4 @@ public record StatusRequest(
         in.text(Limits.ORIGIN_BYTES),
         in.signature());
   }
-
-  @Override
-  public MessageType type() {
-    return MessageType.STATUS_REQUEST;
-  }
 }

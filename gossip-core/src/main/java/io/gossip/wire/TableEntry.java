@@ -1,6 +1,7 @@
 package io.gossip.wire;
 
 import io.gossip.membership.NodeId;
+import io.gossip.membership.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -121,11 +122,6 @@ public record TableEntry(
         in.text(NodeId.MAX_BYTES),
         Write.readAll(in),
         in.signature());
-  }
-
-  @Override
-  public MessageType type() {
-    return MessageType.TABLE_ENTRY;
   }
 
   @Override

@@ -22,11 +22,6 @@ public sealed interface TableMessage extends AddOnMessage
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.TABLE_ROOT;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int8(table.code).int64(sum);
     }
@@ -56,11 +51,6 @@ public sealed interface TableMessage extends AddOnMessage
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.TABLE_REQUEST;
-    }
-
-    @Override
     public void write(ByteSink sink) {
       sink.int8(table.code).int64(nonce).int64(from).int64(to).longs(held);
     }
@@ -87,11 +77,6 @@ public sealed interface TableMessage extends AddOnMessage
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.TABLE_PAGE;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int8(table.code).int64(nonce).int64(last).int64(sum).flag(isWhole);
     }
@@ -102,11 +87,6 @@ public sealed interface TableMessage extends AddOnMessage
 
     static TableQuestion read(TableName table, ByteSource in) throws MalformedPacketException {
       return new TableQuestion(table, in.int64(), in.int64());
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.TABLE_QUESTION;
     }
 
     @Override
@@ -126,11 +106,6 @@ public sealed interface TableMessage extends AddOnMessage
     static TableAnswer read(TableName table, ByteSource in) throws MalformedPacketException {
       return new TableAnswer(
           table, in.int64(), EntryUse.ofCode(in.int8()), in.text(Limits.TABLE_DETAIL_BYTES));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.TABLE_ANSWER;
     }
 
     @Override

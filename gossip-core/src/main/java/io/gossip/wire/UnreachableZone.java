@@ -30,9 +30,4 @@ public record UnreachableZone(String name, int suspects, long holdMillis) implem
         ? "a count or a time out of range"
         : MessageRules.text(name, Member.MAX_ZONE_BYTES);
   }
-
-  @Override
-  public MessageType type() {
-    return MessageType.UNREACHABLE_ZONE;
-  }
 }

@@ -95,11 +95,6 @@ public sealed interface Update extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.ALIVE;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.text(id.value()).varint(generation).incarnation(incarnation).address(address);
       to.text(zone).int8(protocol.min()).int8(protocol.max()).varint(stateVersion);
@@ -133,11 +128,6 @@ public sealed interface Update extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.SUSPECT;
-    }
-
-    @Override
     public void write(ByteSink to) {
       Charges.write(charges, to.int64(handle).incarnation(incarnation));
     }
@@ -155,11 +145,6 @@ public sealed interface Update extends Message {
 
     static Dead read(ByteSource in) throws MalformedPacketException {
       return new Dead(in.int64(), in.incarnation(), Charges.read(in));
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.DEAD;
     }
 
     @Override
@@ -191,11 +176,6 @@ public sealed interface Update extends Message {
     }
 
     @Override
-    public MessageType type() {
-      return MessageType.REFUTED;
-    }
-
-    @Override
     public void write(ByteSink to) {
       to.int64(handle).incarnation(incarnation).signature(signature);
     }
@@ -220,11 +200,6 @@ public sealed interface Update extends Message {
 
     static Left read(ByteSource in) throws MalformedPacketException {
       return new Left(in.int64(), in.incarnation(), in.signature());
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.LEFT;
     }
 
     @Override
@@ -303,11 +278,6 @@ public sealed interface Update extends Message {
           in.list(Limits.STATE_KEYS, Entry.LEAST_BYTES, () -> Entry.read(in)),
           in.signature(),
           in.skipMarker(HOPS) ? in.int8() : 0);
-    }
-
-    @Override
-    public MessageType type() {
-      return MessageType.STATE;
     }
 
     @Override

@@ -51,11 +51,6 @@ public record ViewFilter(long nonce, long from, long to, List<Long> words)
   }
 
   @Override
-  public MessageType type() {
-    return MessageType.VIEW_FILTER;
-  }
-
-  @Override
   public void write(ByteSink sink) {
     sink.int64(nonce).int64(from).int64(to).longs(words);
   }

@@ -48,7 +48,7 @@ sealed interface Input {
   record Accepted(long stream, InetSocketAddress from) implements OfStream {
     @Override
     public void reach(Swim swim, long now) {
-      swim.accepted(now, stream, from);
+      swim.noticePause(now);
     }
   }
 

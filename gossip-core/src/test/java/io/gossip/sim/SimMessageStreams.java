@@ -203,7 +203,7 @@ final class SimMessageStreams implements StreamOutput {
 
   @Override
   public void received(NodeId publisher, Batch batch, long ageNanos) {
-    application.arrived(ByteBuffer.wrap(batch.reader().next()).getInt());
+    application.arrived(batch.reader().next().getInt());
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.gossip.sim;
 
+import io.gossip.membership.Sha256;
 import io.gossip.swim.Signer;
 import io.gossip.wire.OwnerKey;
-import io.gossip.wire.Sha256;
 import io.gossip.wire.Signature;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

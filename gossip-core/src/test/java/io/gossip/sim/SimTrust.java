@@ -2,7 +2,7 @@ package io.gossip.sim;
 
 import io.gossip.addon.registry.protocol.Trust;
 import io.gossip.membership.Member;
-import io.gossip.wire.Sha256;
+import io.gossip.membership.Sha256;
 import io.gossip.wire.Signature;
 import java.util.Arrays;
 import java.util.List;

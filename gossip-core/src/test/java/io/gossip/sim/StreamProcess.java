@@ -235,7 +235,7 @@ final class StreamProcess implements StreamOutput {
 
   @Override
   public void received(NodeId publisher, Batch batch, long ageNanos) {
-    Sent message = world.sent.get(ByteBuffer.wrap(batch.reader().next()).getInt());
+    Sent message = world.sent.get(batch.reader().next().getInt());
     if (!publisher.equals(message.publisher.id)
         || message.index < next.getOrDefault(message.publisher, 0)) {
       throw new Violation("M7: " + this + " gets " + message + " out of order");

@@ -102,7 +102,6 @@ class HostilePacketsTest {
   @MethodSource("rows")
   void packetOnAStreamChangesNothing(Row row) {
     Membership before = harness.swim.membership();
-    harness.swim.accepted(harness.now(), STREAM, STRANGER);
 
     byte[] frame = script.packet(row.bytes, STRANGERS_HANDLE);
     harness.swim.received(harness.now(), STREAM, ByteBuffer.wrap(frame));

@@ -310,7 +310,6 @@ public final class SingleNodeHarness {
   /** Lets the node accept a stream from this address. */
   public void accepts(long stream, InetSocketAddress from) {
     output.setOtherEnd(stream, from);
-    swim.accepted(now, stream, from);
   }
 
   /** Makes the application refuse members at this address. */

@@ -104,7 +104,9 @@ public final class TwoNodes {
               Map.of());
       // Packet size probes would add bytes.
       SwimConfig numbers = config.toBuilder().without(Rule.SIZE_TRIALS, Rule.PATH_CHECKS).build();
-      swim = new Swim(self, numbers, List.of(), new SplittableRandom(number), this);
+      swim =
+          new Swim(
+              self, numbers, List.of(), new SplittableRandom(number), this, Sharing.NONE, null);
       extend.accept(swim);
       swim.start(0);
     }

@@ -102,7 +102,7 @@ class ArchitectureTest {
    * Limits, formats and the recovery of a loop, of which a copy could drift apart from the node.
    */
   private static final String SHARED_WITH_THE_CORE =
-      "LastingLoop(\\$.*)?|Limits|MessageType|NumberNames|PacketWriter|Protocol|Sha256|Table|TableEntry|TableName|Utf8";
+      "LastingLoop(\\$.*)?|Limits|MessageType|NumberNames|PacketWriter|Protocol|Table|TableEntry|TableName|Utf8";
 
   @ArchTest
   static final ArchRule ofTheInsideOfTheCoreOnlyLimitsAndFormatsAreUsed =

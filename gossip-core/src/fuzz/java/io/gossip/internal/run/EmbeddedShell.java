@@ -1,6 +1,8 @@
 package io.gossip.internal.run;
 
+import io.gossip.internal.address.AddressChooser;
 import io.gossip.internal.address.AddressMonitor;
+import io.gossip.internal.address.AdvertisedAddress;
 import io.gossip.internal.address.LocalPorts;
 import io.gossip.internal.address.SeedResolver;
 import io.gossip.internal.delivery.EventDispatcher;
@@ -72,15 +74,20 @@ public final class EmbeddedShell {
     Member self = settings.self(SELF);
     dispatcher =
         new EventDispatcher("fuzz", 1, stats, new Membership(0, 0, self, List.of(), List.of()));
+    SeedResolver resolver = new SeedResolver("fuzz-resolver", stats, LocalPorts.NONE);
     driver =
         new NodeDriver(
             settings,
-            new AddressMonitor(settings.id(), SELF),
+            new AddressMonitor(
+                settings.id(),
+                new AddressChooser(settings.address(), resolver),
+                new AdvertisedAddress(SELF.getAddress(), "given", false),
+                SELF.getPort()),
             new RunIo(
                 Transport.of(TransportType.NIO),
                 server.eventLoop(),
                 new EngineFaults(stats),
-                new SeedResolver("fuzz-resolver", stats, LocalPorts.NONE),
+                resolver,
                 StreamLimits.DEFAULT),
             new Sockets(server, datagrams),
             new NodeParts(

@@ -4,7 +4,11 @@ import io.gossip.crypto.Key;
 import io.gossip.crypto.Keyring;
 import io.gossip.crypto.PacketCipher;
 import io.gossip.crypto.PacketLimits;
+import io.gossip.internal.address.AddressChooser;
 import io.gossip.internal.address.AddressMonitor;
+import io.gossip.internal.address.AdvertisedAddress;
+import io.gossip.internal.address.LocalPorts;
+import io.gossip.internal.address.SeedResolver;
 import io.gossip.internal.delivery.EventDispatcher;
 import io.gossip.internal.io.DatagramHandler;
 import io.gossip.internal.io.Datagrams;
@@ -122,7 +126,13 @@ public class RefusalBenchmark {
       SourceSocket source =
           new SourceSocket(
               channel,
-              new AddressMonitor(self.id(), self.address()),
+              new AddressMonitor(
+                  self.id(),
+                  new AddressChooser(
+                      settings.address(),
+                      new SeedResolver("benchmark-resolver", stats, LocalPorts.NONE)),
+                  new AdvertisedAddress(self.address().getAddress(), "given", false),
+                  self.address().getPort()),
               own -> channel.newSucceededFuture(),
               channel.pipeline()::first);
       handler =

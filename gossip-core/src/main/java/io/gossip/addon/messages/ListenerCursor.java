@@ -6,6 +6,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.message.MessageListener;
 import io.gossip.message.MissedMessages;
 import io.gossip.message.ReceivedMessage;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -115,7 +116,7 @@ final class ListenerCursor implements CallQueue.Backlog {
       reader = begun.batch.reader();
       calls += next.calls();
     }
-    byte[] payload = reader.next();
+    ByteBuffer payload = reader.next();
     ReceivedMessage message =
         new ReceivedMessage(begun.publisher, begun.isOwn, reader.name(), payload, begun.age);
     calls--;

@@ -42,7 +42,7 @@ public final class AddressMonitor {
   private record Announced(InetSocketAddress address, String source) {}
 
   private final NodeId id;
-  private final @Nullable AddressChooser chooser;
+  private final AddressChooser chooser;
   private final boolean isChosen;
   private final boolean wasLocal;
   private final Map<Seed, InetSocketAddress> seeds = new LinkedHashMap<>();
@@ -55,21 +55,11 @@ public final class AddressMonitor {
 
   /** Monitors an address that was chosen or configured at the start. */
   public AddressMonitor(NodeId id, AddressChooser chooser, AdvertisedAddress first, int port) {
-    this(id, chooser, first.isChosen(), announced(first, port));
-  }
-
-  /** Announces an address that is never checked. */
-  public AddressMonitor(NodeId id, InetSocketAddress address) {
-    this(id, null, false, new Announced(address, "given"));
-  }
-
-  private AddressMonitor(
-      NodeId id, @Nullable AddressChooser chooser, boolean isChosen, Announced announced) {
     this.id = id;
     this.chooser = chooser;
-    this.isChosen = isChosen;
-    this.announced = announced;
-    this.wasLocal = chooser != null && chooser.isHere(announced.address);
+    this.isChosen = first.isChosen();
+    this.announced = announced(first, port);
+    this.wasLocal = chooser.isHere(announced.address);
   }
 
   private static Announced announced(AdvertisedAddress address, int port) {
@@ -116,7 +106,7 @@ public final class AddressMonitor {
    * lack of sockets.
    */
   public boolean isSettled(SwimReport.Phase phase) {
-    if (chooser == null || !(isChosen || wasLocal)) {
+    if (!(isChosen || wasLocal)) {
       return true;
     }
     InetSocketAddress now = announced.address;
@@ -131,7 +121,7 @@ public final class AddressMonitor {
    * @return whether the node announces another address from now on
    */
   public boolean checkAddress(SwimReport.Phase phase, Membership view) {
-    if (chooser == null || !(isChosen || wasLocal)) {
+    if (!(isChosen || wasLocal)) {
       return false;
     }
     InetSocketAddress now = announced.address;
@@ -156,7 +146,7 @@ public final class AddressMonitor {
               "No other member is heard at " + host(now) + ". ");
     }
     if (change(
-        isChosen ? chooser.chooseAgain(others, seeds.values(), false) : resolvedHost(chooser),
+        isChosen ? chooser.chooseAgain(others, seeds.values(), false) : lookUpHost(),
         LOST + host(now) + ". ")) {
       return true;
     }
@@ -165,7 +155,7 @@ public final class AddressMonitor {
   }
 
   /** Returns the new address of the configured host, once the name server knows it. */
-  private @Nullable AdvertisedAddress resolvedHost(AddressChooser chooser) {
+  private @Nullable AdvertisedAddress lookUpHost() {
     chooser.lookUpAgain(found -> resolvedHost = found);
     InetAddress found = resolvedHost;
     return found == null || found.isLoopbackAddress()
@@ -183,8 +173,7 @@ public final class AddressMonitor {
   public boolean joinRequestedFrom(InetSocketAddress joiner, Membership view) {
     boolean isLoopback = announced.address.getAddress().isLoopbackAddress();
     boolean isOpen = view.members().size() == 1 || isLoopback;
-    return chooser != null
-        && isChosen
+    return isChosen
         && isOpen
         && !joiner.getAddress().isLoopbackAddress()
         && change(chooser.chooseAgain(List.of(joiner), seeds.values(), !isLoopback), "");

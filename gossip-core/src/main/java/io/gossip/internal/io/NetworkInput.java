@@ -14,9 +14,6 @@ public interface NetworkInput {
   /** Handles the end of a read. {@code more} says that further datagrams may be waiting. */
   void readComplete(boolean more);
 
-  /** Handles a stream that another process has opened. */
-  void accepted(long stream, InetSocketAddress from);
-
   /** Notes that the other host has accepted the connection of a stream. */
   void reached(long stream);
 

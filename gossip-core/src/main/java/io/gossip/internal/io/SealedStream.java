@@ -133,7 +133,7 @@ final class SealedStream extends ChannelDuplexHandler {
       return;
     }
     // A copy, because a frame may have to wait until the one before it is answered.
-    ctx.fireChannelRead(Unpooled.copiedBuffer(plain));
+    ctx.fireChannelRead(ctx.alloc().ioBuffer(plain.remaining()).writeBytes(plain));
   }
 
   @Override

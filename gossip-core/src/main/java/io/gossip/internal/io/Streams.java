@@ -308,7 +308,6 @@ public final class Streams {
         unproven.remove(stream.id()); // it has shown a key
       }
       active.put(stream.id(), stream);
-      receiver.accepted(stream.id(), from);
     } else if (active.containsKey(stream.id())) {
       receiver.connected(stream.id());
     }

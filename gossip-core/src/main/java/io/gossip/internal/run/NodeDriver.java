@@ -19,6 +19,7 @@ import io.gossip.internal.io.Streams;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
 import io.gossip.membership.NodeId;
+import io.gossip.membership.TrailEntry;
 import io.gossip.netty.Protection;
 import io.gossip.netty.ShellStats;
 import io.gossip.netty.Signing;
@@ -36,6 +37,7 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -91,6 +93,7 @@ public final class NodeDriver implements NetworkInput {
   final AfterPause afterPause = new AfterPause(System::currentTimeMillis);
 
   private volatile boolean isSeedAlone;
+  private volatile boolean isFetchingMembers;
   private volatile SwimReport.Phase phase = SwimReport.Phase.ALONE;
 
   // For the event loop only
@@ -306,7 +309,13 @@ public final class NodeDriver implements NetworkInput {
     return phase;
   }
 
-  boolean isSeedAlone() {
+  /** Returns whether a member has accepted the node, and has yet to send the rest of its view. */
+  public boolean isFetchingMembers() {
+    return isFetchingMembers;
+  }
+
+  /** Returns whether the node is a seed, and knows no other member. */
+  public boolean isSeedAlone() {
     return isSeedAlone;
   }
 
@@ -321,13 +330,43 @@ public final class NodeDriver implements NetworkInput {
   }
 
   /** Completes on the I/O thread once the node has found another member. */
-  CompletableFuture<Membership> joined() {
+  public CompletableFuture<Membership> joined() {
     return joined;
   }
 
   /** Completes on the I/O thread when the node has left or has been stopped. */
   CompletableFuture<BroadcastProgress.Result> left() {
     return departure.result();
+  }
+
+  /** Completes when the view has caught up with the last pause of this process. */
+  public CompletableFuture<Void> whenCaughtUp() {
+    return afterPause.whenCurrent();
+  }
+
+  /** Changes this node's state. */
+  public void update(Map<String, @Nullable String> changes) {
+    post((engine, now) -> engine.update(now, changes));
+  }
+
+  /** Forgets a departed member. */
+  public void forget(NodeId member) {
+    post((engine, now) -> engine.forget(now, member));
+  }
+
+  /** Asks the seeds again to take this node into the cluster. */
+  public void rejoin() {
+    post(Swim::rejoin);
+  }
+
+  /** Returns the report of the state machine; completes on the I/O thread. */
+  public CompletableFuture<SwimReport> report() {
+    return ask(Swim::report);
+  }
+
+  /** Returns the evidence trail of a member; completes on the I/O thread. */
+  public CompletableFuture<List<TrailEntry>> trail(NodeId member) {
+    return ask((engine, now) -> engine.trail(now, member));
   }
 
   /** Passes an input to the state machine, on the event loop; does nothing after a stop. */
@@ -376,7 +415,7 @@ public final class NodeDriver implements NetworkInput {
   }
 
   /** Replaces the keys. */
-  void keyring(Keyring keys) {
+  public void keyring(Keyring keys) {
     execute(() -> datagrams.keyring(keys));
   }
 
@@ -419,11 +458,6 @@ public final class NodeDriver implements NetworkInput {
   public void readComplete(boolean more) {
     inputWaiting = more;
     flushAndSetTimer();
-  }
-
-  @Override
-  public void accepted(long stream, InetSocketAddress from) {
-    input(now -> swim.accepted(now, stream, from));
   }
 
   @Override
@@ -519,6 +553,7 @@ public final class NodeDriver implements NetworkInput {
       }
     }
     SwimReport.Phase reached = swim.phase();
+    isFetchingMembers = swim.isFetchingMembers();
     isSeedAlone = current.members().size() == 1 && swim.isSeed();
     if (reached != phase) {
       if (reached == SwimReport.Phase.CONFLICT) {

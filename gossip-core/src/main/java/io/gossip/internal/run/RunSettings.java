@@ -46,54 +46,33 @@ public record RunSettings(
 
   /** Returns the same settings for another id. */
   public RunSettings named(NodeId newId) {
-    return new RunSettings(
-        newId,
-        generation,
-        zone,
-        state,
-        swim,
-        seeds,
-        bindHost,
-        bindPort,
-        portAttempts,
-        address,
-        transport);
+    return with(newId, generation, state, seeds);
   }
 
   /** Returns the same settings for a new run. */
   public RunSettings run(long newGeneration, Map<String, String> newState) {
-    return new RunSettings(
-        id,
-        newGeneration,
-        zone,
-        newState,
-        swim,
-        seeds,
-        bindHost,
-        bindPort,
-        portAttempts,
-        address,
-        transport);
-  }
-
-  /**
-   * Checks a member's state against the limits.
-   *
-   * @throws IllegalArgumentException if it exceeds one
-   */
-  public static void checkState(Map<String, String> state) {
-    Swim.checkState(state);
+    return with(id, newGeneration, newState, seeds);
   }
 
   /** Returns the same settings with other seeds. */
   RunSettings withSeeds(List<Seed> newSeeds) {
+    return with(id, generation, state, newSeeds);
+  }
+
+  /** Checks a whole state against the limits, as {@link Swim#checkState} does. */
+  public static void checkState(Map<String, String> state) {
+    Swim.checkState(state);
+  }
+
+  private RunSettings with(
+      NodeId id, long generation, Map<String, String> state, List<Seed> seeds) {
     return new RunSettings(
         id,
         generation,
         zone,
         state,
         swim,
-        newSeeds,
+        seeds,
         bindHost,
         bindPort,
         portAttempts,

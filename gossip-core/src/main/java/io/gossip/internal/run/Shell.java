@@ -15,16 +15,12 @@ import io.gossip.internal.io.Sockets;
 import io.gossip.internal.io.StreamLimits;
 import io.gossip.internal.io.Transport;
 import io.gossip.membership.AddressText;
-import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
 import io.gossip.membership.OneLine;
 import io.gossip.membership.Problem;
-import io.gossip.membership.TrailEntry;
 import io.gossip.netty.Protection;
 import io.gossip.netty.ShellStartException;
 import io.gossip.swim.SwimReport;
-import io.gossip.swim.SwimStats;
-import io.gossip.swim.engine.Swim;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.FastThreadLocal;
 import java.net.InetSocketAddress;
@@ -62,7 +58,7 @@ public final class Shell {
   final Sockets sockets;
   private final InetSocketAddress bound;
   private final AddressMonitor address;
-  final NodeDriver driver;
+  public final NodeDriver driver;
   private final Set<NodeId> failing = ConcurrentHashMap.newKeySet();
   private final Recovery recovery;
   private volatile boolean isLeaving;
@@ -212,11 +208,6 @@ public final class Shell {
     }
   }
 
-  /** Replaces the keys. {@link Protection#keyring(Keyring)} must have been called before. */
-  public void keyring(Keyring keys) {
-    driver.keyring(keys);
-  }
-
   /** Returns the address that the node listens on. */
   public InetSocketAddress bound() {
     return bound;
@@ -235,16 +226,6 @@ public final class Shell {
   /** Returns {@code epoll} or {@code nio}. */
   public String transport() {
     return io.transport().name();
-  }
-
-  /** Returns the phase of the node. */
-  public SwimReport.Phase phase() {
-    return driver.phase();
-  }
-
-  /** Returns whether the node is a seed, and knows no other member. */
-  public boolean isSeedAlone() {
-    return driver.isSeedAlone();
   }
 
   /** Returns the problems that the last check found. */
@@ -268,29 +249,9 @@ public final class Shell {
     return isLeaving;
   }
 
-  /** Returns the counters of the state machine. */
-  public SwimStats swimStats() {
-    return driver.swimStats();
-  }
-
   /** Returns whether the caller is the I/O thread, which must not wait for itself. */
   public boolean isIoThread() {
     return loop.inEventLoop();
-  }
-
-  /** Completes on the I/O thread once the node has found another member. */
-  public CompletableFuture<Membership> joined() {
-    return driver.joined();
-  }
-
-  /** Completes when the view has caught up with the last pause of this process. */
-  public CompletableFuture<Void> whenCaughtUp() {
-    return driver.afterPause.whenCurrent();
-  }
-
-  /** Changes this node's state. */
-  public void update(Map<String, @Nullable String> changes) {
-    driver.post((swim, now) -> swim.update(now, changes));
   }
 
   /**
@@ -309,26 +270,6 @@ public final class Shell {
         throw e;
       }
     }
-  }
-
-  /** Forgets a departed member. */
-  public void forget(NodeId id) {
-    driver.post((swim, now) -> swim.forget(now, id));
-  }
-
-  /** Asks the seeds again to take this node into the cluster. */
-  public void rejoin() {
-    driver.post((swim, now) -> swim.rejoin(now));
-  }
-
-  /** Returns the report of the state machine; completes on the I/O thread. */
-  public CompletableFuture<SwimReport> report() {
-    return driver.ask(Swim::report);
-  }
-
-  /** Returns the evidence trail of a member; completes on the I/O thread. */
-  public CompletableFuture<List<TrailEntry>> trail(NodeId id) {
-    return driver.ask((swim, now) -> swim.trail(now, id));
   }
 
   /**
@@ -360,7 +301,7 @@ public final class Shell {
 
   /** Leaves the cluster. Waits for the result, but not on the I/O thread. */
   public void leaveAndWait() {
-    SwimReport.Phase phase = phase();
+    SwimReport.Phase phase = driver.phase();
     if (phase == SwimReport.Phase.CONFLICT || phase == SwimReport.Phase.LEFT) {
       return;
     }

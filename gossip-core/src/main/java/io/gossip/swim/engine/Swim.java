@@ -71,19 +71,9 @@ public final class Swim {
    * @param self the member to announce: id, generation (the start time in milliseconds since 1970),
    *     address, zone and first state; incarnation 0, ALIVE
    * @param seeds where to ask to be taken into the cluster; may be empty
-   * @throws IllegalArgumentException if the state exceeds a limit
-   */
-  public Swim(
-      Member self, SwimConfig config, List<Seed> seeds, RandomGenerator random, Output output) {
-    this(self, config, seeds, random, output, Sharing.NONE, null);
-  }
-
-  /**
-   * Creates the state machine of a process that may sign its statements, and may be one of many in
-   * a simulation.
-   *
    * @param sharing lets the views of simulated processes share equal records
    * @param signer {@code null} if the process does not sign
+   * @throws IllegalArgumentException if the state exceeds a limit
    */
   public Swim(
       Member self,
@@ -175,8 +165,7 @@ public final class Swim {
 
   /** Notices a pause of this process, as each input does, and does nothing else. */
   public void noticePause(long now) {
-    enter(now);
-    settle(now);
+    input(now, _ -> {});
   }
 
   /** Handles a datagram. Never throws because of its content. */
@@ -198,22 +187,12 @@ public final class Swim {
    * #connected} shows that its process takes part.
    */
   public void reached(long now, long stream) {
-    enter(now);
-    kernel.streams.reached(stream);
-    settle(now);
+    input(now, _ -> kernel.streams.reached(stream));
   }
 
   /** Handles the opening of a stream that {@link Output#connect} asked for. */
   public void connected(long now, long stream) {
-    enter(now);
-    kernel.streams.connected(now, stream);
-    settle(now);
-  }
-
-  /** Handles a stream that another process has opened; frames may follow. */
-  public void accepted(long now, long stream, InetSocketAddress from) {
-    enter(now);
-    settle(now);
+    input(now, _ -> kernel.streams.connected(now, stream));
   }
 
   /** Handles a frame from a stream. Never throws because of its content. */
@@ -233,23 +212,17 @@ public final class Swim {
 
   /** Handles the reason why the other end has refused a stream. {@link #closed} follows. */
   public void declined(long now, long stream, String reason) {
-    enter(now);
-    joins.joining.declined(now, stream, reason);
-    settle(now);
+    input(now, _ -> joins.joining.declined(now, stream, reason));
   }
 
   /** Handles the end of a stream, or a stream that could not be opened. */
   public void closed(long now, long stream, StreamEnd end) {
-    enter(now);
-    streamReceiver.closed(now, stream, end);
-    settle(now);
+    input(now, _ -> streamReceiver.closed(now, stream, end));
   }
 
   /** Handles the result of a seed look-up; there are no addresses if it failed. */
   public void resolved(long now, Seed seed, List<InetSocketAddress> addresses) {
-    enter(now);
-    joins.seeds.resolved(now, seed, addresses);
-    settle(now);
+    input(now, _ -> joins.seeds.resolved(now, seed, addresses));
   }
 
   /** Changes the address at which other members reach this process, and tells them. */
@@ -291,12 +264,10 @@ public final class Swim {
    * once.
    */
   public void reportFailure(long now, NodeId id) {
-    enter(now);
-    detector.reportFailure(now, id);
-    settle(now);
+    input(now, _ -> detector.reportFailure(now, id));
   }
 
-  /** Runs an input of an extension, such as a write of the application, and passes it the time. */
+  /** Runs an input, such as a write to an extension, and passes it the time. */
   public void input(long now, LongConsumer input) {
     enter(now);
     input.accept(now);
@@ -318,16 +289,12 @@ public final class Swim {
 
   /** Asks the seeds again now. */
   public void rejoin(long now) {
-    enter(now);
-    joins.seeds.begin(now);
-    settle(now);
+    input(now, _ -> joins.seeds.begin(now));
   }
 
   /** Joins through members that the failed run before this one knew, if they still run. */
   public void returnTo(long now, List<Member> former) {
-    enter(now);
-    joins.returnTo(now, former);
-    settle(now);
+    input(now, _ -> joins.returnTo(now, former));
   }
 
   /**
@@ -335,9 +302,7 @@ public final class Swim {
    * time-out is over: see {@link #isSpreading} and {@link #spreadConfirmed}.
    */
   public void spread(long now) {
-    enter(now);
-    spreader.announcement.begin(now, kernel.list.self().newestState(1));
-    settle(now);
+    input(now, _ -> spreader.announcement.begin(now, kernel.list.self().newestState(1)));
   }
 
   /**
@@ -346,9 +311,7 @@ public final class Swim {
    * time-out. Packets are still answered as long as the caller hands them in.
    */
   public void leave(long now) {
-    enter(now);
-    handover.begin(now);
-    settle(now);
+    input(now, _ -> handover.begin(now));
   }
 
   // Before and after each input
@@ -420,6 +383,11 @@ public final class Swim {
   /** Returns whether this node is among its own seeds, a source lists it, or it has no seeds. */
   public boolean isSeed() {
     return joins.seeds.isSeed();
+  }
+
+  /** Returns whether a member has accepted this node, and has yet to send the rest of its view. */
+  public boolean isFetchingMembers() {
+    return joins.joining.awaitsPages();
   }
 
   /** Returns whether a member has shown the same view since this time, or there is no other. */

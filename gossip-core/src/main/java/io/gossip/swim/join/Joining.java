@@ -121,6 +121,11 @@ public final class Joining implements Streams.Owner {
         .anyMatch(attempt -> !attempt.isKnock && attempt.mayBeAnsweredSoon(now));
   }
 
+  /** Returns whether a member has accepted this node, and has yet to send the rest of its view. */
+  public boolean awaitsPages() {
+    return pages.isAsking();
+  }
+
   /** Returns whether this node takes part, knows no member at this address and does not ask it. */
   boolean mayAsk(InetSocketAddress address) {
     return takesPart()

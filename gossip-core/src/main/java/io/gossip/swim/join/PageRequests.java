@@ -80,6 +80,10 @@ final class PageRequests {
     }
   }
 
+  boolean isAsking() {
+    return !asked.isEmpty();
+  }
+
   /** Notes that a stream has ended. */
   void forget(long stream) {
     waiting.remove(stream);

@@ -1,6 +1,5 @@
 package io.gossip.swim.view;
 
-import io.gossip.wire.PacketWriter;
 import io.gossip.wire.Update;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,16 +60,6 @@ public final class Dissemination {
    * is larger.
    */
   private int stateCredit;
-
-  /**
-   * Creates an empty instance.
-   *
-   * @param multiplier λ: a rumor is sent more often the higher this and the larger the cluster is
-   * @param capacity the most rumors that wait; of more, the one that was sent most often is dropped
-   */
-  Dissemination(int multiplier, int capacity) {
-    this(multiplier, capacity, PacketWriter::sizeOf);
-  }
 
   public Dissemination(int multiplier, int capacity, ToIntFunction<Update> sizeOf) {
     if (multiplier < 1 || capacity < 1) {

@@ -100,11 +100,11 @@ class ShellTest {
 
       await()
           .untilAsserted(() ->
-              assertThat(shell.swimStats().count(SwimStats.Counter.DATAGRAMS_RECEIVED))
+              assertThat(shell.driver.swimStats().count(SwimStats.Counter.DATAGRAMS_RECEIVED))
                   .isEqualTo(sizes.length));
       assertThat(dropped()).isEqualTo(sizes.length);
       assertAlive();
-      assertThat(shell.swimStats().count(SwimStats.Counter.DATAGRAMS_SENT)).isZero();
+      assertThat(shell.driver.swimStats().count(SwimStats.Counter.DATAGRAMS_SENT)).isZero();
     }
   }
 
@@ -168,7 +168,7 @@ class ShellTest {
   void aWatchLinkMayBeSilentForAnyLengthOfTime(TransportType transport) throws Exception {
     assumeTrue(transport != TransportType.EPOLL || Epoll.isAvailable());
     start(transport, new StreamLimits(10, 10, Duration.ofSeconds(1), Duration.ofSeconds(1), LONG));
-    SwimReport report = shell.report().get(5, TimeUnit.SECONDS);
+    SwimReport report = shell.driver.report().get(5, TimeUnit.SECONDS);
     long handle = report.members().get(0).member().identity().handle();
     Socket watcher = connect();
     exchange(watcher, frame(new Watch(42, handle)));
@@ -290,7 +290,7 @@ class ShellTest {
       held.countDown();
       awaitUninterruptibly(sent);
       whenDatagramsHaveCome(
-          () -> frames.complete(shell.swimStats().count(SwimStats.Counter.FRAMES_RECEIVED)));
+          () -> frames.complete(shell.driver.swimStats().count(SwimStats.Counter.FRAMES_RECEIVED)));
     });
     held.await(); // or the loop may read from the stream before the datagram is sent
 
@@ -307,12 +307,12 @@ class ShellTest {
       assertThat(frames.get(5, TimeUnit.SECONDS))
           .isLessThanOrEqualTo(1 + StreamLimits.BYTES_PER_TURN / frame);
     }
-    await().until(() -> shell.swimStats().count(SwimStats.Counter.FRAMES_RECEIVED) == 201);
+    await().until(() -> shell.driver.swimStats().count(SwimStats.Counter.FRAMES_RECEIVED) == 201);
   }
 
   /** Checks after each turn of the loop whether datagrams have come. */
   private void whenDatagramsHaveCome(Runnable then) {
-    if (shell.swimStats().count(SwimStats.Counter.DATAGRAMS_RECEIVED) > 0) {
+    if (shell.driver.swimStats().count(SwimStats.Counter.DATAGRAMS_RECEIVED) > 0) {
       then.run();
     } else {
       shell.loop.schedule(() -> whenDatagramsHaveCome(then), 1, TimeUnit.NANOSECONDS);
@@ -414,14 +414,14 @@ class ShellTest {
   }
 
   private void assertAlive() throws Exception {
-    SwimReport report = shell.report().get(5, TimeUnit.SECONDS);
+    SwimReport report = shell.driver.report().get(5, TimeUnit.SECONDS);
     assertThat(report.members()).hasSize(1);
   }
 
   private long dropped() {
     long sum = 0;
     for (SwimStats.Drop reason : SwimStats.Drop.values()) {
-      sum += shell.swimStats().dropped(reason);
+      sum += shell.driver.swimStats().dropped(reason);
     }
     return sum;
   }

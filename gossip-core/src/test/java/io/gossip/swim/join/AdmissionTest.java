@@ -36,7 +36,6 @@ class AdmissionTest {
   private static final long STREAM = -1;
 
   private static void requestJoin(SingleNodeHarness harness, Actor joiner, Update.Alive record) {
-    harness.swim.accepted(harness.now(), STREAM, joiner.address);
     joiner.writes(STREAM, new Join(42, false, Join.SEED), record);
     harness.advanceTime(Duration.ofMillis(1_500));
   }
@@ -125,7 +124,6 @@ class AdmissionTest {
     member.answers = false;
     harness.effects();
 
-    harness.swim.accepted(harness.now(), STREAM, moved.address);
     moved.writes(STREAM, new Join(42, false, Join.SEED), moved.alive());
     other.says(moved.alive()); // the news comes while the seed probes the joiner
     harness.advanceTime(Duration.ofMillis(1_500));

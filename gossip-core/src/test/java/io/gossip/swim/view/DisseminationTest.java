@@ -91,7 +91,7 @@ class DisseminationTest {
   @Test
   @DisplayName("T-G 95: a packet is filled up to its limit, by the sizes of the codec")
   void packetIsFilled() {
-    Dissemination measured = new Dissemination(3, 1_000);
+    Dissemination measured = new Dissemination(3, 1_000, PacketWriter::sizeOf);
     for (int i = 1; i <= 200; i++) {
       measured.add(suspect(i, 0), false);
     }

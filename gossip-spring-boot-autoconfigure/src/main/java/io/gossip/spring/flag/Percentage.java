@@ -1,6 +1,6 @@
 package io.gossip.spring.flag;
 
-import io.gossip.wire.Sha256;
+import io.gossip.membership.Sha256;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -32,7 +32,7 @@ public final class NodeStart implements DisposableBean {
   /** How long after the start of the node look-ups wait, unless the start may wait for longer. */
   private static final Duration BRIEFLY = Duration.ofSeconds(3);
 
-  /** Time without news after which the view counts as complete. A large one comes in pages. */
+  /** Time without news after which the view counts as complete. Others may be starting too. */
   private static final Duration QUIET = Duration.ofMillis(200);
 
   /** Longest wait for that, because a large cluster may always have news. */
@@ -166,6 +166,7 @@ public final class NodeStart implements DisposableBean {
         && node.phase() != Phase.CONFLICT
         && (!joinWait.isEnough(node, node.members())
             || joinWait.mayBeFound(node, startedAt)
+            || node.isFetchingMembers()
             || node.leases().isAwaited())
         && System.nanoTime() - startedAt < timeout.toNanos();
   }

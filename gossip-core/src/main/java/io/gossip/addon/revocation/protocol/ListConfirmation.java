@@ -1,6 +1,6 @@
 package io.gossip.addon.revocation.protocol;
 
-import io.gossip.wire.Sha256;
+import io.gossip.membership.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gossip.addon.messages.protocol.stream;
 
+import io.gossip.membership.Sha256;
 import io.gossip.wire.Limits;
 import io.gossip.wire.Payload;
-import io.gossip.wire.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -97,8 +97,8 @@ public final class Batch {
       return rest.hasRemaining();
     }
 
-    /** Moves to the next message, and returns its payload. */
-    public byte[] next() {
+    /** Moves to the next message, and returns its payload, which must not be changed. */
+    public ByteBuffer next() {
       int nameBytes = Byte.toUnsignedInt(rest.get());
       int payloadBytes = rest.getInt();
       if (nameBytes > 0) {
@@ -106,7 +106,7 @@ public final class Batch {
       }
       int start = rest.position() + nameBytes;
       rest.position(start + payloadBytes);
-      return Arrays.copyOfRange(bytes, start, start + payloadBytes);
+      return ByteBuffer.wrap(bytes, start, payloadBytes);
     }
 
     /** Returns the name of the message that was read last. */

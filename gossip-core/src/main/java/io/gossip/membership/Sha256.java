@@ -1,4 +1,4 @@
-package io.gossip.wire;
+package io.gossip.membership;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
