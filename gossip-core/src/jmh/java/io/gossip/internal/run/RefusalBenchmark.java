@@ -113,7 +113,9 @@ public class RefusalBenchmark {
             Shell.start(
                 settings,
                 StreamLimits.DEFAULT,
-                new NodeParts(dispatcher, protection, stats, List.of()));
+                new NodeParts(dispatcher, protection, stats, List.of()),
+                Shell::release,
+                null);
       } catch (ShellStartException e) {
         throw new IllegalStateException(e);
       }

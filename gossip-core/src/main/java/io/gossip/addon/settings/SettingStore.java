@@ -28,7 +28,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -184,7 +183,7 @@ public final class SettingStore implements AddOn {
 
   /** Returns the values by key. */
   public Map<String, String> values() {
-    return Collections.unmodifiableMap(copy.values());
+    return copy.values();
   }
 
   /** Returns the last write of each key. */

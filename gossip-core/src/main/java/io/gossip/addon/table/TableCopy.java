@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ObjLongConsumer;
@@ -199,7 +201,7 @@ public final class TableCopy implements TableOutput {
 
   /** Returns the values as they would be after these changes. */
   public Map<String, String> valuesAfter(Map<String, @Nullable String> changes) {
-    Map<String, String> values = values();
+    Map<String, String> values = new TreeMap<>(values());
     changes.forEach((key, value) -> values.compute(key, (same, old) -> value));
     return values;
   }
@@ -254,7 +256,7 @@ public final class TableCopy implements TableOutput {
 
   @Override
   public synchronized void leavesAsLastHolder() {
-    Set<String> keys = table.values().keySet();
+    Set<String> keys = new TreeSet<>(table.values().keySet());
     keys.removeAll(kind.hiddenKeys);
     if (keys.isEmpty()) {
       return;

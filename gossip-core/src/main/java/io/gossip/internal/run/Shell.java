@@ -122,12 +122,7 @@ public final class Shell {
     }
   }
 
-  static Shell start(RunSettings settings, StreamLimits limits, NodeParts parts)
-      throws ShellStartException {
-    return start(settings, limits, parts, Shell::release, null);
-  }
-
-  private static Shell start(
+  static Shell start(
       RunSettings settings,
       StreamLimits limits,
       NodeParts parts,

@@ -376,7 +376,13 @@ class ShellTest {
         new EventDispatcher(
             "shell-test-", 10, stats, new Membership(0, 0, self, List.of(self), List.of()));
     dispatcher.open();
-    shell = Shell.start(settings, limits, new NodeParts(dispatcher, protection, stats, List.of()));
+    shell =
+        Shell.start(
+            settings,
+            limits,
+            new NodeParts(dispatcher, protection, stats, List.of()),
+            Shell::release,
+            null);
   }
 
   private Socket connect() throws IOException {

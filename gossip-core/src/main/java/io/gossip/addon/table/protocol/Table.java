@@ -33,6 +33,7 @@ public final class Table {
   private final TreeSet<TableEntry> deletions = new TreeSet<>(OLDEST_FIRST);
   private final Runnable onLimit;
   private long root;
+  private @Nullable Map<String, String> snapshot;
 
   /**
    * Creates an empty table. It calls {@code onLimit} when it drops its oldest entry for lack of
@@ -50,6 +51,7 @@ public final class Table {
       return false;
     }
     long before = root;
+    snapshot = null;
     if (held != null) {
       remove(held);
     }
@@ -92,11 +94,14 @@ public final class Table {
     return List.copyOf(byKey.values());
   }
 
-  /** Returns a new map of the keys that have values, in order. */
+  /** Returns the keys that have values, in order. Unmodifiable, and the same until a change. */
   public Map<String, String> values() {
-    Map<String, String> copy = new TreeMap<>();
-    values.forEach(entry -> copy.put(entry.key(), Objects.requireNonNull(entry.value())));
-    return copy;
+    if (snapshot == null) {
+      Map<String, String> copy = new TreeMap<>();
+      values.forEach(entry -> copy.put(entry.key(), Objects.requireNonNull(entry.value())));
+      snapshot = Collections.unmodifiableMap(copy);
+    }
+    return snapshot;
   }
 
   /** Returns the entries with hashes in this range, by hash. */
