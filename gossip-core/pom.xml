@@ -22,8 +22,8 @@
     <attack>--seconds 60</attack>
     <!-- With -Pbench: what exec:exec@simulate is told, and what its JVM is given. -->
     <simulate>--help</simulate>
-    <memberlist.rounds>11</memberlist.rounds>
-    <memberlist.encrypted>false</memberlist.encrypted>
+    <memberlist.rounds>5</memberlist.rounds>
+    <memberlist.encrypted>true</memberlist.encrypted>
     <simulate.jvm>-Xmx4g</simulate.jvm>
     <spread>--seed 1</spread>
     <experiment>SelfCheck --help</experiment>
