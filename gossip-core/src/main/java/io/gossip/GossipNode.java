@@ -390,8 +390,8 @@ public final class GossipNode implements AutoCloseable {
   }
 
   /**
-   * Returns whether a member has accepted this node, and has yet to send the rest of its view.
-   * Until then, {@link #members()} may lack most of the cluster.
+   * Returns whether a member has accepted this node, and is still sending its list of members.
+   * Meanwhile {@link #members()} may lack most of the cluster.
    */
   public boolean isFetchingMembers() {
     Shell running = running();

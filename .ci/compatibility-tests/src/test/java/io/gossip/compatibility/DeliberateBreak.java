@@ -27,7 +27,7 @@ enum DeliberateBreak {
   FIRST_REVOCATIONS("An instance is not ready before its first revocation list."),
   OWN_ROW("A process joins through the table of seeds only with a row of its own."),
   OLD_MEMBERS(
-      "Members from before 661aeba6 cannot join.",
+      "Members from before 661aeba6 are not supported.",
       "io.gossip.wire.MessageType.JOURNAL_",
       "meter gossip.messages: COUNTER, no unit, tag type = journal",
       "endpoint gossip, field messages.tooOld:",

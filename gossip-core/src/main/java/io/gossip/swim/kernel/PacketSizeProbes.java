@@ -150,7 +150,7 @@ public final class PacketSizeProbes {
     nextStep.at(now + pause);
   }
 
-  /** Continues a trial : sends the next pair of pings, or ends the trial. */
+  /** Continues a trial: sends the next pair of pings, or ends the trial. */
   private void step(long now) {
     Trial current = trial;
     if (current == null) {
