@@ -2,7 +2,8 @@ package io.gossip.sim;
 
 /**
  * Plays seeds of the swarm until one fails, and prints this seed and the broken rule. Some seeds
- * are also played as {@link PausedAccusers} or {@link LateSeed}, which the swarm rarely draws.
+ * are also played as {@link PausedAccusers}, {@link CutShortLeave} or {@link LateSeed}, which the
+ * swarm rarely draws.
  */
 final class Hunt {
   private Hunt() {}
@@ -23,6 +24,9 @@ final class Hunt {
         Swarm.play(Schedule.draw(seed));
         if (seed <= PausedAccusers.SEEDS) {
           PausedAccusers.play(seed);
+        }
+        if (seed <= CutShortLeave.SEEDS) {
+          CutShortLeave.play(seed);
         }
         if (seed > seeds - LateSeed.SEEDS) {
           LateSeed.play(seed);

@@ -39,6 +39,11 @@ class SwarmTest {
   }
 
   @Test
+  void leaveThatOnlyOneMemberHasHeardReachesAll() {
+    Seeds.each(CutShortLeave.SEEDS, CutShortLeave::play);
+  }
+
+  @Test
   void largeClusterFindsASeedThatStartsLate() {
     Seeds.each(LateSeed.SEEDS, LateSeed::play);
   }
