@@ -399,7 +399,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} of {{ $labels.application }} refuses the value of a setting'
           description: >-
-            It uses its configured value instead. The endpoint gossipsettings has the key and the reason: set a valid value, or delete the key.
+            It keeps its last good value. The endpoint gossipsettings has the key and the reason: set a valid value, or delete the key.
           runbook_url: docs/observability/ALERTS.md#gossipsettingrefused
       - alert: GossipRevocationStale
         expr: gossip_revocation_stale > 0

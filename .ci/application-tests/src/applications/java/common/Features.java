@@ -28,7 +28,7 @@ public class Features {
     return arguments -> {
       String key = "limit." + environment.getProperty("spring.application.name");
       settings.set(key, "5");
-      System.out.println("setting: " + environment.getProperty(key));
+      System.out.println("setting: " + settings.bind(key, Integer.class).get());
 
       numbers.set("queue", 7);
 

@@ -59,7 +59,9 @@ public record Problem(Kind kind, NodeId member, String description, String remed
     /** Another member fails and returns again and again. */
     FLAPPING,
     /** This node has refused to publish a message in the last five minutes. */
-    MESSAGES_REFUSED
+    MESSAGES_REFUSED,
+    /** The application has read a key of the settings in a way that no setting reaches. */
+    SETTING_IGNORED
   }
 
   /** Returns description and remedy. */

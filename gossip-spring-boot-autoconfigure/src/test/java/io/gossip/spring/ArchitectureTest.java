@@ -180,16 +180,14 @@ class ArchitectureTest {
           .callMethod(java.net.InetSocketAddress.class, "getHostName");
 
   @ArchTest
-  static final ArchRule settingsReadByteCodeAndStacksOnlyInTheirInspection =
+  static final ArchRule settingsReadNeitherByteCodeNorStacks =
       noClasses()
           .that()
           .resideInAnyPackage("..spring.settings..", "..spring.flag..")
-          .and()
-          .resideOutsideOfPackage("..settings.inspection")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "org\\.springframework\\.asm\\..*|java\\.lang\\.Stack(Walker|TraceElement).*|.*\\.settings\\.inspection\\..*");
+              "(org\\.springframework\\.asm|java\\.lang\\.classfile)\\..*|java\\.lang\\.Stack(Walker|TraceElement).*");
 
   @ArchTest
   static final ArchRule cachesWalkNoStack =

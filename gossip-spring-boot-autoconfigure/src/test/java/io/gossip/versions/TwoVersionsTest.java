@@ -21,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
@@ -74,9 +73,6 @@ class TwoVersionsTest {
 
     @ClusterMessage("order")
     record Order(String item, int count) {}
-
-    @Value("${shop.pause:1000}")
-    int pause;
 
     @Cacheable("wider")
     public String wider(int id) {
@@ -131,9 +127,6 @@ class TwoVersionsTest {
     @ClusterMessage("order")
     record Order(String item, long count, @Nullable String note) {}
 
-    @Value("${shop.pause:1s}")
-    Duration pause = Duration.ZERO;
-
     @Cacheable("wider")
     public String wider(long id) {
       return row;
@@ -177,10 +170,6 @@ class TwoVersionsTest {
     @EventListener
     public void on(Order message) {
       got().add(message);
-    }
-
-    public Duration pause() {
-      return pause;
     }
   }
 
@@ -246,17 +235,18 @@ class TwoVersionsTest {
   }
 
   @Test
-  void adviceForASettingWhoseTypeHasChangedLeadsToTheNewValue() {
+  void newVersionStartsWithASettingThatTheOldOneHasRefused() {
+    record Old(int pause) {}
+    record Next(Duration pause) {}
     String file = "gossip.settings.file=" + files.resolve("settings.json");
     try (Cluster cluster = new Cluster()) {
       ConfigurableApplicationContext next = start(cluster, Two.class, "counter", file);
       try (ConfigurableApplicationContext old = start(cluster, One.class, "counter")) {
         Cluster.awaitMembers(next, 2);
-        next.getBean(ClusterSettings.class).set("shop.pause", "2s");
-        assertThat(
-                next.getBean(ClusterSettings.class)
-                    .awaitApplied("shop.pause", "2s", null, Cluster.PATIENCE)
-                    .refused())
+        old.getBean(ClusterSettings.class).bind("shop", Old.class);
+        ClusterSettings settings = next.getBean(ClusterSettings.class);
+        settings.set("shop.pause", "2s");
+        assertThat(settings.awaitApplied("shop.pause", "2s", null, Cluster.PATIENCE).refused())
             .hasSize(1);
         await()
             .atMost(Cluster.PATIENCE)
@@ -265,22 +255,10 @@ class TwoVersionsTest {
       }
       next.close();
 
-      try (ConfigurableApplicationContext restarted = start(cluster, Two.class, "counter", file)) {
-        ClusterSettings settings = restarted.getBean(ClusterSettings.class);
-        assertThat(restarted.getBean(Two.class).pause()).hasSeconds(1);
-        assertThat(settings.outcome("shop.pause").needRestart().values())
-            .singleElement()
-            .asString()
-            .contains("set it again");
+      ClusterSettings restarted =
+          start(cluster, Two.class, "counter", file).getBean(ClusterSettings.class);
 
-        settings.set("shop.pause", "2s");
-        assertThat(settings.outcome("shop.pause").needRestart().values())
-            .singleElement()
-            .asString()
-            .contains("waits for the next start");
-      }
-      assertThat(start(cluster, Two.class, "counter", file).getBean(Two.class).pause())
-          .hasSeconds(2);
+      assertThat(restarted.bind("shop", Next.class).get().pause()).hasSeconds(2);
     }
   }
 

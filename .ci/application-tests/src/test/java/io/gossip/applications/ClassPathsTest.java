@@ -4,6 +4,7 @@ import static io.gossip.applications.Pom.STARTER;
 import static io.gossip.applications.Pom.boot;
 import static io.gossip.applications.Pom.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -115,7 +116,7 @@ class ClassPathsTest {
   }
 
   @Test
-  void aRouteOfThatGatewayHasASettingWhenItIsAppliedAndRefusesAWrongOne() {
+  void aRouteOfThatGatewayFollowsAKeyOfTheRefresh() {
     String route = "--spring.cloud.gateway.server.webflux.routes[0].";
     Application empty =
         Application.compile("empty.Empty", ALONE.with(cloud("gateway-server-webflux")));
@@ -127,14 +128,13 @@ class ClassPathsTest {
             route + "filters[0]=SetPath=/call/partner",
             "--gossip.settings.keys=shop.*",
             "--gossip.settings.file=none",
-            "--gossip.settings.refresh-scope=false", // so that no wave helps
+            "--gossip.settings.refresh-keys=shop.path",
             "--management.endpoints.web.exposure.include=*",
             "--management.endpoint.gossipsettings.access=unrestricted")) {
-      assertThat(set(gateway.awaitStarted(), "shop.path", "/new")).contains("\"applied\":1");
-      assertThat(gateway.get("/new")).isEqualTo("partner");
-
-      assertThat(set(gateway, "shop.path", "/{id")).contains("PatternParseException");
-      assertThat(gateway.get("/new")).isEqualTo("partner");
+      assertThat(set(gateway.awaitStarted(), "shop.path", "/new")).contains("\"refreshed\":1");
+      await()
+          .ignoreExceptions()
+          .untilAsserted(() -> assertThat(gateway.get("/new")).isEqualTo("partner"));
     }
   }
 
@@ -249,20 +249,6 @@ class ClassPathsTest {
       assertThat(process.output())
           .containsOnlyOnce("Connecting to the archive")
           .contains("the archive is away");
-    }
-  }
-
-  @Test
-  void aSettingOfAnOwnPoolNeedsNoRestartForSpringBootsUnusedProperties() {
-    Application shop = Application.compile("ownpool.OwnPool", MVC.with(boot("jdbc")));
-    try (ApplicationProcess process =
-        shop.start(
-            "own-pool",
-            "--gossip.settings.keys=shop.*",
-            "--gossip.settings.file=none",
-            "--spring.datasource.username=${shop.user:owner}")) {
-      assertThat(process.awaitLine("user: ")).endsWith("reader");
-      assertThat(process.awaitLine("complete: ")).endsWith("true");
     }
   }
 

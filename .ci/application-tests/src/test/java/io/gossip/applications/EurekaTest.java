@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -239,17 +240,20 @@ class EurekaTest {
             "--management.endpoint.gossipsettings.access=unrestricted")) {
       awaitCalls(desk, "flags", flags.awaitStarted());
 
-      flags.send(
-          HttpRequest.newBuilder(URI.create(flags.url("/actuator/gossipsettings")))
-              .header("Content-Type", "application/json")
-              .POST(
-                  HttpRequest.BodyPublishers.ofString(
-                      "{\"key\": \"shop.sale\", \"value\": \"on\"}")));
+      HttpResponse<String> answer =
+          flags.send(
+              HttpRequest.newBuilder(URI.create(flags.url("/actuator/gossipsettings")))
+                  .header("Content-Type", "application/json")
+                  .POST(
+                      HttpRequest.BodyPublishers.ofString(
+                          "{\"key\": \"shop.sale\", \"value\": \"on\"}")));
 
-      flags.awaitLine("The refresh has ended");
-      assertThat(flags.get("/property/shop.sale")).isEqualTo("on");
+      assertThat(answer.body()).contains("\"complete\":true");
       assertThat(flags.output())
-          .doesNotContain("Unregistering application", "Shutting down DiscoveryClient");
+          .doesNotContain(
+              "The refresh has ended",
+              "Unregistering application",
+              "Shutting down DiscoveryClient");
     }
   }
 

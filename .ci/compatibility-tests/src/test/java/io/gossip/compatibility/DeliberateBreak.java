@@ -26,6 +26,11 @@ enum DeliberateBreak {
   GENERATED_SUBJECT("A generated node id cannot be revoked."),
   FIRST_REVOCATIONS("An instance is not ready before its first revocation list."),
   OWN_ROW("A process joins through the table of seeds only with a row of its own."),
+  SETTINGS_REACH_HANDLES(
+      "A setting reaches handles, flags and log levels, and no longer the `Environment`.",
+      "property gossip.settings.inspect-code:",
+      "property gossip.settings.refresh-scope:"),
+  WHOLE_UPDATES("A handle takes or refuses its changed keys together."),
   OLD_MEMBERS(
       "Members from before 661aeba6 are not supported.",
       "io.gossip.wire.MessageType.JOURNAL_",

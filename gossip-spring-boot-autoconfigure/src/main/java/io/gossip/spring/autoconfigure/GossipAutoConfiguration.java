@@ -16,6 +16,7 @@ import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.gossip.spring.actuate.explain.CallReasons;
 import io.gossip.spring.actuate.status.GossipRegistryProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.diagnostics.ProblemSource;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.event.GossipEventPublisher;
 import io.gossip.spring.history.EventHistory;
@@ -402,9 +403,15 @@ public final class GossipAutoConfiguration {
       LocalService service,
       CallReasons reasons,
       Reports reports,
-      ObjectProvider<GossipEventPublisher> publisher) {
+      ObjectProvider<GossipEventPublisher> publisher,
+      ObjectProvider<ProblemSource> sources) {
     return new ApplicationProblems(
-        node, service, reasons, reports::peek, publisher.getIfAvailable());
+        node,
+        service,
+        reasons,
+        reports::peek,
+        publisher.getIfAvailable(),
+        sources.stream().toList());
   }
 
   @Bean

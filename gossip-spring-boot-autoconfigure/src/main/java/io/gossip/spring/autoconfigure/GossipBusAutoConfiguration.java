@@ -101,10 +101,7 @@ public final class GossipBusAutoConfiguration {
         Binder.get(context.getEnvironment())
             .bind("gossip.settings.keys", Bindable.listOf(String.class))
             .orElseGet(List::of);
-    return new BusRules(
-        node,
-        SettingCheck.of(keys, context, SettingsInspection.of(context)),
-        properties.allowShutdown());
+    return new BusRules(node, SettingCheck.of(keys, context), properties.allowShutdown());
   }
 
   @Bean

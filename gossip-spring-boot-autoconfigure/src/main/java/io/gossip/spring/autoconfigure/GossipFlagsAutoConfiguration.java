@@ -4,7 +4,6 @@ import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.OpenFeatureAPI;
 import io.gossip.spring.flag.GossipFlagProvider;
 import io.gossip.spring.settings.SettingsChangedEvent;
-import io.gossip.spring.settings.binding.KeyReads;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -36,13 +35,13 @@ public final class GossipFlagsAutoConfiguration {
   @Bean
   @Fallback
   GossipFlagProvider gossipFlagProvider(Environment environment) {
-    return KeyReads.ignoredIn(() -> new GossipFlagProvider(environment));
+    return new GossipFlagProvider(environment);
   }
 
   @Bean
   ApplicationListener<PayloadApplicationEvent<SettingsChangedEvent>> gossipFlagSettingsListener(
       GossipFlagProvider provider) {
-    return event -> KeyReads.ignoring(provider::reportChanges);
+    return event -> provider.reportChanges();
   }
 
   /** For applications that do not set up OpenFeature themselves. */
@@ -78,7 +77,7 @@ public final class GossipFlagsAutoConfiguration {
     @Bean
     ApplicationListener<EnvironmentChangeEvent> gossipFlagRefreshListener(
         GossipFlagProvider provider) {
-      return event -> KeyReads.ignoring(provider::reportChanges);
+      return event -> provider.reportChanges();
     }
   }
 

@@ -5,8 +5,9 @@ import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.diagnostics.PropertyRules;
+import io.gossip.spring.settings.CloudRefresh;
 import io.gossip.spring.settings.ClusterSettings;
-import io.gossip.spring.settings.DefinitionPlaceholders;
+import io.gossip.spring.settings.EnvironmentReads;
 import io.gossip.spring.settings.GossipSettingsEndpoint;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import io.gossip.spring.settings.MapOrder;
@@ -17,10 +18,8 @@ import io.gossip.spring.settings.SettingsStart;
 import io.gossip.spring.settings.SettingsWebExtension;
 import io.gossip.spring.settings.binding.ConfiguredTypes;
 import io.gossip.spring.settings.binding.EntriesFromCode;
-import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.ObjectBinder;
 import io.gossip.spring.settings.binding.SettingKeys;
-import io.gossip.spring.settings.binding.SettingsSource;
-import io.gossip.spring.settings.binding.TrialBinding;
 import io.gossip.spring.settings.store.SettingsFile;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +28,10 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.PlaceholderConfigurerSupport;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -43,8 +42,8 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.logging.LoggingRebinder;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -56,13 +55,12 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.context.event.AbstractApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
-import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * The bean {@link ClusterSettings}, the settings as properties, their file and their endpoint.
- * Without a node, settings stay in this application.
+ * The bean {@link ClusterSettings}, the binding of settings, their file and their endpoint. Without
+ * a node, settings stay in this application.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
@@ -73,10 +71,9 @@ public final class GossipSettingsAutoConfiguration {
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static SettingsStart gossipSettingsStart(ConfigurableApplicationContext context) {
-    Inspection inspection = SettingsInspection.of(context);
     ApplicationContext parent = context.getParent();
     if (parent != null && !context.containsLocalBean("gossipSettingsService")) {
-      return new SettingsStart(context, parent.getBean(SettingsStart.class), inspection);
+      return new SettingsStart(context, parent.getBean(SettingsStart.class));
     }
     Binder binder = Binder.get(context.getEnvironment());
     GossipSettingsProperties properties =
@@ -85,11 +82,11 @@ public final class GossipSettingsAutoConfiguration {
     PropertyRules.notNegative("gossip.settings.wave-interval", properties.waveInterval());
     String path = properties.path();
     if (path == null || context.getBeanNamesForType(GossipNode.class, false, false).length == 0) {
-      return new SettingsStart(context, properties, null, inspection);
+      return new SettingsStart(context, properties, null);
     }
     String cluster = binder.bindOrCreate("gossip", GossipProperties.class).clusterName();
     SettingsFile file = new SettingsFile(path, cluster);
-    SettingsStart start = new SettingsStart(context, properties, file, inspection);
+    SettingsStart start = new SettingsStart(context, properties, file);
     start.onFailureWithStoredValues(new SettingsAfterFailedStart(context, properties, file));
     return start;
   }
@@ -98,13 +95,8 @@ public final class GossipSettingsAutoConfiguration {
   @Conditional(OnKeys.class)
   static SettingsPostProcessor gossipSettingsPostProcessor(ConfigurableApplicationContext context) {
     // By name, because a search by type would make Spring ask the factory beans too early.
-    return new SettingsPostProcessor(context.getBean("gossipSettingsStart", SettingsStart.class));
-  }
-
-  @Bean
-  @Conditional(OnKeys.class)
-  static DefinitionPlaceholders gossipDefinitionPlaceholders() {
-    return new DefinitionPlaceholders();
+    return new SettingsPostProcessor(
+        context.getBean("gossipSettingsStart", SettingsStart.class), context.getBeanFactory());
   }
 
   @Bean
@@ -145,8 +137,17 @@ public final class GossipSettingsAutoConfiguration {
   static class RefreshConfiguration {
 
     @Bean
-    PlaceKeeper gossipSettingsPlaceKeeper(SettingsStart start) {
-      return new PlaceKeeper(start);
+    CloudRefresh.Before gossipSettingsBeforeRefresh(SettingsStart start) {
+      return new CloudRefresh.Before(start);
+    }
+
+    @Bean
+    @Conditional(OnKeys.class)
+    @Lazy(false)
+    CloudRefresh.AfterLevels gossipSettingsAfterLogLevels(
+        SettingsStart start, ObjectProvider<LoggingRebinder> rebinders) {
+      rebinders.getIfUnique(); // listeners without an order are called in that of their creation
+      return new CloudRefresh.AfterLevels(start);
     }
   }
 
@@ -169,6 +170,16 @@ public final class GossipSettingsAutoConfiguration {
     SettingsWebExtension gossipSettingsWebExtension(GossipSettingsEndpoint endpoint) {
       return new SettingsWebExtension(endpoint);
     }
+
+    /** The endpoint {@code env} resolves all placeholders, which is no use of their keys. */
+    @Bean
+    @Conditional(OnKeys.class)
+    OperationInvokerAdvisor gossipSettingsListing() {
+      return (id, type, parameters, invoker) ->
+          id.toString().equals("env")
+              ? call -> EnvironmentReads.listing(() -> invoker.invoke(call))
+              : invoker;
+    }
   }
 
   /** For applications with Micrometer. */
@@ -183,24 +194,6 @@ public final class GossipSettingsAutoConfiguration {
     }
   }
 
-  /** Acts before Spring Cloud binds the beans again. */
-  record PlaceKeeper(SettingsStart start)
-      implements ApplicationListener<EnvironmentChangeEvent>, Ordered {
-
-    @Override
-    public void onApplicationEvent(EnvironmentChangeEvent event) {
-      start.keepPlace();
-      if (!SettingsSource.NAME.equals(event.getSource())) {
-        start.refreshHandles(event.getKeys());
-      }
-    }
-
-    @Override
-    public int getOrder() {
-      return HIGHEST_PRECEDENCE;
-    }
-  }
-
   /** The classes and members that are looked up by name. */
   static final class Hints implements RuntimeHintsRegistrar {
 
@@ -209,29 +202,16 @@ public final class GossipSettingsAutoConfiguration {
       hints
           .reflection()
           .registerTypeIfPresent(
-              loader, TrialBinding.VALIDATOR, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS)
+              loader, ObjectBinder.VALIDATOR, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS)
           .registerTypeIfPresent(loader, "jakarta.validation.Validator")
           .registerTypeIfPresent(loader, "dev.openfeature.sdk.Client")
-          .registerTypeIfPresent(
-              loader, "org.springframework.transaction.support.TransactionSynchronizationManager")
           .registerTypeIfPresent(loader, "tools.jackson.core.JsonParser")
           .registerTypeIfPresent(
               loader, "org.springframework.cloud.context.environment.EnvironmentChangeEvent")
           .registerType(
               SimpleApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS)
           .registerType(
-              AbstractApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS)
-          .registerType(PlaceholderConfigurerSupport.class, MemberCategory.ACCESS_DECLARED_FIELDS)
-          .registerTypeIfPresent(
-              loader,
-              "org.springframework.cloud.openfeign.FeignClientFactoryBean",
-              MemberCategory.INVOKE_PUBLIC_METHODS)
-          .registerTypeIfPresent(
-              loader, "com.zaxxer.hikari.HikariDataSource", MemberCategory.ACCESS_DECLARED_FIELDS)
-          .registerTypeIfPresent(
-              loader,
-              "org.apache.commons.dbcp2.BasicDataSource",
-              MemberCategory.ACCESS_DECLARED_FIELDS);
+              AbstractApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS);
     }
   }
 

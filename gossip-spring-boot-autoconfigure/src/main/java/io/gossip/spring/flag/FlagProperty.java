@@ -1,5 +1,6 @@
 package io.gossip.spring.flag;
 
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -8,11 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -26,14 +25,14 @@ final class FlagProperty {
 
   private static final Pattern WORD_BORDER = Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|_");
 
-  private final Environment environment;
+  private final PropertyView view;
   private final String key;
   private final String asked;
   final ConfigurationPropertyName name;
   private final boolean isRelaxed;
 
-  FlagProperty(Environment environment, String key) {
-    this.environment = environment;
+  FlagProperty(PropertyView view, String key) {
+    this.view = view;
     this.key = key;
     this.asked = PREFIX + '.' + key;
     this.name =
@@ -44,11 +43,11 @@ final class FlagProperty {
 
   /** Returns the value with its placeholders resolved; {@code null} if there is no single value. */
   @Nullable String text() {
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+    for (ConfigurationPropertySource source : view) {
       String text =
           DefaultConversionService.getSharedInstance().convert(valueIn(source), String.class);
       if (text != null) {
-        return environment.resolveRequiredPlaceholders(text);
+        return view.resolver().resolveRequiredPlaceholders(text);
       }
     }
     return null;
@@ -63,12 +62,12 @@ final class FlagProperty {
 
   /** Returns a list or a map; {@code null} if the flag is neither. */
   @Nullable Object structure() {
-    return isRelaxed || hasFields() ? PropertyTree.of(environment, name).structure() : null;
+    return isRelaxed || hasFields() ? PropertyTree.of(view, name).structure() : null;
   }
 
   boolean hasFields() {
     return name.getNumberOfElements() > 1
-        && StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+        && StreamSupport.stream(view.spliterator(), false)
             .anyMatch(
                 source -> source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT);
   }
@@ -81,7 +80,7 @@ final class FlagProperty {
     if (!isRelaxed) {
       return key;
     }
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+    for (ConfigurationPropertySource source : view) {
       if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> listed
           && !(listed instanceof SystemEnvironmentPropertySource)
           && valueIn(source) != null) {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -31,6 +32,16 @@ public final class FlagReads {
     Set<FlagKind> found = EnumSet.noneOf(FlagKind.class);
     in(beans).forEach(reads -> found.addAll(reads.kinds.getOrDefault(flag, Set.of())));
     return found;
+  }
+
+  /** Returns whether a flag has been asked for in a context, by itself or as a part of another. */
+  public static boolean include(
+      ConfigurationPropertyName flag, ConfigurableListableBeanFactory beans) {
+    return in(beans)
+            .anyMatch(reads -> reads.kinds.containsKey(flag) || reads.failed.containsKey(flag))
+        || IntStream.range(2, flag.getNumberOfElements())
+            .mapToObj(length -> kindsOf(flag.chop(length), beans))
+            .anyMatch(whole -> whole.contains(FlagKind.OBJECT) || whole.contains(FlagKind.LIST));
   }
 
   /** Returns why all callers so far would get their defaults with a value; {@code null} if not. */

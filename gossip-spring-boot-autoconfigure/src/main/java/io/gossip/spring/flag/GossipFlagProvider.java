@@ -11,6 +11,7 @@ import dev.openfeature.sdk.ProviderEventDetails;
 import dev.openfeature.sdk.Reason;
 import dev.openfeature.sdk.Value;
 import io.gossip.spring.support.beans.PropertyNames;
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,26 +23,24 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * The OpenFeature provider for the properties {@code feature.*}. It reads the environment at each
- * evaluation, so files give the defaults and the settings of the cluster overrule them.
- * Thread-safe.
+ * The OpenFeature provider for the properties {@code feature.*}. It reads them at each evaluation:
+ * files give the defaults, and the settings of the cluster overrule them. Thread-safe.
  */
 public final class GossipFlagProvider extends EventProvider {
 
   final FlagReads reads = new FlagReads();
 
-  private final Environment environment;
+  private final PropertyView view;
   private Map<String, String> reported;
 
   /** Creates a provider for the flags of this environment. */
   public GossipFlagProvider(Environment environment) {
-    this.environment = environment;
+    this.view = PropertyView.of(environment);
     this.reported = texts();
   }
 
@@ -129,7 +128,7 @@ public final class GossipFlagProvider extends EventProvider {
   private Map<String, String> texts() {
     ConfigurationPropertyName root = ConfigurationPropertyName.of(PREFIX);
     Map<ConfigurationPropertyName, String> winners = new HashMap<>();
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+    for (ConfigurationPropertySource source : view) {
       if (source instanceof IterableConfigurationPropertySource names) {
         for (ConfigurationPropertyName name : names) {
           ConfigurationProperty property =
@@ -161,14 +160,14 @@ public final class GossipFlagProvider extends EventProvider {
 
   private String resolved(String text) {
     try {
-      return environment.resolvePlaceholders(text);
+      return view.resolver().resolvePlaceholders(text);
     } catch (IllegalArgumentException circular) {
       return text;
     }
   }
 
   private FlagProperty property(String key) {
-    return new FlagProperty(environment, key);
+    return new FlagProperty(view, key);
   }
 
   private <T> ProviderEvaluation<T> typed(

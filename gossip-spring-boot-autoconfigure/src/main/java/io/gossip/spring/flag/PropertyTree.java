@@ -1,5 +1,6 @@
 package io.gossip.spring.flag;
 
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -13,9 +14,7 @@ import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
@@ -33,7 +32,7 @@ final class PropertyTree {
 
   private record Part(ConfigurationPropertySource source, ConfigurationPropertyName name) {}
 
-  private final Environment environment;
+  private final PropertyView view;
   private final TextFields textFields;
   private final ConfigurationPropertyName name;
 
@@ -41,19 +40,16 @@ final class PropertyTree {
   private final List<Part> parts;
 
   private PropertyTree(
-      Environment environment,
-      TextFields textFields,
-      ConfigurationPropertyName name,
-      List<Part> parts) {
-    this.environment = environment;
+      PropertyView view, TextFields textFields, ConfigurationPropertyName name, List<Part> parts) {
+    this.view = view;
     this.textFields = textFields;
     this.name = name;
     this.parts = parts;
   }
 
-  static PropertyTree of(Environment environment, ConfigurationPropertyName name) {
+  static PropertyTree of(PropertyView view, ConfigurationPropertyName name) {
     List<Part> parts = new ArrayList<>();
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+    for (ConfigurationPropertySource source : view) {
       if (source.getConfigurationProperty(name) != null) {
         parts.add(new Part(source, name));
       }
@@ -65,7 +61,7 @@ final class PropertyTree {
     }
     TextFields textFields = new TextFields();
     parts.forEach(part -> textFields.add(part.source, part.name));
-    return new PropertyTree(environment, textFields, name, parts);
+    return new PropertyTree(view, textFields, name, parts);
   }
 
   /** Returns a list or a map of leaves, lists and maps; {@code null} if the value is neither. */
@@ -88,7 +84,7 @@ final class PropertyTree {
     boolean isList = areIndexes(children.keySet());
     List<String> texts = texts();
     if (!texts.isEmpty() && !isBelow(first)) {
-      String text = environment.resolvePlaceholders(texts.get(0));
+      String text = view.resolver().resolvePlaceholders(texts.get(0));
       if (isList) {
         return split(text);
       }
@@ -101,7 +97,7 @@ final class PropertyTree {
     }
     List<Part> ofFirst = parts.stream().filter(part -> part.source.equals(first.source)).toList();
     Map<String, PropertyTree> elements =
-        new PropertyTree(environment, textFields, name, ofFirst).children();
+        new PropertyTree(view, textFields, name, ofFirst).children();
     // The Binder refuses a list with a gap. A flag cannot refuse, and keeps the other elements.
     Map<String, Object> byIndex = map(areIndexes(elements.keySet()) ? elements : children);
     return indexes(byIndex.size()).stream().filter(byIndex::containsKey).map(byIndex::get).toList();
@@ -109,7 +105,7 @@ final class PropertyTree {
 
   private Object configured() {
     Object lowest = values().reduce("", (higher, lower) -> lower);
-    return lowest instanceof String text ? environment.resolvePlaceholders(text) : lowest;
+    return lowest instanceof String text ? view.resolver().resolvePlaceholders(text) : lowest;
   }
 
   private List<String> texts() {
@@ -134,8 +130,7 @@ final class PropertyTree {
         List<Part> below = byChild.computeIfAbsent(child, any -> new ArrayList<>());
         below.add(part);
         children.putIfAbsent(
-            child.getLastElement(Form.ORIGINAL),
-            new PropertyTree(environment, textFields, child, below));
+            child.getLastElement(Form.ORIGINAL), new PropertyTree(view, textFields, child, below));
       }
     }
     return children;

@@ -1,36 +1,44 @@
 package io.gossip.spring.settings;
 
 import io.gossip.Subscription;
-import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.settings.binding.KeyReads;
-import io.gossip.spring.settings.binding.WholeObjects;
+import io.gossip.spring.settings.binding.BindTarget;
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
-/**
- * A {@link SettingsHandle}. A new object is prepared first, and shown when the change has ended.
- */
+/** A {@link SettingsHandle}. It gets a new object first, and calls its subscribers later. */
 final class BoundHandle<T> implements SettingsHandle<T> {
 
-  final PropertiesBean target;
-
+  final BindTarget target;
   private final Class<T> type;
-  private final WholeObjects objects;
+  private final BiPredicate<BoundHandle<?>, Throwable> recovery;
   private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
-
   private volatile T current;
-  private volatile T prepared;
+  private volatile Set<ConfigurationPropertyName> properties;
+  private volatile @Nullable RuntimeException failure;
 
-  /** Binds the first object, or throws why that fails. */
-  BoundHandle(PropertiesBean target, Class<T> type, WholeObjects objects) {
+  /**
+   * Creates a handle with its first object.
+   *
+   * @param recovery gets what a first callback has thrown, and returns whether the handle has
+   *     another object to try
+   */
+  BoundHandle(
+      BindTarget target,
+      Class<T> type,
+      BindTarget.Bound first,
+      BiPredicate<BoundHandle<?>, Throwable> recovery) {
     this.target = target;
     this.type = type;
-    this.objects = objects;
-    this.prepared = bind();
-    this.current = prepared;
+    this.recovery = recovery;
+    this.current = type.cast(first.value());
+    this.properties = first.properties();
   }
 
   @Override
@@ -40,11 +48,11 @@ final class BoundHandle<T> implements SettingsHandle<T> {
 
   @Override
   public Subscription subscribe(Consumer<? super T> callback) {
-    Subscriber subscriber = new Subscriber(callback);
+    Subscriber subscriber = new Subscriber(Objects.requireNonNull(callback, "callback"));
     synchronized (subscriber) { // a change must neither be missed nor come first
       subscribers.add(subscriber);
       try {
-        subscriber.run();
+        callFirst(subscriber);
       } catch (RuntimeException | Error e) {
         subscribers.remove(subscriber);
         throw e;
@@ -53,45 +61,68 @@ final class BoundHandle<T> implements SettingsHandle<T> {
     return () -> subscribers.remove(subscriber);
   }
 
-  /** Binds the next object, or throws why that fails. */
-  void prepare() {
-    prepared = bind();
+  /** Returns whether the current object has the value of a property. */
+  boolean has(ConfigurationPropertyName property) {
+    return properties.contains(property);
   }
 
-  /** Shows the prepared object, unless it is a record that equals the present one. */
-  void settle() {
-    T next = prepared;
-    if (!type.isRecord() || !next.equals(current)) {
-      current = next;
+  /** Binds a new object, and shows it unless it is a record that equals the present one. */
+  void follow(PropertyView view) {
+    try {
+      BindTarget.Bound next = target.bind(view);
+      if (!type.isRecord() || !next.value().equals(current)) {
+        current = type.cast(next.value());
+      }
+      properties = next.properties();
+      failure = null;
+    } catch (RuntimeException e) {
+      failure = e;
     }
   }
 
-  /** Returns a call for each subscriber. It does nothing if that one has the current object. */
-  List<? extends Runnable> calls() {
-    return subscribers;
+  /**
+   * Calls the subscribers that lack the current object. Returns the first failure of these calls
+   * and of the binding.
+   */
+  @Nullable Throwable callBack() {
+    Throwable first = failure;
+    for (Subscriber subscriber : subscribers) {
+      try {
+        subscriber.call();
+      } catch (Throwable e) { // of the application's code
+        first = Objects.requireNonNullElse(first, e);
+      }
+    }
+    return first;
   }
 
   @Override
   public String toString() {
-    return target.name();
+    return "handle " + target;
   }
 
-  private T bind() {
-    return type.cast(KeyReads.ignoredIn(() -> objects.bind(target)));
+  private void callFirst(Subscriber subscriber) {
+    try {
+      subscriber.call();
+    } catch (RuntimeException e) {
+      if (!recovery.test(this, e)) {
+        throw e;
+      }
+      subscriber.call();
+    }
   }
 
-  private final class Subscriber implements Runnable {
+  private final class Subscriber {
 
     private final Consumer<? super T> callback;
     private @Nullable T told;
 
     Subscriber(Consumer<? super T> callback) {
-      this.callback = Objects.requireNonNull(callback, "callback");
+      this.callback = callback;
     }
 
-    @Override
     @SuppressWarnings("ReferenceEquality") // the equals of a class may leave out properties
-    public synchronized void run() {
+    synchronized void call() {
       T now = current;
       if (now != told && subscribers.contains(this)) {
         told = now;

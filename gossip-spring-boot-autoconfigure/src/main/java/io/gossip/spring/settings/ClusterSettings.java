@@ -7,8 +7,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Properties that are changed at run time for the whole cluster. The newest write of a key wins.
- * With {@code gossip.enabled=false} they change in this application only. Thread-safe.
+ * Properties that are changed at run time for the whole cluster. They reach handles, flags and log
+ * levels, and the {@code Environment} only with {@code gossip.settings.refresh-keys}. The newest
+ * write of a key wins. With {@code gossip.enabled=false} they change in this application only.
+ * Thread-safe.
  */
 public interface ClusterSettings {
 
@@ -21,10 +23,7 @@ public interface ClusterSettings {
    */
   record Receipt(boolean heldByOthers, boolean stored) {}
 
-  /**
-   * Returns the settings that this application has accepted, ordered by key. The {@code
-   * Environment} has them too, together with the configured values. Unmodifiable.
-   */
+  /** Returns the settings that this application has accepted, ordered by key. Unmodifiable. */
   Map<String, String> values();
 
   /**

@@ -3,24 +3,21 @@ package io.gossip.spring.settings;
 import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.binding.SettingsSource;
 import io.gossip.spring.support.beans.PropertyNames;
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -33,11 +30,13 @@ final class ConfiguredValues {
 
   private final Map<ConfigurationPropertyName, ConfigurationProperty> byName = new HashMap<>();
   private final Map<ConfigurationPropertyName, String> spellings = new HashMap<>();
-  private final Environment environment;
+  private final ApplicationContext context;
+  private final PropertyView view;
 
-  ConfiguredValues(ConfigurableEnvironment environment, SettingKeys keys) {
-    this.environment = environment;
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+  ConfiguredValues(ApplicationContext context, PropertyView view, SettingKeys keys) {
+    this.context = context;
+    this.view = view;
+    for (ConfigurationPropertySource source : view) {
       if (source instanceof IterableConfigurationPropertySource names
           && !SettingsSource.is(source.getUnderlyingSource())) {
         for (ConfigurationPropertyName name : names) {
@@ -59,7 +58,7 @@ final class ConfiguredValues {
     ConfigurationProperty configured = byName.get(name);
     return configured == null
         ? null
-        : environment.resolvePlaceholders(configured.getValue().toString());
+        : view.resolver().resolvePlaceholders(configured.getValue().toString());
   }
 
   /** Returns whether there are properties below a name that are no elements of a list. */
@@ -87,13 +86,6 @@ final class ConfiguredValues {
     return elements;
   }
 
-  /** Returns the values as they are written, with their placeholders. */
-  Map<ConfigurationPropertyName, String> texts() {
-    return byName.entrySet().stream()
-        .collect(
-            Collectors.toMap(Map.Entry::getKey, each -> each.getValue().getValue().toString()));
-  }
-
   /** Returns the key of a flag as a file spells it, and any other key as it is. */
   String flagAsConfigured(String key) {
     ConfigurationPropertyName name = SettingKeys.parse(key);
@@ -108,21 +100,47 @@ final class ConfiguredValues {
     return isFlag(name) && isWrittenSo ? spelled : key;
   }
 
-  /** Returns the reasons by key, if these values were all the settings. */
-  Map<String, String> refusals(Map<String, String> values) {
-    Set<ConfigurationPropertyName> all =
-        values.keySet().stream().map(SettingKeys::parse).collect(Collectors.toSet());
-    Map<String, String> refusals = new HashMap<>();
-    values.forEach((key, value) -> {
-      ConfigurationPropertyName name = SettingKeys.parse(key);
-      Stream.of(
-              Spellings.whyConfused(key, spellings.getOrDefault(name, key)),
-              whyListIsLost(key, name, all))
-          .filter(Objects::nonNull)
-          .findFirst()
-          .ifPresent(reason -> refusals.put(key, reason));
-    });
-    return refusals;
+  /** Returns why a key must not get a value; {@code null} if it may. */
+  @Nullable String whyRefused(String key, String value) {
+    if (context.containsBean("lazyEncryptablePropertyDetector")) {
+      String mark =
+          context.getEnvironment().getProperty("jasypt.encryptor.property.prefix", "ENC(");
+      if (value.strip().startsWith(mark)) {
+        return "the value of "
+            + key
+            + " begins with "
+            + mark
+            + ", which Jasypt would decrypt: keep secrets in the configuration";
+      }
+    }
+    return Spellings.whyConfused(key, spellings.getOrDefault(SettingKeys.parse(key), key));
+  }
+
+  /** Returns the outermost list of which a property is a part. */
+  static @Nullable ConfigurationPropertyName listOf(ConfigurationPropertyName name) {
+    return IntStream.range(1, name.getNumberOfElements())
+        .filter(name::isNumericIndex)
+        .mapToObj(name::chop)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the reasons for those changed keys after which these values would hide a list. */
+  Map<String, String> whyListsAreLost(Set<String> changed, Map<String, String> values) {
+    Map<ConfigurationPropertyName, Boolean> lost = new HashMap<>();
+    Map<String, String> reasons = new HashMap<>();
+    for (String key : changed) {
+      ConfigurationPropertyName list = listOf(SettingKeys.parse(key));
+      if (list != null && lost.computeIfAbsent(list, same -> isLost(list, values))) {
+        reasons.put(
+            key,
+            key
+                + " is one part of a list, and would hide the rest of the configured "
+                + list
+                + ": set the whole list, with commas between the elements or with all its keys in one update. If it is a map, write a dot in place of the brackets");
+      }
+    }
+    return reasons;
   }
 
   /** The application may never ask for a secret that cannot be decrypted here. */
@@ -136,34 +154,25 @@ final class ConfiguredValues {
   }
 
   /** Spring Boot takes a list from one source only, so a part of it hides all the rest. */
-  private @Nullable String whyListIsLost(
-      String key, ConfigurationPropertyName name, Set<ConfigurationPropertyName> settings) {
-    int index =
-        IntStream.range(1, name.getNumberOfElements())
-            .filter(name::isNumericIndex)
-            .findFirst()
-            .orElse(-1);
-    if (index < 0) {
-      return null;
-    }
-    ConfigurationPropertyName list = name.chop(index);
-    ConfigurationPropertyName first = list.append("[0]");
+  private boolean isLost(ConfigurationPropertyName list, Map<String, String> values) {
+    int element = list.getNumberOfElements() + 1;
+    Set<ConfigurationPropertyName> set =
+        values.keySet().stream()
+            .map(SettingKeys::parse)
+            .filter(list::isAncestorOf)
+            .collect(Collectors.toSet());
+    Set<ConfigurationPropertyName> setElements =
+        set.stream().map(each -> each.chop(element)).collect(Collectors.toSet());
     List<ConfigurationPropertyName> configured =
         byName.keySet().stream().filter(list::isAncestorOf).toList();
-    ConfigurationProperty commas = byName.get(list);
-    boolean isList = configured.stream().anyMatch(each -> each.chop(index + 1).equals(first));
+    boolean isList =
+        configured.stream().anyMatch(each -> each.chop(element).equals(list.append("[0]")));
     List<ConfigurationPropertyName> hidden =
-        isList ? configured.stream().filter(each -> !settings.contains(each)).toList() : List.of();
+        isList ? configured.stream().filter(each -> !set.contains(each)).toList() : List.of();
+    ConfigurationProperty commas = byName.get(list);
     boolean hidesOthers =
         !hidden.isEmpty() || (commas != null && commas.getValue().toString().contains(","));
-    boolean isLost =
-        hidden.stream().anyMatch(name.chop(index + 1)::isAncestorOf)
-            || (hidesOthers && settings.stream().filter(list::isAncestorOf).count() == 1);
-    return isLost
-        ? key
-            + " is one part of a list, and would hide the rest of the configured "
-            + list
-            + ": set the whole list, with commas between the elements or with all its keys in one update. If it is a map, write a dot in place of the brackets"
-        : null;
+    return hidden.stream().anyMatch(each -> setElements.contains(each.chop(element)))
+        || (hidesOthers && set.size() == 1);
   }
 }

@@ -4,70 +4,62 @@ import io.gossip.spring.flag.FlagKind;
 import io.gossip.spring.flag.FlagReads;
 import io.gossip.spring.settings.binding.ListText;
 import io.gossip.spring.settings.binding.SettingKeys;
-import java.util.HashMap;
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.util.StringUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Keeps a flag from getting a value that its readers would replace by their defaults. */
 final class FlagRules {
 
   private final ConfiguredValues configured;
-  private final BoundContext context;
+  private final AcceptedValues accepted;
   private final LastGoodValues records;
+  private final ConfigurableListableBeanFactory beans;
 
-  FlagRules(ConfiguredValues configured, BoundContext context, LastGoodValues records) {
+  FlagRules(ConfiguredValues configured, SettingsBinding binding) {
     this.configured = configured;
-    this.context = context;
-    this.records = records;
+    this.accepted = binding.accepted;
+    this.records = accepted.lastGood;
+    this.beans = binding.application.getBeanFactory();
   }
 
-  /** Returns the reasons by key. */
-  Map<String, String> refusals(
-      Map<String, String> values, Function<String, @Nullable String> lastGood) {
-    Map<String, String> refusals = new HashMap<>();
-    values.forEach((key, value) -> {
+  /**
+   * Returns why a key must not change; {@code null} if it may.
+   *
+   * @param value {@code null} for a deletion
+   * @param properties that of the key, and then those that refer to it
+   * @param view the properties after the change
+   */
+  @Nullable String whyRefused(
+      String key,
+      @Nullable String value,
+      List<ConfigurationPropertyName> properties,
+      PropertyView view) {
+    String own =
+        value != null && ConfiguredValues.isFlag(properties.getFirst())
+            ? need(key, value, accepted.modelOf(key))
+            : null;
+    if (own != null) {
+      return key + " needs " + own;
+    }
+    for (ConfigurationPropertyName flag : properties.subList(1, properties.size())) {
+      ConfigurationProperty text = ConfiguredValues.isFlag(flag) ? view.find(flag) : null;
       String need =
-          ConfiguredValues.isFlag(SettingKeys.parse(key))
-              ? need(key, value, lastGood.apply(key))
+          text != null && text.getValue() instanceof String raw && raw.contains("${")
+              ? need(flag.toString(), view.resolver().resolvePlaceholders(raw), null)
               : null;
       if (need != null) {
-        refusals.put(key, key + " needs " + need);
+        return key + " is used by " + flag + ", which needs " + need;
       }
-    });
-    refuseThroughPlaceholders(values, refusals);
-    return refusals;
-  }
-
-  private void refuseThroughPlaceholders(Map<String, String> values, Map<String, String> refusals) {
-    Supplier<Binder> tried = SingletonSupplier.of(() -> context.trial.binderWith(values));
-    Set<ConfigurationPropertyName> set =
-        values.keySet().stream().map(SettingKeys::parse).collect(Collectors.toSet());
-    context
-        .affectedBy(values.keySet())
-        .forEach((key, properties) -> {
-          for (ConfigurationPropertyName flag : properties) {
-            String value =
-                ConfiguredValues.isFlag(flag) && !set.contains(flag)
-                    ? tried.get().bind(flag, Bindable.of(String.class)).orElse(null)
-                    : null;
-            String need = value == null ? null : need(flag.toString(), value, null);
-            if (need != null) {
-              refusals.putIfAbsent(key, key + " is used by " + flag + ", which needs " + need);
-            }
-          }
-        });
+    }
+    return null;
   }
 
   private @Nullable String need(String key, String value, @Nullable String lastGood) {
@@ -90,7 +82,7 @@ final class FlagRules {
       return needOfField(kind)
           + ", or it would get another type in its object. For other values, configure this field, or delete it first";
     }
-    Set<FlagKind> read = FlagReads.kindsOf(name, context.context.getBeanFactory());
+    Set<FlagKind> read = FlagReads.kindsOf(name, beans);
     String ofList = needOfList(name, value, read.contains(FlagKind.LIST));
     if (ofList != null) {
       return ofList;
@@ -165,8 +157,6 @@ final class FlagRules {
 
   private boolean isInObject(ConfigurationPropertyName name) {
     return IntStream.range(2, name.getNumberOfElements())
-        .anyMatch(length ->
-            FlagReads.kindsOf(name.chop(length), context.context.getBeanFactory())
-                .contains(FlagKind.OBJECT));
+        .anyMatch(length -> FlagReads.kindsOf(name.chop(length), beans).contains(FlagKind.OBJECT));
   }
 }

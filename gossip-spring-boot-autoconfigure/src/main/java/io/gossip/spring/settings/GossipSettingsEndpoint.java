@@ -209,8 +209,8 @@ public final class GossipSettingsEndpoint {
     SettingsBinding binding = service.binding();
     List<Setting> held = service.table.entries();
     Map<String, String> allowed = AllowedValues.of(binding.keys, held);
-    Map<String, String> values = binding.source.values();
-    LocalUse uses = new LocalUse(service, allowed.keySet());
+    Map<String, String> values = binding.source.accepted();
+    LocalUse uses = new LocalUse(binding);
     List<SettingsDescriptor.Entry> entries = new ArrayList<>();
     for (Setting entry : held) {
       String key = entry.key();
@@ -218,9 +218,11 @@ public final class GossipSettingsEndpoint {
       if (value == null || SettingKeys.isOfStarter(key)) {
         continue;
       }
-      SettingUse use = uses.of(key);
+      SettingUse use = allowed.containsKey(key) ? uses.of(key) : null;
       String whyNot =
-          use.state() == SettingUse.State.REFUSED || use.state() == SettingUse.State.NEEDS_RESTART
+          use != null
+                  && (use.state() == SettingUse.State.REFUSED
+                      || use.state() == SettingUse.State.WAITING)
               ? use.detail()
               : binding.keys.whyRefused(key, value);
       if (whyNot == null && !value.equals(values.get(key))) {

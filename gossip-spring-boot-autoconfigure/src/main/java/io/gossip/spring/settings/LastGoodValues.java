@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,9 +38,8 @@ final class LastGoodValues {
     return PREFIX + key;
   }
 
-  /** Takes the records among the entries of a table, and returns whether they have changed. */
-  boolean read(List<Setting> entries) {
-    Map<String, Setting> before = held;
+  /** Takes the records among the entries of a table. */
+  void read(List<Setting> entries) {
     held =
         entries.stream()
             .filter(entry -> isRecord(entry.key()))
@@ -50,23 +49,6 @@ final class LastGoodValues {
         entries.stream()
             .filter(this::isRefused)
             .collect(Collectors.toMap(Setting::key, entry -> entry, (one, other) -> other));
-    return !held.equals(before);
-  }
-
-  /**
-   * Returns stored writes with the last good values in place of refused ones, which could fail a
-   * start.
-   *
-   * @param isExempt keys whose values need no such care
-   */
-  List<Setting> withoutRefused(List<Setting> writes, Predicate<String> isExempt) {
-    return writes.stream()
-        .map(write ->
-            isRefused(write) && !isExempt.test(write.key())
-                ? new Setting(
-                    write.key(), find(write.key()), write.stamp(), write.writer(), write.proof())
-                : write)
-        .toList();
   }
 
   /** Returns the keys whose last write some member has refused. */
@@ -89,21 +71,25 @@ final class LastGoodValues {
   }
 
   /**
-   * Writes the record for a refused write, unless another member has done so, or this one may not.
+   * Writes the records for refused writes, unless another member has done so, or this one may not.
+   * They go into one update, so that a new member does not get a part of them.
    */
-  void keep(Settings table, Setting refused, @Nullable String value) {
-    Setting kept = held.get(recordOf(refused.key()));
-    boolean isKept =
-        kept != null
-            && (value == null
-                ? kept.value() != null || isAfter(kept, refused)
-                : kept.value() != null && isAfter(kept, refused));
-    // The stamps say nothing if the clock of the writer was ahead.
-    if (!isKept
-        && table.whyReadOnly().isEmpty()
-        && !refused.equals(handled.put(refused.key(), refused))) {
-      write(table, refused.key(), value);
+  void keep(Settings table, List<Setting> refused, Map<String, String> inForce) {
+    Map<String, @Nullable String> values = new TreeMap<>();
+    for (Setting write : table.whyReadOnly().isEmpty() ? refused : List.<Setting>of()) {
+      String value = inForce.get(write.key());
+      Setting kept = held.get(recordOf(write.key()));
+      boolean isKept =
+          kept != null
+              && (value == null
+                  ? kept.value() != null || isAfter(kept, write)
+                  : kept.value() != null && isAfter(kept, write));
+      // The stamps say nothing if the clock of the writer was ahead.
+      if (!isKept && !write.equals(handled.put(write.key(), write))) {
+        values.put(write.key(), value);
+      }
     }
+    write(table, values);
   }
 
   /**
@@ -126,11 +112,15 @@ final class LastGoodValues {
     write(table, write.key(), write.value());
   }
 
-  /** Records that a write is good itself, unless this member may not write. */
-  void noteGood(Settings table, Setting write) {
-    if (takenLater.remove(write.key()) && table.whyReadOnly().isEmpty()) {
-      write(table, write.key(), write.value());
+  /** Records that writes are good themselves, unless this member may not write. */
+  void noteGood(Settings table, List<Setting> writes) {
+    Map<String, @Nullable String> values = new TreeMap<>();
+    for (Setting write : writes) {
+      if (takenLater.remove(write.key()) && table.whyReadOnly().isEmpty()) {
+        values.put(write.key(), write.value());
+      }
     }
+    write(table, values);
   }
 
   /** Returns whether this is the last value of a key, and some member has refused it. */
@@ -149,12 +139,20 @@ final class LastGoodValues {
   }
 
   private static void write(Settings table, String key, @Nullable String value) {
+    write(table, Collections.singletonMap(key, value));
+  }
+
+  private static void write(Settings table, Map<String, @Nullable String> values) {
+    Map<String, @Nullable String> records = new TreeMap<>();
+    values.forEach((key, value) -> records.put(recordOf(key), value));
     try {
-      table.update(Collections.singletonMap(recordOf(key), value));
+      if (!records.isEmpty()) {
+        table.update(records);
+      }
     } catch (SettingRefusedException e) {
       log.warn(
-          "The last good value of {} will not survive a restart ({}): set a valid one",
-          key,
+          "The last good values of {} will not survive a restart ({}): set valid ones",
+          values.keySet(),
           e.getMessage());
     }
   }

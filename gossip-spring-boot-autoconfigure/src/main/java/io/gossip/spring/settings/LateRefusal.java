@@ -1,64 +1,50 @@
 package io.gossip.spring.settings;
 
 import io.gossip.membership.OneLine;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * A value that has passed the trial, but that a real bean has not taken.
+ * Values that have passed the check, but with which a callback or a refresh has failed.
  *
- * @param lastGood the value with which the bean has worked; {@code null} for no setting
+ * @param values all settings at that time
+ * @param keys those that had changed
+ * @param cause the rest of a sentence that begins with a key
+ * @param isRetriedBy matches the keys whose next write is a reason for another try
  */
-record LateRefusal(String key, String bean, String reason, @Nullable String lastGood, Kind kind) {
-  /** How the value has failed, which decides when it is tried again. */
-  enum Kind {
-    /** Its setter has thrown. It may accept the value after a key beside it has changed. */
-    SETTER,
-    /** The bean has failed with this new value alone. */
-    ALONE,
-    /** The bean has failed with several new values, so each is tried by itself. */
-    TOGETHER
-  }
+record LateRefusal(
+    Map<String, String> values, Set<String> keys, String cause, Predicate<String> isRetriedBy) {
 
   private static final Logger log = LoggerFactory.getLogger(LateRefusal.class);
 
-  /** Returns this for a value that has failed alone before. */
-  LateRefusal alone() {
-    return kind == Kind.TOGETHER ? new LateRefusal(key, bean, reason, lastGood, Kind.ALONE) : this;
-  }
-
   /** Logs the failure. Its message stays in this log, because it may quote a secret. */
-  static List<LateRefusal> of(
-      Collection<String> keys,
-      boolean isBySetter,
-      String bean,
+  static LateRefusal of(
+      Object refuser,
       Throwable failure,
-      Map<String, String> before) {
+      Map<String, String> values,
+      Set<String> keys,
+      Predicate<String> isRetriedBy) {
     log.warn(
-        "Bean {} fails with the new value of {}, and keeps the last good one",
-        bean,
+        "The {} fails with the new value of {}, so the last good one stays",
+        refuser,
         keys,
         OneLine.trace(failure));
-    Kind kind = keys.size() > 1 ? Kind.TOGETHER : Kind.ALONE;
-    String cause = NestedExceptionUtils.getMostSpecificCause(failure).getClass().getSimpleName();
-    return keys.stream()
-        .map(key ->
-            new LateRefusal(
-                key,
-                bean,
-                key
-                    + " is refused by bean "
-                    + bean
-                    + " ("
-                    + cause
-                    + "): see the log of that member, and send a value that it accepts",
-                before.get(key),
-                isBySetter ? Kind.SETTER : kind))
-        .toList();
+    String cause =
+        " is refused by the "
+            + refuser
+            + " ("
+            + NestedExceptionUtils.getMostSpecificCause(failure).getClass().getSimpleName()
+            + "): see the log of that member, and send a value that it accepts";
+    return new LateRefusal(values, keys, cause, isRetriedBy);
+  }
+
+  /** Returns whether these settings have all the values that have failed. */
+  boolean isIn(Map<String, String> wanted) {
+    return keys.stream().allMatch(key -> Objects.equals(wanted.get(key), values.get(key)));
   }
 }

@@ -5,6 +5,7 @@ import io.gossip.Subscription;
 import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingsListener;
+import io.gossip.spring.settings.binding.SettingValues;
 import io.gossip.wire.TableEntry;
 import io.gossip.wire.TableName;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of an application without a node. */
 final class LocalSettings implements Settings {
+
+  static final String WRITER = "local";
 
   private static final int MAX_KEYS = 1000;
 
@@ -40,7 +43,7 @@ final class LocalSettings implements Settings {
 
   @Override
   public synchronized CompletionStage<Void> update(Map<String, @Nullable String> changes) {
-    if (AcceptedValues.with(values(), changes).size() > MAX_KEYS) {
+    if (SettingValues.with(values(), changes).size() > MAX_KEYS) {
       throw new SettingRefusedException(
           SettingRefusedException.Reason.FULL,
           "there is room for " + MAX_KEYS + " settings: delete some");
@@ -53,7 +56,7 @@ final class LocalSettings implements Settings {
                 key,
                 value,
                 System.currentTimeMillis(),
-                "local",
+                WRITER,
                 List.of(),
                 null)));
     for (TableEntry write : writes) {

@@ -93,7 +93,8 @@ final class OutcomeQuery {
             write.key(),
             write.value(),
             node == null
-                ? Map.of(new NodeId("local"), LocalUse.answer(settings, write))
+                ? Map.of(
+                    new NodeId(LocalSettings.WRITER), LocalUse.answer(settings.binding(), write))
                 : askMembers(node, write, timeout));
     if (!outcome.refused().isEmpty()) {
       settings.refusalWatch.refused(write, outcome.refused().keySet());
@@ -129,7 +130,7 @@ final class OutcomeQuery {
     for (Member member : members) {
       SettingUse answer =
           member.id().equals(node.id())
-              ? LocalUse.answer(settings, write)
+              ? LocalUse.answer(settings.binding(), write)
               : answers.getOrDefault(member.id(), SettingUse.of(State.NO_ANSWER));
       uses.put(
           member.id(),

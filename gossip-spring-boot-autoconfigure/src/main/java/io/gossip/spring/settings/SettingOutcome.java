@@ -14,14 +14,18 @@ import org.jspecify.annotations.Nullable;
  * where there is one.
  *
  * @param value {@code null} if the key is deleted or was never written
- * @param complete whether there are members, and each has applied the value or does not use the key
+ * @param complete whether there are members, and each has applied the value, has refreshed, or does
+ *     not use the key
  * @param members the number of members that were asked, which may include this one
- * @param applied the number of members where all that reads the key has the value
- * @param refused those that keep their last good value
- * @param needRestart those where something reads the key only at the start
- * @param waiting those that wait for the write or for their wave
+ * @param applied the number of members whose handles, flags or loggers have the value
+ * @param refreshed the number of members that have put the value into their environment, and whose
+ *     refresh has ended. Their handles have it too
+ * @param refused those that keep their last good value, or where something keeps the new one from
+ *     working
+ * @param needRestart members of an earlier version, whose beans read the key only at the start
+ * @param waiting those that wait for the write, for more keys or for their wave
  * @param notAnswered those whose answer has not come in time
- * @param notUsing those where nothing has read the key so far
+ * @param notUsing those where no handle, flag or logger has the key
  * @param warning points out a key that no member uses, a deletion without effect, or a value that
  *     is not the expected one
  */
@@ -31,6 +35,7 @@ public record SettingOutcome(
     boolean complete,
     int members,
     int applied,
+    int refreshed,
     Map<String, String> refused,
     Map<String, String> needRestart,
     List<String> waiting,
@@ -40,17 +45,19 @@ public record SettingOutcome(
 
   static SettingOutcome of(String key, @Nullable String value, Map<NodeId, SettingUse> uses) {
     int applied = ids(uses, State.APPLIED).size();
+    int refreshed = Collections.frequency(uses.values(), LocalUse.REFRESHED);
     List<String> notUsing = ids(uses, State.UNUSED);
     String unused =
         uses.isEmpty()
             ? "no member has this service"
-            : "no member has read " + key + " so far: check its spelling";
+            : "no member has a handle or a flag with " + key + ": check its spelling";
     return new SettingOutcome(
         key,
         value,
         !uses.isEmpty() && applied + notUsing.size() == uses.size(),
         uses.size(),
-        applied,
+        applied - refreshed,
+        refreshed,
         reasons(uses, State.REFUSED),
         reasons(uses, State.NEEDS_RESTART),
         ids(uses, State.WAITING, State.UNDECIDED),
@@ -61,7 +68,7 @@ public record SettingOutcome(
 
   static SettingOutcome notAsked(String key, @Nullable String value, String warning) {
     return new SettingOutcome(
-        key, value, false, 0, 0, Map.of(), Map.of(), List.of(), List.of(), List.of(), warning);
+        key, value, false, 0, 0, 0, Map.of(), Map.of(), List.of(), List.of(), List.of(), warning);
   }
 
   SettingOutcome withWarning(String text) {
@@ -79,6 +86,7 @@ public record SettingOutcome(
         complete,
         members,
         applied,
+        refreshed,
         refused,
         needRestart,
         waiting,

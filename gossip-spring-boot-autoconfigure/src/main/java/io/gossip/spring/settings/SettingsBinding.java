@@ -1,15 +1,18 @@
 package io.gossip.spring.settings;
 
 import io.gossip.Settings;
+import io.gossip.membership.OneLine;
 import io.gossip.setting.Setting;
-import io.gossip.spring.settings.binding.BindTargets.PropertiesBean;
-import io.gossip.spring.settings.binding.Inspection;
-import io.gossip.spring.settings.binding.KeyReads;
+import io.gossip.spring.settings.binding.BindTarget;
 import io.gossip.spring.settings.binding.LogLevels;
+import io.gossip.spring.settings.binding.Placeholders;
 import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingValues;
 import io.gossip.spring.settings.binding.SettingsSource;
-import io.gossip.spring.settings.binding.WholeObjects;
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,274 +21,187 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.logging.LoggerGroups;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Binds the accepted settings in all contexts of an application, and tells their listeners.
+ * Gives the accepted settings to the handles, flags and loggers of an application, and tells its
+ * callbacks and listeners. Its lock guards the decisions; no callback or listener runs under it.
  * Thread-safe.
  */
 final class SettingsBinding {
 
   private static final long LISTENER_MILLIS = 500;
+  private static final int MOST_LOGGED_KEYS = 20;
+  private static final Logger log = LoggerFactory.getLogger(SettingsBinding.class);
 
-  /** OpenFeature calls the listeners of flags on threads of its own. */
-  private static final String FLAG_HANDLERS = "openfeature-";
-
+  final ConfigurableApplicationContext application;
   final SettingKeys keys;
-  final SettingsSource source = new SettingsSource(this::noteRead);
+  final SettingKeys refreshKeys;
+  final EnvironmentReads reads;
+  final SettingsSource.Content source;
+
+  /** The properties of the application with the accepted settings. */
+  final PropertyView view;
+
+  final ValueCheck check = new ValueCheck(this);
   final AcceptedValues accepted;
-  final KeyReads readAtStart = new KeyReads();
-  final KeyReads readLater = new KeyReads();
+  final Handles handles = new Handles();
+  final LogLevels logLevels = new LogLevels();
+  final EnvironmentRefresh refresh = new EnvironmentRefresh(this);
   final LongAdder failures = new LongAdder();
+
+  /** The context of the application, and then those of its children that have settings. */
   final List<BoundContext> contexts = new CopyOnWriteArrayList<>();
 
-  /**
-   * Is run when listeners or the refresh scope need another turn, although no setting has changed.
-   */
+  /** Is run when callbacks and listeners need another turn, although the table has not changed. */
   volatile Runnable onUnplannedChange = () -> {};
 
-  private final KeyReads readByCodeAtStart = new KeyReads();
-  private final KeyReads readOnceAtStart = new KeyReads();
-  private final KeyReads readByListeners = new KeyReads();
-  private final Inspection inspection;
   private final ReentrantLock telling = new ReentrantLock();
-  final LogLevels logLevels = new LogLevels();
+  private boolean isCallingBack;
+
+  /** The settings that handles and loggers have. */
+  private Map<String, String> bound = Map.of();
+
+  /** The last settings that all callbacks have taken. */
+  private volatile Map<String, String> settled = Map.of();
+
   private volatile Map<String, Long> boundStamps = Map.of();
   private volatile Map<String, Long> toldStamps = Map.of();
-  private volatile boolean hasBeans;
 
-  SettingsBinding(SettingKeys keys, Inspection inspection) {
-    this.inspection = inspection;
-    this.keys = keys;
-    this.accepted = new AcceptedValues(keys, source, contexts);
+  SettingsBinding(ConfigurableApplicationContext application, GossipSettingsProperties properties) {
+    this.application = application;
+    this.keys = new SettingKeys(properties.keys());
+    this.refreshKeys = keys.choose(EnvironmentReads.PROPERTY, properties.refreshPatterns());
+    this.reads = new EnvironmentReads(keys);
+    this.source =
+        new SettingsSource.Content(properties.refreshKeys().isEmpty() ? reads::note : null);
+    this.view = PropertyView.of(application.getEnvironment());
+    this.accepted = new AcceptedValues(keys, source, check);
   }
 
-  /** Returns the spelling for new keys. That of a flag decides which users a percentage chooses. */
-  UnaryOperator<String> spelling() {
-    return contexts.stream()
-        .findFirst()
-        .<UnaryOperator<String>>map(
-            first -> new ConfiguredValues(first.context.getEnvironment(), keys)::flagAsConfigured)
-        .orElse(UnaryOperator.identity());
+  /** Returns the properties of the application as if these values were all the settings. */
+  PropertyView viewWith(Map<String, String> values) {
+    return PropertyView.with(application.getEnvironment(), new SettingValues(values).adapted());
+  }
+
+  ConfiguredValues configured() {
+    return new ConfiguredValues(application, view, keys);
+  }
+
+  Map<String, String> settled() {
+    return settled;
+  }
+
+  /** Takes the values of the file, before the beans are created. */
+  synchronized void begin(Map<String, String> stored) {
+    change(() -> accepted.begin(stored));
+    accepted.settle();
+    settled = bound;
+    refresh.begin(bound);
   }
 
   /**
-   * Adds a context before its beans are created, with the values of the file if it has read one.
+   * Binds what the node holds now. Callbacks and listeners are told before it returns, if they are
+   * free.
    */
-  synchronized void add(BoundContext context, Supplier<@Nullable Map<String, String>> stored) {
-    contexts.add(context);
-    accepted.begin(stored.get());
-
-    context.createdWith(source.values());
-  }
-
-  /** Lets a context follow, now that its beans exist. */
-  void start(BoundContext context) {
+  void apply(Settings table, String self) {
     synchronized (this) {
-      hasBeans = true;
-      context.start();
-      follow();
+      boolean isFetched = table.isFetched();
+      List<Setting> entries = table.entries();
+      Map<String, Long> stamps =
+          entries.stream().collect(Collectors.toMap(Setting::key, Setting::stamp));
+      Set<String> rewritten = SettingValues.differences(boundStamps, stamps);
+      change(() -> accepted.offer(entries, rewritten, self, isFetched));
+      restoreLogLevels(rewritten);
+      contexts.forEach(each -> each.retryListeners(rewritten));
+      boundStamps = stamps;
     }
     tell();
   }
 
-  /** Binds what the node holds now, and returns whether a value has changed. */
-  boolean apply(Settings table) {
-    boolean hasChanged;
+  /**
+   * Ends a change that a new handle has caused. Its creator may hold locks, so nobody is called.
+   */
+  synchronized void afterNewHandle() {
+    if (!accepted.hasFollowedCluster()) {
+      settled = bound; // later failures must not go back to what this handle has refused
+    }
+    onUnplannedChange.run();
+  }
+
+  /** Lets the handles follow properties that a refresh of the configuration has changed. */
+  void configurationChanged(Set<String> changed) {
     synchronized (this) {
-      List<Setting> entries = table.entries();
-      Map<String, Long> stamps =
-          entries.stream().collect(Collectors.toMap(Setting::key, Setting::stamp));
-      Set<String> rewritten = BoundContext.differences(boundStamps, stamps);
-      List<String> refused =
-          accepted.refusals().keySet().stream().filter(key -> !rewritten.contains(key)).toList();
-      accepted.lastGood.takenLater.removeAll(rewritten);
-      hasChanged = accepted.offerLastGood(entries, rewritten) && follow();
-      accepted.offer(entries, rewritten);
-      hasChanged |= follow();
-      accepted.noteTaken(refused);
-      KeyReads.ignoring(() -> contexts.forEach(each -> each.restoreLogLevels(rewritten)));
-      if (accepted.hasFollowedCluster()) {
-        contexts.forEach(each -> each.retryListeners(rewritten));
-      }
-      accepted.noteFollowedCluster();
-      boundStamps = stamps;
+      change(accepted::reconsider);
+      handles.follow(propertiesOf(changed), view);
     }
-    // A call of a scoped bean holds a lock, for which a listener that refreshes the scope would
-    // wait.
-    if (KeyReads.hasReader()) {
-      onUnplannedChange.run();
-    } else {
-      tell();
-    }
-    return hasChanged;
+    tell();
+    onUnplannedChange.run();
   }
 
-  /** Returns the handle for an object. A setting that it does not take is refused first. */
-  <T> SettingsHandle<T> handle(
-      BoundContext context, ConfigurationPropertyName prefix, Class<T> type) {
-    if (KeyReads.hasReader()) {
-      noteRead(prefix); // a scoped bean may copy from the object
-    }
-    PropertiesBean target = WholeObjects.target(prefix, type);
-    BoundHandle<T> handle = context.handles.find(target);
-    while (handle == null) {
-      context.handles.checkRoom(target);
-      Map<String, String> values = source.values();
-      if (refuseFor(context, target)) {
-        continue;
-      }
-      // Outside the lock, because it may create converter beans.
-      BoundHandle<T> created = context.handles.create(target, type);
-      synchronized (this) {
-        handle = values.equals(source.values()) ? context.handles.add(created) : null;
-      }
-    }
-    context.handles.noteOwners(target, context.context.getBeanFactory());
-    return handle;
+  /** Brings back the levels of these keys where something else has changed them. */
+  synchronized void restoreLogLevels(Set<String> some) {
+    List<String> set = some.stream().filter(bound::containsKey).toList();
+    setLogLevels(propertiesOf(set).stream().filter(logLevels::isLost).toList());
   }
 
-  /** Goes back to the last good values. Listeners are told by the next {@link #apply}. */
-  synchronized void refuse(List<LateRefusal> late) {
-    if (addLateRefusals(late)) {
-      follow();
-    }
+  /** Runs a decision, and lets handles and loggers follow it. */
+  synchronized void change(Runnable decision) {
+    decision.run();
+    Set<String> changed = SettingValues.differences(bound, source.accepted());
+    bound = source.accepted();
+    List<ConfigurationPropertyName> properties = propertiesOf(changed);
+    handles.follow(properties, view);
+    setLogLevels(properties);
   }
 
-  /** Returns some of the keys that have failed only together with others. */
-  synchronized List<String> refusedTogether() {
-    return accepted.refusedTogether();
-  }
-
-  /** Binds the refused value of one key again. */
-  synchronized void tryAlone(String key) {
-    accepted.tryAgain(List.of(key));
-    follow();
-  }
-
-  /** Binds values again that a scoped bean has refused. */
-  synchronized void beginRetry(List<String> refused) {
-    accepted.beginRetry(refused);
-    follow();
-  }
-
-  synchronized Map<String, List<String>> refusedByBean() {
-    return accepted.refusedByBean();
-  }
-
-  synchronized void endRetry(List<String> refused) {
-    accepted.endRetry(refused);
-  }
-
-  /** Returns whether beans and listeners have got a write, or it is refused. */
+  /** Returns whether callbacks and listeners have got a write, or it has failed the check. */
   boolean hasHandled(Setting write) {
     return Objects.equals(toldStamps.get(write.key()), write.stamp());
   }
 
-  /** Notes that the application has looked up a name. */
-  void noteRead(ConfigurationPropertyName name) {
-    if (!keys.concerns(name)) {
-      // Spring reads its own properties in the creation and the calls of any bean.
-      if (KeyReads.hasReader() && !SettingKeys.isReserved(name.toString())) {
-        KeyReads.noteOther();
-      }
-    } else if (!isOnlyListed(name)) {
-      KeyReads.note(name, hasBeans ? readLater : readAtStart);
-      if (telling.isHeldByCurrentThread()
-          || Thread.currentThread().getName().startsWith(FLAG_HANDLERS)) {
-        KeyReads.note(name, readByListeners);
-      } else if (!hasBeans && !KeyReads.hasReader()) {
-        Inspection.Copy copy = inspection.presentLookUp();
-        if (copy != Inspection.Copy.NOT_FOUND) {
-          KeyReads.note(name, copy == Inspection.Copy.LIKELY ? readOnceAtStart : readByCodeAtStart);
-        }
+  /** Returns those of some keys that change a class, with the properties that they change. */
+  Map<String, List<ConfigurationPropertyName>> changesOf(
+      BindTarget target, Collection<String> some) {
+    Map<String, List<ConfigurationPropertyName>> changes = new Placeholders(view).affectedBy(some);
+    changes.values().removeIf(properties -> properties.stream().noneMatch(target::covers));
+    return changes;
+  }
+
+  /** Returns the refusal of the keys of a handle that have failed in a callback. */
+  LateRefusal refusalBy(BoundHandle<?> handle, Throwable failure, Set<String> refused) {
+    failures.increment();
+    return LateRefusal.of(
+        handle, failure, bound, refused, key -> !changesOf(handle.target, Set.of(key)).isEmpty());
+  }
+
+  private List<ConfigurationPropertyName> propertiesOf(Collection<String> some) {
+    return some.isEmpty()
+        ? List.of()
+        : new Placeholders(view).affectedBy(some).values().stream().flatMap(List::stream).toList();
+  }
+
+  private void setLogLevels(List<ConfigurationPropertyName> properties) {
+    Object groups =
+        application
+            .getBeanFactory()
+            .getSingleton(LoggingApplicationListener.LOGGER_GROUPS_BEAN_NAME);
+    for (ConfigurationPropertyName property : properties) {
+      if (LogLevels.LEVELS.isAncestorOf(property)) {
+        logLevels.follow(property, view, groups instanceof LoggerGroups known ? known : null);
       }
     }
   }
 
   /**
-   * Returns whether code has looked up a key while the beans were created, and is not known to read
-   * it again.
-   */
-  boolean isCopiedAtStart(String key) {
-    ConfigurationPropertyName name = SettingKeys.parse(key);
-    int whole = name.getNumberOfElements();
-    return (readByCodeAtStart.include(name, whole) && !readLater.include(name, whole))
-        || (readOnceAtStart.include(name, whole) && !readByListeners.include(name, whole));
-  }
-
-  /** Looks at the stack only until a name has really been read. */
-  private boolean isOnlyListed(ConfigurationPropertyName name) {
-    return hasBeans && !KeyReads.hasReader() && readLater.lack(name) && inspection.isListing();
-  }
-
-  /**
-   * Returns whether a value that was in force has given way, because a new handle fails with it.
-   */
-  private boolean refuseFor(BoundContext context, PropertiesBean target) {
-    context.trial.alsoCheck(target);
-    Map<String, String> values = source.values();
-    if (KeyReads.ignoredIn(() -> context.trial.refusals(target, values)).isEmpty()) {
-      return false;
-    }
-    synchronized (this) {
-      accepted.tryAgain(List.of());
-      follow();
-    }
-    onUnplannedChange.run();
-    return !values.equals(source.values());
-  }
-
-  private boolean addLateRefusals(List<LateRefusal> late) {
-    boolean isNew = accepted.refuse(late);
-    if (isNew) {
-      failures.increment();
-    }
-    return isNew;
-  }
-
-  private boolean follow() {
-    List<String> earlier = refusedTogether();
-    List<String> refusers =
-        refusedByBean().keySet().stream()
-            .filter(
-                bean -> contexts.stream().anyMatch(each -> each.wouldChange(bean, source.values())))
-            .toList();
-    bindUntilNothingFails();
-    for (String key : refusedTogether()) {
-      if (!earlier.contains(key)) {
-        accepted.tryAgain(List.of(key));
-        bindUntilNothingFails();
-      }
-    }
-    for (String bean : refusers) { // a new value may be the one that the refused ones have lacked
-      List<String> refused = refusedByBean().getOrDefault(bean, List.of());
-      accepted.beginRetry(refused);
-      bindUntilNothingFails();
-      accepted.endRetry(refused);
-    }
-    boolean hasChanged = false;
-    for (BoundContext each : contexts) {
-      hasChanged |= each.settle();
-    }
-    return hasChanged;
-  }
-
-  private void bindUntilNothingFails() {
-    List<LateRefusal> late = new ArrayList<>();
-    do {
-      late.clear();
-      KeyReads.ignoring(() -> contexts.forEach(each -> late.addAll(each.follow(source.values()))));
-    } while (addLateRefusals(late));
-  }
-
-  /**
-   * Calls listeners on one thread at a time. A listener may need a lock that a writer holds, so the
-   * writer waits only briefly, and then leaves its events to the thread of that listener.
+   * Calls callbacks and listeners on one thread at a time. One of them may need a lock that a
+   * writer holds, so the writer waits only briefly, and then leaves its turn to the other thread.
    */
   private void tell() {
     do {
@@ -298,13 +214,75 @@ final class SettingsBinding {
         return;
       }
       try {
-        Map<String, Long> stamps = boundStamps;
-        contexts.forEach(BoundContext::tell);
+        if (isCallingBack) {
+          return; // a callback has written, and must not be called while it runs
+        }
+        Map<String, Long> stamps = callBack();
+        contexts.forEach(each -> each.tell(settled));
         toldStamps = stamps;
       } finally {
         telling.unlock();
       }
-    } while (!toldStamps.equals(boundStamps)
-        || contexts.stream().anyMatch(BoundContext::hasUntold));
+    } while (hasUntold());
+  }
+
+  private synchronized boolean hasUntold() {
+    return handles.hasUntold() || !bound.equals(settled) || !toldStamps.equals(boundStamps);
+  }
+
+  /** Calls back until nothing fails and nothing is new. Returns the stamps of the table then. */
+  private Map<String, Long> callBack() {
+    while (true) {
+      List<BoundHandle<?>> due;
+      Map<String, String> tried;
+      synchronized (this) {
+        due = handles.takeUntold();
+        tried = bound;
+        if (due.isEmpty()) {
+          settle(tried);
+          accepted.settle();
+          return boundStamps;
+        }
+      }
+      Map<BoundHandle<?>, Throwable> failed = new LinkedHashMap<>();
+      isCallingBack = true;
+      due.forEach(handle -> failed.compute(handle, (same, none) -> handle.callBack()));
+      isCallingBack = false;
+      if (failed.isEmpty()) {
+        settle(tried);
+      } else {
+        refuse(failed, tried);
+      }
+    }
+  }
+
+  private void settle(Map<String, String> values) {
+    Set<String> changed = SettingValues.differences(settled, values);
+    settled = values;
+    refresh.noteSettled(values);
+    if (!changed.isEmpty()) {
+      log.info(
+          "Settings have changed: {}",
+          changed.size() > MOST_LOGGED_KEYS ? changed.size() + " keys" : changed);
+    }
+  }
+
+  private synchronized void refuse(
+      Map<BoundHandle<?>, Throwable> failed, Map<String, String> tried) {
+    Set<String> changed = SettingValues.differences(settled, tried);
+    Set<String> newer = SettingValues.differences(tried, bound);
+    List<LateRefusal> late = new ArrayList<>();
+    failed.forEach((handle, failure) -> {
+      Set<String> refused = changesOf(handle.target, changed).keySet();
+      if (refused.isEmpty()) {
+        failures.increment();
+        log.warn(
+            "The {} fails, although none of its settings is new", handle, OneLine.trace(failure));
+      } else if (changesOf(handle.target, newer).isEmpty()) { // else it has another object to try
+        late.add(refusalBy(handle, failure, refused));
+      }
+    });
+    List<String> refused = late.stream().flatMap(each -> each.keys().stream()).toList();
+    change(() -> accepted.goBack(refused, settled, late));
   }
 }

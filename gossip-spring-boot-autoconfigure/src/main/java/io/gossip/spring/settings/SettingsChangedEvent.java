@@ -3,8 +3,8 @@ package io.gossip.spring.settings;
 import java.util.Set;
 
 /**
- * Settings of this application have changed. The {@code Environment} and the
- * {@code @ConfigurationProperties} beans have the new values.
+ * Settings of this application have changed. Its handles, flags and loggers have the new values. A
+ * refresh may still wait for its wave.
  *
  * @param keys those that were added, changed or deleted
  */

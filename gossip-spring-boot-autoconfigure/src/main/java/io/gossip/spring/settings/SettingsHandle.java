@@ -22,7 +22,8 @@ public interface SettingsHandle<T> extends Supplier<T> {
    * never overlap, and may skip an object that was replaced meanwhile.
    *
    * <p>What the first call throws reaches the caller, who is then not subscribed. If a later call
-   * throws, the member refuses the new value, and calls back with the last good object.
+   * throws, the member refuses all new values of the object, and calls back with the last good
+   * object.
    */
   Subscription subscribe(Consumer<? super T> callback);
 }

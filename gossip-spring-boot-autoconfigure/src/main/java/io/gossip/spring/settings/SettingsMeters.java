@@ -24,14 +24,15 @@ public final class SettingsMeters implements MeterBinder {
 
   private void register(MeterRegistry registry) {
     keys(registry, "held", () -> service.table.values().size());
-    keys(registry, "accepted", () -> service.binding().source.values().size());
-    keys(registry, "refused", () -> service.binding().accepted.refusals().size());
+    keys(registry, "accepted", () -> service.binding().source.accepted().size());
+    keys(registry, "refused", () -> service.binding().accepted.refusals.reasons().size());
     writes(registry, "accepted", service.writer().accepted);
     writes(registry, "refused", service.writer().refused);
     writes(registry, "lost", service.lostWrites);
     FunctionCounter.builder(
             "gossip.settings.failures", service.binding().failures, LongAdder::doubleValue)
-        .description("Beans and listeners that failed after a change of the settings")
+        .description(
+            "Callbacks, listeners and refreshes that failed after a change of the settings")
         .register(registry);
     FileKeeper keeper = service.keeper;
     if (keeper != null) {

@@ -3,8 +3,9 @@ package io.gossip.spring.settings;
 import io.gossip.GossipNode;
 import io.gossip.Settings;
 import io.gossip.Subscription;
+import io.gossip.membership.NodeId;
 import io.gossip.membership.OneLine;
-import io.gossip.setting.Setting;
+import io.gossip.membership.Problem;
 import io.gossip.setting.SettingConflict;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingUse;
@@ -12,6 +13,7 @@ import io.gossip.setting.SettingsListener;
 import io.gossip.spring.batch.Background;
 import io.gossip.spring.batch.Timeouts;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
+import io.gossip.spring.diagnostics.ProblemSource;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.service.Waves;
 import io.gossip.spring.settings.binding.SettingKeys;
@@ -22,12 +24,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,10 +40,10 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Connects the settings of a node with the beans and the file of its application. Can be started
+ * Connects the settings of a node with the handles and the file of its application. Can be started
  * again.
  */
-public final class SettingsService implements SmartLifecycle, DisposableBean {
+public final class SettingsService implements SmartLifecycle, DisposableBean, ProblemSource {
 
   private static final int MAX_CONFLICTS = 20;
   private static final long RECEIPT_SECONDS = 10;
@@ -58,10 +61,12 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   private final SettingsStart start;
   private final SingletonSupplier<SettingsWriter> writer;
   private final Background changes = new Background("gossip-settings");
+  private final Supplier<HandleFactory> handles =
+      SingletonSupplier.of(() -> new HandleFactory(binding()));
+  private final Background arrivals = new Background("gossip-settings-arrivals");
   private final Background refresh = new Background("gossip-settings-refresh");
   private final Background records = new Background("gossip-settings-last-good");
   private final FirstUse firstUse = new FirstUse();
-  private final AtomicBoolean isScopeStale = new AtomicBoolean();
   private final @Nullable Subscription subscription;
   private volatile boolean running;
 
@@ -100,12 +105,8 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     this.subscription = start.hasKeys() || keeper != null ? table.subscribe(new Changes()) : null;
     if (subscription != null) {
       firstUse.note();
-      table.answerWith(write -> LocalUse.answer(this, write));
-      binding().onUnplannedChange =
-          () -> {
-            isScopeStale.set(properties.refreshScope());
-            changes.once(this::apply, Duration.ZERO);
-          };
+      table.answerWith(write -> LocalUse.answer(binding(), write));
+      binding().onUnplannedChange = () -> changes.once(this::apply, Duration.ZERO);
     }
   }
 
@@ -121,13 +122,12 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     return new ClusterSettings() {
       @Override
       public Map<String, String> values() {
-        binding().noteRead(ConfigurationPropertyName.EMPTY);
-        return binding().source.values();
+        return binding().source.accepted();
       }
 
       @Override
       public <T> SettingsHandle<T> bind(String prefix, Class<T> type) {
-        return binding().handle(start.context(), ConfigurationPropertyName.of(prefix), type);
+        return handles.get().handle(ConfigurationPropertyName.of(prefix), type);
       }
 
       @Override
@@ -157,8 +157,8 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
         keeper.start();
       }
       apply();
-      refreshScope(true);
-      binding().contexts.forEach(BoundContext::launch);
+      binding().refresh.run(/* isStarting= */ true);
+      arrivals.start();
       refresh.start();
       records.start();
       changes.start();
@@ -171,6 +171,7 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   public void stop() {
     running = false;
     changes.stop();
+    arrivals.stop();
     refresh.stop();
     records.stop();
     refusalWatch.thread.stop();
@@ -197,13 +198,15 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
     return GossipLifecycle.PHASE + 1;
   }
 
-  /** Lets the refresh scope follow at once instead of in its wave, for tests. */
+  @Override
+  public @Nullable Problem problem(NodeId self) {
+    return start.hasKeys() ? binding().reads.problem(self) : null;
+  }
+
+  /** Runs a refresh that is due. Tests call it, so that they need not wait for the wave. */
   public void refreshNow() {
-    if (properties.refreshScope()) {
-      isScopeStale.set(false);
-      binding().contexts.forEach(context -> context.refreshScope(false));
-      apply(); // a bean may have refused a value
-    }
+    binding().refresh.run(/* isStarting= */ false);
+    apply(); // it may have refused a value
   }
 
   SettingsBinding binding() {
@@ -251,18 +254,20 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
   }
 
   private void apply() {
+    SettingsBinding binding = binding();
     try {
-      if (binding().apply(table) && properties.refreshScope()) {
-        isScopeStale.set(true);
+      binding.apply(table, node == null ? LocalSettings.WRITER : node.id().value());
+      if (binding.accepted.refusals.areOpen()) {
+        arrivals.once(this::apply, Refusals.QUIET.dividedBy(5));
       }
-      if (isScopeStale.get()) {
+      if (binding.refresh.isDue(binding.settled())) {
         refresh.once(
-            () -> refreshScope(false),
+            this::refreshNow,
             properties.waveInterval().multipliedBy(node == null ? 0 : Waves.of(node.members())));
       }
       boolean needsRecords =
-          !binding().accepted.refusals().isEmpty()
-              || !binding().accepted.lastGood.withOutdatedRecords().isEmpty();
+          !binding.accepted.refusals.reasons().isEmpty()
+              || !binding.accepted.lastGood.withOutdatedRecords().isEmpty();
       if (node != null && needsRecords) { // at random times, so that usually one member writes
         records.once(
             this::keepLastGood,
@@ -271,30 +276,28 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
                     .nextLong(RECORD_MILLIS_PER_MEMBER * (1 + node.members().members().size()))));
       }
     } catch (RuntimeException e) {
-      binding().failures.increment();
+      binding.failures.increment();
       log.error("The settings could not be bound; the next change tries again", OneLine.trace(e));
     }
   }
 
-  private void refreshScope(boolean isStarting) {
-    if (isScopeStale.getAndSet(false)) {
-      binding().contexts.forEach(context -> context.refreshScope(isStarting));
-      apply(); // a bean may have refused a value
-    }
-  }
-
   private void keepLastGood() {
-    for (Setting write : binding().accepted.lastGood.withOutdatedRecords()) {
-      SettingUse.State state = LocalUse.answer(this, write).state();
-      if (state == SettingUse.State.APPLIED || state == SettingUse.State.NEEDS_RESTART) {
-        binding().accepted.lastGood.noteGood(table, write);
-      }
-    }
-    for (Setting write : table.entries()) {
-      if (binding().hasHandled(write) && binding().accepted.refusals().containsKey(write.key())) {
-        binding().accepted.lastGood.keep(table, write, binding().source.valueOf(write.key()));
-      }
-    }
+    SettingsBinding binding = binding();
+    LastGoodValues lastGood = binding.accepted.lastGood;
+    LocalUse uses = new LocalUse(binding);
+    lastGood.noteGood(
+        table,
+        lastGood.withOutdatedRecords().stream()
+            .filter(binding::hasHandled)
+            .filter(write -> uses.of(write.key()).state() == SettingUse.State.APPLIED)
+            .toList());
+    lastGood.keep(
+        table,
+        table.entries().stream()
+            .filter(binding::hasHandled)
+            .filter(write -> binding.accepted.refusals.reasons().containsKey(write.key()))
+            .toList(),
+        binding.settled());
   }
 
   private final class Changes implements SettingsListener {
@@ -323,8 +326,8 @@ public final class SettingsService implements SmartLifecycle, DisposableBean {
         }
         binding()
             .contexts
-            .forEach(
-                context -> context.publish(new SettingLostEvent(conflict.lost(), conflict.won())));
+            .forEach(context ->
+                context.publish(Set.of(), new SettingLostEvent(conflict.lost(), conflict.won())));
       }
     }
   }

@@ -1,38 +1,42 @@
 package io.gossip.spring.settings;
 
-import io.gossip.spring.settings.binding.Inspection;
+import io.gossip.spring.settings.binding.BindTarget;
 import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingValues;
 import io.gossip.spring.settings.store.SettingsFile;
 import io.gossip.spring.support.isolation.Isolation;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.util.StringUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Puts the settings into the environment of a context before its beans are created: those of the
- * file, or those of the parent context. Without keys, what binds them is created at the first use.
+ * Gives a context its settings before its beans are created: those of the file, or those of the
+ * parent context. Without keys, what binds them is created at the first use.
  */
-public final class SettingsStart implements SmartInitializingSingleton, DisposableBean {
+public final class SettingsStart
+    implements SmartInitializingSingleton, SmartApplicationListener, DisposableBean {
 
   private static final Logger log = LoggerFactory.getLogger(SettingsStart.class);
 
   final GossipSettingsProperties properties;
   final @Nullable SettingsFile file;
   private final ConfigurableApplicationContext application;
-  private final Supplier<SettingsBinding> binding;
-  private final Inspection inspection;
-  private volatile @Nullable BoundContext context;
+  private final @Nullable SettingsStart parent;
+  private final @Nullable BoundContext context;
+  private volatile @Nullable SettingsBinding binding;
   private volatile boolean isDue;
-  private volatile boolean hasBeans;
   private volatile Runnable onFailure = () -> {};
 
   /**
@@ -43,35 +47,27 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
   public SettingsStart(
       ConfigurableApplicationContext context,
       GossipSettingsProperties properties,
-      @Nullable SettingsFile file,
-      Inspection inspection) {
-    this(
-        context,
-        properties,
-        SingletonSupplier.of(
-            () -> new SettingsBinding(new SettingKeys(properties.keys()), inspection)),
-        file,
-        inspection);
+      @Nullable SettingsFile file) {
+    this(context, properties, file, null);
   }
 
   /** Takes the settings of a parent context. */
-  public SettingsStart(
-      ConfigurableApplicationContext context, SettingsStart parent, Inspection inspection) {
-    this(context, parent.properties, parent.binding, null, inspection);
+  public SettingsStart(ConfigurableApplicationContext context, SettingsStart parent) {
+    this(context, parent.properties, null, parent);
   }
 
   private SettingsStart(
-      ConfigurableApplicationContext context,
+      ConfigurableApplicationContext application,
       GossipSettingsProperties properties,
-      Supplier<SettingsBinding> binding,
       @Nullable SettingsFile file,
-      Inspection inspection) {
+      @Nullable SettingsStart parent) {
+    this.application = application;
     this.properties = properties;
-    this.binding = binding;
     this.file = file;
-    this.application = context;
-    this.inspection = inspection;
-    this.isDue = hasKeys();
+    this.parent = parent;
+    this.isDue = hasKeys() && file != null;
+    this.context = hasKeys() ? join() : null;
+    keepPlace();
   }
 
   /** Sets what runs last if the beans cannot be created, and there is a file for their values. */
@@ -79,73 +75,68 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
     onFailure = action;
   }
 
-  /** Puts the settings above the property sources that a refresh has added. */
-  public void keepPlace() {
-    if (hasKeys()) {
-      binding().source.placeIn(application.getEnvironment());
+  @Override
+  public void afterSingletonsInstantiated() {
+    if (context != null) {
+      takeStoredValues();
+      context.start();
+      binding().reads.failIfStartHasAsked();
     }
   }
 
-  /** Lets handles follow the keys that something else than a setting has changed. */
-  public void refreshHandles(Set<String> keys) {
-    BoundContext existing = context;
-    if (existing != null) {
-      existing.refreshHandles(keys);
-    }
+  /**
+   * The beans of the refresh scope are created at the first of these events, and then runners run.
+   */
+  @Override
+  public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+    return hasKeys()
+        && (type == ContextRefreshedEvent.class || type == ApplicationReadyEvent.class);
   }
 
   @Override
-  public void afterSingletonsInstantiated() {
-    addSettings();
-    BoundContext existing;
-    synchronized (this) {
-      hasBeans = true;
-      existing = context;
-    }
-    if (existing == null) {
-      return;
-    }
-    binding().start(existing);
-    RefreshedBeans scope = existing.refreshed;
-    if (scope != null && !properties.refreshScope()) {
-      scope.watchRefreshes();
+  public void onApplicationEvent(ApplicationEvent event) {
+    Object started =
+        event instanceof ApplicationReadyEvent ready
+            ? ready.getApplicationContext()
+            : event.getSource();
+    if (application.equals(started)) {
+      binding().reads.failIfStartHasAsked();
     }
   }
 
   @Override
   public void destroy() {
-    BoundContext existing = context;
-    if (existing == null) {
+    if (context == null) {
       return;
     }
-    binding().contexts.remove(existing);
-    RefreshedBeans scope = existing.refreshed;
-    if (scope != null) {
-      scope.close();
-    }
-    if (!hasBeans && file != null && hasKeys()) {
+    binding().contexts.remove(context);
+    if (!context.isStarted() && file != null) {
       log.warn(
           "The start has failed with the settings {} of {}. If a wrong or missing setting is the cause, set it at a running member or in the file, or override it on the command line",
-          binding().source.values().keySet(),
+          binding().source.accepted().keySet(),
           properties.file());
       onFailure.run();
     }
   }
 
   SettingsBinding binding() {
-    return binding.get();
+    SettingsBinding existing = parent == null ? binding : parent.binding();
+    return existing == null ? createBinding() : existing;
   }
 
-  synchronized BoundContext context() {
-    BoundContext existing = context;
-    if (existing == null) {
-      existing = new BoundContext(application, binding(), inspection);
-      if (hasBeans) { // so there are no keys, and no code of the application runs
-        binding().start(existing);
-      }
-      context = existing;
+  /** Passes on what binds the settings, if this context has created it. */
+  void ifUsed(Consumer<SettingsBinding> action) {
+    SettingsBinding existing = binding;
+    if (existing != null) {
+      action.accept(existing);
     }
-    return existing;
+  }
+
+  /** Puts the settings above the property sources that a refresh has added. */
+  void keepPlace() {
+    if (hasKeys()) {
+      binding().source.placeIn(application.getEnvironment());
+    }
   }
 
   /** Returns whether settings need no file: by choice, or in an isolated test. */
@@ -161,32 +152,52 @@ public final class SettingsStart implements SmartInitializingSingleton, Disposab
     return isDue;
   }
 
-  void addSettings() {
-    if (isDue) {
+  void takeStoredValues() {
+    if (isDue && file != null) {
       isDue = false;
-      binding().add(context(), this::storedValues);
+      binding().begin(storedValues(binding(), file));
     }
   }
 
-  private @Nullable Map<String, String> storedValues() {
-    if (file == null) {
-      return null;
-    }
-    SettingsBinding binding = binding();
+  private BoundContext join() {
+    SettingsBinding shared = binding();
+    Map<String, String> known = parent == null ? Map.of() : shared.settled();
+    BoundContext joined = new BoundContext(application, known, shared.failures);
+    shared.contexts.add(joined);
+    return joined;
+  }
+
+  private synchronized SettingsBinding createBinding() {
+    SettingsBinding created =
+        Objects.requireNonNullElseGet(binding, () -> new SettingsBinding(application, properties));
+    binding = created;
+    return created;
+  }
+
+  private Map<String, String> storedValues(SettingsBinding binding, SettingsFile file) {
     binding.accepted.lastGood.read(file.writes());
     Map<String, String> written =
-        AllowedValues.of(
-            binding.keys,
-            binding.accepted.lastGood.withoutRefused(
-                file.writes(),
-                key -> context().targets().isOnlyInImmutableBeans(SettingKeys.parse(key))));
+        binding.accepted.withRecords(
+            AllowedValues.of(binding.keys, file.writes()),
+            binding.accepted.lastGood.refusedKeys().stream().filter(this::couldFailBeans).toList());
     if (file.edits().isEmpty() || StringUtils.hasText(properties.authority())) {
       return written; // with an authority, an edit counts when it is signed
     }
-    Map<String, @Nullable String> edits = new LinkedHashMap<>(file.edits());
-    Set<String> refused =
-        binding.accepted.choose(AcceptedValues.with(written, edits)).refusals().keySet();
-    edits.keySet().removeAll(refused);
-    return AcceptedValues.with(written, edits);
+    return binding
+        .check
+        .choose(SettingValues.with(written, file.edits()), written, Map.of())
+        .accepted();
+  }
+
+  /** Returns whether beans get a key in a way that the check of its value does not try. */
+  private boolean couldFailBeans(String key) {
+    if (context == null || !binding().refreshKeys.isAllowed(key)) {
+      return false;
+    }
+    List<BindTarget> beans =
+        context.propertiesBeans().stream()
+            .filter(bean -> bean.covers(SettingKeys.parse(key)))
+            .toList();
+    return beans.isEmpty() || !beans.stream().allMatch(BindTarget::isImmutable);
   }
 }

@@ -5,6 +5,8 @@ import io.gossip.setting.Setting;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.setting.SettingRefusedException.Reason;
 import io.gossip.spring.settings.binding.SettingKeys;
+import io.gossip.spring.settings.binding.SettingValues;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Checks changes against the rules and the beans of this application, and writes them. Thread-safe.
+ * Checks changes against the rules and the handles of this application, and writes them.
+ * Thread-safe.
  */
 final class SettingsWriter {
 
@@ -87,7 +90,7 @@ final class SettingsWriter {
             .filter(binding.keys::isAllowed)
             .collect(Collectors.groupingBy(SettingKeys::parse));
     Map<String, @Nullable String> spelled = new LinkedHashMap<>();
-    UnaryOperator<String> forNewKey = binding.spelling();
+    UnaryOperator<String> forNewKey = binding.configured()::flagAsConfigured;
     changes.forEach((key, value) -> {
       String reason = binding.keys.whyRefused(key, "");
       if (reason != null) {
@@ -129,26 +132,27 @@ final class SettingsWriter {
     }
   }
 
+  /**
+   * Changes must pass beside the values in force, or together with those that this member refuses
+   * so far, for which they may be the cure.
+   */
   private void checkValues(Map<String, @Nullable String> changes) {
-    Map<String, String> before = AllowedValues.of(binding.keys, table.entries());
-    binding
-        .accepted
-        .refusals()
-        .keySet()
-        .forEach(key -> before.compute(key, (same, wrong) -> binding.source.valueOf(key)));
-    Map<String, String> after = AcceptedValues.with(before, changes);
-    Map<String, String> refusals = binding.accepted.refusedDeletions(after);
-    refusals.keySet().retainAll(changes.keySet());
-    refusals.putAll(binding.accepted.choose(after).refusals());
-    Map<String, String> known =
-        refusals.isEmpty() ? refusals : binding.accepted.choose(before).refusals();
-    refusals.forEach((key, reason) -> {
-      if (changes.containsKey(key)) {
-        throw new SettingRefusedException(Reason.INVALID, reason);
+    Map<String, String> held = AllowedValues.of(binding.keys, table.entries());
+    Map<String, String> inForce =
+        SettingValues.with(held, binding.accepted.refusals.keys(), binding.source.accepted());
+    Map<String, String> refusals = refusals(held, changes, inForce);
+    if (!Collections.disjoint(refusals.keySet(), changes.keySet())) {
+      refusals = held.equals(inForce) ? refusals : refusals(inForce, changes, inForce);
+      if (!refusals.isEmpty()) {
+        throw new SettingRefusedException(Reason.INVALID, refusals.values().iterator().next());
       }
-      if (!known.containsKey(key)) {
-        throw new SettingRefusedException(Reason.INVALID, "after this change, " + reason);
-      }
-    });
+    }
+  }
+
+  private Map<String, String> refusals(
+      Map<String, String> values,
+      Map<String, @Nullable String> changes,
+      Map<String, String> inForce) {
+    return binding.check.choose(SettingValues.with(values, changes), inForce, Map.of()).refusals();
   }
 }

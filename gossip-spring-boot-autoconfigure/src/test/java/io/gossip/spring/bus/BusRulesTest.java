@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.settings.SettingCheck;
-import io.gossip.spring.settings.inspection.CodeInspection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,9 +33,7 @@ class BusRulesTest {
         .run(context -> {
           BusRules rules =
               new BusRules(
-                  GossipNode.builder().build(),
-                  SettingCheck.of(List.of("shop.*"), context, CodeInspection.create(context)),
-                  false);
+                  GossipNode.builder().build(), SettingCheck.of(List.of("shop.*"), context), false);
           rules.recordSet(Set.of("shop.max-items"));
           assertThat(whyRefused(rules, "shop.max-items")).isNull();
           assertThat(whyRefused(rules, "shop.maxItems")).contains("set before as shop.max-items");

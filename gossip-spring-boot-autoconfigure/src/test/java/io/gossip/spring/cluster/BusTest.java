@@ -50,16 +50,18 @@ class BusTest {
     String on = "spring.cloud.bus.enabled=true";
     String shutdown = "gossip.bus.allow-shutdown=true";
     String keys = "gossip.settings.keys=shop.*,server.http2.enabled";
+    String onlyBus = "gossip.settings.refresh-keys=none";
     sender =
         cluster.web(
             Heard.class,
             "shop",
             on,
             keys,
+            onlyBus,
             shutdown,
             "management.endpoint.env.post.valid-keys-regex=own.*", // not for the bus
             "management.endpoints.web.exposure.include=busrefresh,busenv,busshutdown");
-    shop = cluster.plain(Heard.class, "shop", on, keys, "gossip.bus.wave-interval=100ms");
+    shop = cluster.plain(Heard.class, "shop", on, keys, onlyBus, "gossip.bus.wave-interval=100ms");
     stock = cluster.plain(Heard.class, "stock", on, shutdown);
     all = List.of(sender, shop, stock);
     all.forEach(each -> Cluster.awaitMembers(each, 3));

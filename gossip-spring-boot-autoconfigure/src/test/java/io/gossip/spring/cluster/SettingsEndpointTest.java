@@ -3,7 +3,9 @@ package io.gossip.spring.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.gossip.membership.Problem;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.actuate.explain.ApplicationProblems;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,12 @@ class SettingsEndpointTest {
       assertThat(post(open, "shop.text", "x".repeat(300_000))).isEqualTo(400);
 
       ConfigurableApplicationContext second =
-          cluster.web("shop", Actuator.open(KEYS, "gossip.settings.startup-timeout=30s"));
+          cluster.web(
+              "shop",
+              Actuator.open(
+                  KEYS,
+                  "gossip.settings.refresh-keys=shop.limit",
+                  "gossip.settings.startup-timeout=30s"));
       Actuator closed = new Actuator(second);
       assertThat(post(closed, "shop.limit", "6")).isEqualTo(405);
       second.getBean(ContextRefresher.class).refresh();
@@ -47,7 +54,7 @@ class SettingsEndpointTest {
 
       Cluster.awaitMembers(first, 2);
       JsonNode outcome = open.get(PATH + "/shop.limit?value=5&service=shop&timeout=30s");
-      assertThat(outcome.path("applied").asInt()).isPositive();
+      assertThat(outcome.path("refreshed").asInt()).isPositive();
       assertThat(outcome.path("members").asInt()).isEqualTo(2);
       assertThat(open.status(HttpMethod.GET, PATH + "/shop.limit?value=6&timeout=1ms", null))
           .isEqualTo(504);
@@ -85,7 +92,7 @@ class SettingsEndpointTest {
       Map<String, String> write = Map.of("key", "shop.limit", "value", "5");
       assertThat(open.status(HttpMethod.POST, PATH, write)).isEqualTo(403);
       assertThat(open.text(HttpMethod.POST, PATH, write)).contains("gossip.settings.file");
-      assertThat(shop.getEnvironment().getProperty("shop.limit")).isNull();
+      assertThat(Cluster.node(shop).settings().values()).isEmpty();
 
       Path file = folder.resolve("settings.json");
       ConfigurableApplicationContext admin = cluster.plain("admin", "gossip.settings.file=" + file);
@@ -98,6 +105,31 @@ class SettingsEndpointTest {
       Cluster.awaitMembers(shop, 1);
       assertThat(post(open, "shop.limit", "6")).isEqualTo(403);
       assertThat(open.status(HttpMethod.DELETE, PATH + "/shop.limit", null)).isEqualTo(202);
+    }
+  }
+
+  @Test
+  void laterReadIsAProblemButTheEndpointOfTheEnvironmentIsNone() {
+    try (Cluster cluster = new Cluster()) {
+      ConfigurableApplicationContext shop =
+          cluster.web(
+              "shop",
+              Actuator.open(
+                  "gossip.settings.keys=shop.*",
+                  "gossip.settings.startup-timeout=0s",
+                  "cart.size=${shop.size:1}"));
+      assertThat(new Actuator(shop).get("/env").toString()).contains("cart.size");
+
+      shop.getEnvironment().getProperty("shop.limit");
+
+      await()
+          .atMost(Cluster.PATIENCE)
+          .untilAsserted(() ->
+              assertThat(shop.getBean(ApplicationProblems.class).current())
+                  .singleElement()
+                  .returns(Problem.Kind.SETTING_IGNORED, Problem::kind)
+                  .asString()
+                  .contains("has read shop.limit from", "refresh-keys"));
     }
   }
 

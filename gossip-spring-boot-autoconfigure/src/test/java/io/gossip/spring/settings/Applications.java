@@ -1,11 +1,15 @@
 package io.gossip.spring.settings;
 
+import static org.awaitility.Awaitility.await;
+
+import io.gossip.spring.Cluster;
 import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.autoconfigure.GossipAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipFlagsAutoConfiguration;
 import io.gossip.spring.autoconfigure.GossipSettingsAutoConfiguration;
-import io.gossip.spring.settings.inspection.ConditionReads;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -15,6 +19,7 @@ import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 
 /** Applications with settings, for the tests of this package. */
@@ -29,7 +34,6 @@ final class Applications {
   static ApplicationContextRunner withoutKeys(Class<?>... beans) {
     return new ApplicationContextRunner()
         .withInitializer(context -> ConfigurationPropertySources.attach(context.getEnvironment()))
-        .withInitializer(new ConditionReads())
         .withConfiguration(
             AutoConfigurations.of(
                 GossipSettingsAutoConfiguration.class,
@@ -65,6 +69,43 @@ final class Applications {
 
   static ClusterSettings settings(ApplicationContext context) {
     return context.getBean(ClusterSettings.class);
+  }
+
+  /** Returns the current object of the handle for {@code shop}. */
+  static <T> T shop(ApplicationContext context, Class<T> type) {
+    return settings(context).bind("shop", type).get();
+  }
+
+  /** Adds a bean that binds a handle for {@code shop}. */
+  static UnaryOperator<ApplicationContextRunner> binding(Class<?> type) {
+    return subscribing(type, any -> {});
+  }
+
+  /** Adds a bean that subscribes to a handle for {@code shop}. */
+  static <T> UnaryOperator<ApplicationContextRunner> subscribing(
+      Class<T> type, Consumer<T> callback) {
+    return runner ->
+        runner.withInitializer(context ->
+            ((GenericApplicationContext) context)
+                .registerBean(
+                    type.getName(),
+                    Object.class,
+                    () -> settings(context).bind("shop", type).subscribe(callback)));
+  }
+
+  /** Adds a member that starts with the settings of another. */
+  static UnaryOperator<ApplicationContextRunner> joining(ConfigurableApplicationContext seed) {
+    return runner ->
+        runner.withPropertyValues(
+            "gossip.seeds=127.0.0.1:" + Cluster.port(seed), "gossip.settings.startup-timeout=30s");
+  }
+
+  static void awaitRecord(ConfigurableApplicationContext member, String key) {
+    await()
+        .atMost(Cluster.PATIENCE)
+        .until(() ->
+            Cluster.node(member).settings().entries().stream()
+                .anyMatch(entry -> entry.key().equals(LastGoodValues.recordOf(key))));
   }
 
   /** Returns an endpoint that shows all values. */

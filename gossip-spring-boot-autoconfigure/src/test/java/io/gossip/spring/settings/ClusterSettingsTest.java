@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +48,6 @@ class ClusterSettingsTest {
 
   public static class Shop {
     private volatile int maxItems = 3;
-    private final AtomicInteger bindings = new AtomicInteger();
 
     public int getMaxItems() {
       return maxItems;
@@ -58,7 +56,6 @@ class ClusterSettingsTest {
     public void setMaxItems(int maxItems) {
       Assert.isTrue(maxItems >= 0, "negative");
       this.maxItems = maxItems;
-      bindings.incrementAndGet();
     }
   }
 
@@ -107,7 +104,9 @@ class ClusterSettingsTest {
               .registerBean(Banner.class, bean -> bean.setScope("refresh"));
           context.addApplicationListener(ApplicationListener.forPayload(events::add));
         })
-        .withPropertyValues("gossip.settings.keys=shop.*,range.*,banner.*");
+        .withPropertyValues(
+            "gossip.settings.keys=shop.*,range.*,banner.*",
+            "gossip.settings.refresh-keys=${gossip.settings.keys}");
   }
 
   private ApplicationContextRunner member() {
@@ -133,14 +132,13 @@ class ClusterSettingsTest {
               .isCompletedWithValue(new ClusterSettings.Receipt(false, false));
           settings.set("shop.maxItems", "8");
           assertThat(settings.values()).isEqualTo(Map.of("shop.max-items", "8"));
-          assertThat(context.getEnvironment().getProperty("shop.maxItems")).isEqualTo("8");
           assertThat(maxItems(context)).isEqualTo(8);
+          assertThat(context.getEnvironment().getProperty("shop.maxItems")).isEqualTo("8");
           settings.remove("shop.max_items");
           assertThat(maxItems(context)).isEqualTo(3);
           assertThat(events)
               .hasSize(3)
               .containsOnly(new SettingsChangedEvent(Set.of("shop.max-items")));
-          assertThat(context.getBean("outlet", Shop.class).bindings).hasValue(1);
           settings.set("banner.width", "2");
           eventually(() -> context.getBean(Banner.class).width == 2);
         });
@@ -157,8 +155,6 @@ class ClusterSettingsTest {
                   "type int",
                   "shop.max-items=-1",
                   "refused by Shop",
-                  "banner.width=wide",
-                  "type int",
                   "banner.items=many",
                   "type int",
                   "range.from=5",
@@ -179,10 +175,10 @@ class ClusterSettingsTest {
               .hasMessageContaining("two spellings");
           assertThat(events).isEmpty();
           settings.update(Map.of("range.from", "5", "range.to", "9", "banner.items", "4"));
+          context.getBean(SettingsService.class).refreshNow();
           assertThat(context.getBean("outlet", Shop.class).getMaxItems()).isEqualTo(4);
           assertThatThrownBy(() -> settings.remove("range.to"))
-              .hasMessageContaining("after this change, range.from");
-          assertThat(whyNot(context, "range.to")).contains("bound only at the start");
+              .hasMessageContaining("range.to cannot be deleted");
         });
   }
 
@@ -192,6 +188,7 @@ class ClusterSettingsTest {
         .withSystemProperties("shop.name=fixed")
         .run(context -> {
           settings(context).update(Map.of("shop.name", "free", "shop.max-items", "7"));
+          assertThat(maxItems(context)).isEqualTo(7);
           assertThat(context.getEnvironment().getProperty("shop.name")).isEqualTo("fixed");
           assertThat(whyNot(context, "shop.name")).contains("systemProperties overrides");
           context
@@ -211,7 +208,7 @@ class ClusterSettingsTest {
   void childContextFollowsEvenIfAListenerOfTheParentFails() {
     local()
         .run(parent -> {
-          settings(parent).set("shop.max-items", "7");
+          Applications.set(parent, "shop.max-items", "7");
           parent.addApplicationListener(
               ApplicationListener.forPayload(event -> {
                 throw new IllegalStateException("a listener's bug");
@@ -249,8 +246,7 @@ class ClusterSettingsTest {
       context.start();
       Cluster.node(context)
           .settings()
-          .update(
-              Map.of("shop.max-items", "many", "banner.width", "wide", "outlet.max-items", "1"));
+          .update(Map.of("shop.max-items", "many", "outlet.max-items", "1"));
       context.stop();
       Files.writeString(
           file,
@@ -373,6 +369,7 @@ class ClusterSettingsTest {
   }
 
   private static int maxItems(ApplicationContext context) {
+    context.getBean(SettingsService.class).refreshNow();
     return context.getBean("shop", Shop.class).getMaxItems();
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.binding;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.member;
@@ -31,7 +32,8 @@ class ConfiguredTypesTest {
   @Test
   void entriesOfAMapOfObjectsKeepTheirTypesAlsoAfterARestart(@TempDir Path folder) {
     ApplicationContextRunner stored =
-        member("shop", Shop.bean())
+        member("shop")
+            .with(binding(Shop.class))
             .withInitializer(configured(YAML))
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     Map<String, Object> expected =
@@ -39,9 +41,10 @@ class ConfiguredTypesTest {
     stored.run(context -> {
       Map.of("count", "2", "open", "off", "tax.rate", "1", "code", "8", "new", "007")
           .forEach((key, value) -> set(context, "shop.extras." + key, value));
-      assertThat(context.getBean(Shop.class).getExtras()).isEqualTo(expected);
+      assertThat(Applications.shop(context, Shop.class).getExtras()).isEqualTo(expected);
     });
-    stored.run(context -> assertThat(context.getBean(Shop.class).getExtras()).isEqualTo(expected));
+    stored.run(context ->
+        assertThat(Applications.shop(context, Shop.class).getExtras()).isEqualTo(expected));
   }
 
   @ParameterizedTest
@@ -52,7 +55,8 @@ class ConfiguredTypesTest {
     "tax.rate, x, Double"
   })
   void valueOfAnotherTypeIsRefused(String key, String value, String type) {
-    local(Shop.bean())
+    local()
+        .with(binding(Shop.class))
         .withInitializer(configured(YAML))
         .run(context ->
             assertThatThrownBy(() -> set(context, "shop.extras." + key, value))

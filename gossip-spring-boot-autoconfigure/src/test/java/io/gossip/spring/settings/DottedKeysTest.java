@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.binding;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.member;
@@ -14,9 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.annotation.Bean;
 
 /** The key of a map that has dots, hyphens or capitals can be written with and without brackets. */
 class DottedKeysTest {
@@ -52,7 +51,7 @@ class DottedKeysTest {
               .hasMessageContaining("shop.shops.us-east");
 
           set(context, "shop.shops.us-east.owner", "z");
-          assertThat(context.getBean(Branches.class).getShops())
+          assertThat(Applications.shop(context, Branches.class).getShops())
               .containsEntry("us-east", new Branch("a", "z"));
         });
   }
@@ -61,15 +60,25 @@ class DottedKeysTest {
   void constantOfAnEnumHasOneSettingAndGetsItsConfiguredValueBack() {
     branches()
         .run(context -> {
-          Branches branches = context.getBean(Branches.class);
           set(context, "shop.fees[MONDAY]", "9");
           assertThatThrownBy(() -> set(context, "shop.fees[monday]", "10"))
               .hasMessageContaining("shop.fees[MONDAY]");
-          assertThat(branches.getFees()).containsEntry(DayOfWeek.MONDAY, 9);
+          assertThat(Applications.shop(context, Branches.class).getFees())
+              .containsEntry(DayOfWeek.MONDAY, 9);
 
           settings(context).remove("shop.fees[MONDAY]");
-          assertThat(branches.getFees()).containsEntry(DayOfWeek.MONDAY, 1);
+          assertThat(Applications.shop(context, Branches.class).getFees())
+              .containsEntry(DayOfWeek.MONDAY, 1);
         });
+  }
+
+  @Test
+  void keysThatSpringBootWouldConfuseAreRefused() {
+    local()
+        .withInitializer(configured(Map.of("shop.prices.sku-12-3", 1)))
+        .run(context ->
+            assertThatThrownBy(() -> set(context, "shop.prices.sku-1-23", "2"))
+                .hasMessageContaining("would replace shop.prices.sku-12-3"));
   }
 
   @Test
@@ -86,34 +95,24 @@ class DottedKeysTest {
 
   @Test
   void deletionBringsBackWhatIsConfiguredInTheOtherSpelling(@TempDir Path folder) {
-    record Beans() {
-      @Bean
-      @ConfigurationProperties("shop")
-      Mail mail() {
-        return new Mail();
-      }
-    }
     ApplicationContextRunner stored =
-        member("post", Beans.class)
+        member("post")
+            .with(binding(Mail.class))
             .withInitializer(configured(Map.of("shop.options.smtp.port", "25")))
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     stored.run(context -> settings(context).set("shop.options[smtp.port]", "587"));
     stored.run(context -> {
-      assertThat(context.getBean(Mail.class).getOptions()).containsEntry("smtp.port", "587");
+      assertThat(Applications.shop(context, Mail.class).getOptions())
+          .containsEntry("smtp.port", "587");
       settings(context).remove("shop.options[smtp.port]");
-      assertThat(context.getBean(Mail.class).getOptions()).containsEntry("smtp.port", "25");
+      assertThat(Applications.shop(context, Mail.class).getOptions())
+          .containsEntry("smtp.port", "25");
     });
   }
 
   private static ApplicationContextRunner branches() {
-    record Beans() {
-      @Bean
-      @ConfigurationProperties("shop")
-      Branches branches() {
-        return new Branches();
-      }
-    }
-    return local(Beans.class)
+    return local()
+        .with(binding(Branches.class))
         .withInitializer(
             configured(
                 Map.of(

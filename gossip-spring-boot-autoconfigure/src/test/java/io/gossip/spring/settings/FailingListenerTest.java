@@ -2,14 +2,16 @@ package io.gossip.spring.settings;
 
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
+import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.sql.DriverManager;
-import java.sql.SQLException;
+import io.gossip.spring.Cluster;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 import org.springframework.util.Assert;
@@ -33,22 +35,38 @@ class FailingListenerTest {
     }
   }
 
-  static class Swap {
-    @Value("${shop.url:here}")
-    String url = "";
-
-    @EventListener(SettingsChangedEvent.class)
-    void connect() throws SQLException {
-      DriverManager.getConnection(url).close();
-    }
-  }
-
   @Test
   void laterListenersAreStillTold() {
     local(Listeners.class)
         .run(context -> {
-          assertThat(set(context, "shop.limit", "5").needRestart()).hasSize(1);
+          assertThat(set(context, "shop.limit", "5").refused()).hasSize(1);
           assertThat(context.getBean(Listeners.class).heard).containsExactly("second");
+        });
+  }
+
+  @Test
+  void listenerThatWaitsForAWriterIsNoDeadlock() {
+    local()
+        .run(context -> {
+          ClusterSettings settings = settings(context);
+          SettingsHandle<Shop> shop = settings.bind("shop", Shop.class);
+          List<Object> events = new CopyOnWriteArrayList<>();
+          context.addApplicationListener(
+              ApplicationListener.forPayload(event -> {
+                if (!settings.values().containsKey("shop.tags")) {
+                  assertThat(CompletableFuture.runAsync(() -> settings.set("shop.tags", "a")))
+                      .succeedsWithin(Cluster.PATIENCE);
+                  assertThat(shop.get().getTags()).containsExactly("a");
+                }
+                events.add(event);
+              }));
+
+          settings.set("pool.size", "1");
+
+          assertThat(events)
+              .containsExactly(
+                  new SettingsChangedEvent(Set.of("pool.size")),
+                  new SettingsChangedEvent(Set.of("shop.tags")));
         });
   }
 
@@ -60,19 +78,9 @@ class FailingListenerTest {
           set(context, "shop.limit", "5");
           listeners.isMended = true;
 
-          assertThat(set(context, "shop.limit", "5").needRestart()).isEmpty();
+          assertThat(set(context, "shop.limit", "5").refused()).isEmpty();
           set(context, "shop.limit", "5");
           assertThat(listeners.heard).containsOnlyOnce("first");
         });
-  }
-
-  @Test
-  void adviceToRestartDoesNotHideTheFailure() {
-    local(Swap.class)
-        .run(context ->
-            assertThat(set(context, "shop.url", "nowhere").needRestart().values())
-                .singleElement()
-                .asString()
-                .contains("has thrown SQLException"));
   }
 }

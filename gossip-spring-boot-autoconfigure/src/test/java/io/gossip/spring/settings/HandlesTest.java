@@ -22,16 +22,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.util.Assert;
@@ -103,7 +100,7 @@ class HandlesTest {
 
           assertThat(before.getLimit()).isOne();
           assertThat(cart.get().getLimit()).isEqualTo(5);
-          assertThat(cart.get().getPrices()).isEqualTo(Map.of("tea", 2));
+          assertThat(cart.get().getPrices()).isEqualTo(Map.of("water", 1, "tea", 2));
         });
   }
 
@@ -136,14 +133,18 @@ class HandlesTest {
   }
 
   @Test
-  void wrongValueFromBeforeTheHandleIsRefused() {
+  void wrongValueFromBeforeTheHandleIsRefusedWithTheOtherKeysOfItsObject() {
     local()
         .run(context -> {
           settings(context).update(Map.of("shop.hours.from", "early", "shop.hours.to", "20"));
 
           assertThat(settings(context).bind("shop.hours", Hours.class).get())
-              .isEqualTo(new Hours(8, 20));
-          assertThat(settings(context).outcome("shop.hours.from").refused()).containsKey("local");
+              .isEqualTo(new Hours(8, 18));
+          assertThat(
+                  settings(context)
+                      .awaitApplied("shop.hours.from", "early", null, Cluster.PATIENCE)
+                      .refused())
+              .containsKey("local");
         });
   }
 
@@ -181,22 +182,6 @@ class HandlesTest {
 
           assertThat(set(context, "shop.to", "20").complete()).isTrue();
           assertThat(told).containsExactly(18, 18, 20);
-        });
-  }
-
-  @Test
-  void valueAtWhichACallbackFailsKeepsNoOtherKeyOfTheHandleBack() {
-    local()
-        .run(context -> {
-          SettingsHandle<Hours> hours = settings(context).bind("shop", Hours.class);
-          hours.subscribe(now -> Objects.checkIndex(now.to(), 19));
-
-          settings(context).update(Map.of("shop.from", "9", "shop.to", "20"));
-          assertThat(hours.get()).isEqualTo(new Hours(9, 18));
-
-          assertThat(set(context, "shop.from", "10").complete()).isTrue();
-          assertThat(hours.get()).isEqualTo(new Hours(10, 18));
-          assertThat(settings(context).outcome("shop.to").refused()).containsKey("local");
         });
   }
 
@@ -256,30 +241,6 @@ class HandlesTest {
   }
 
   @Test
-  void scopedBeanIsBuiltAgainIfItDependsOnTheBeanThatHasBoundAHandle() {
-    record Owner(SettingsHandle<Hours> hours) {}
-    record Beans() {
-      @Bean
-      Owner owner(ClusterSettings settings) {
-        return new Owner(settings.bind("shop", Hours.class));
-      }
-
-      @Bean
-      @RefreshScope
-      Supplier<Integer> closing(Owner owner, @Value("${pool.size:1}") int size) {
-        int to = owner.hours().get().to();
-        return () -> to * size;
-      }
-    }
-    local(Beans.class)
-        .run(context -> {
-          assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(18);
-          assertThat(set(context, "shop.to", "20").complete()).isTrue();
-          assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(20);
-        });
-  }
-
-  @Test
   void withoutKeysAHandleHasTheConfigurationAndFollowsItsRefresh() {
     Map<String, Object> file = new HashMap<>(Map.of("shop.to", "20"));
     withoutKeys()
@@ -294,28 +255,6 @@ class HandlesTest {
           }
 
           assertThat(told).containsExactly(20, 21);
-        });
-  }
-
-  @Test
-  void scopedBeanThatCopiesFromAHandleIsBuiltAgain() {
-    record Beans() {
-      @Bean
-      SettingsHandle<Hours> hours(ClusterSettings settings) {
-        return settings.bind("shop", Hours.class);
-      }
-
-      @Bean
-      @RefreshScope
-      Supplier<Integer> closing(SettingsHandle<Hours> hours, @Value("${pool.size:1}") int size) {
-        int to = hours.get().to();
-        return () -> to * size;
-      }
-    }
-    local(Beans.class)
-        .run(context -> {
-          assertThat(set(context, "shop.to", "20").complete()).isTrue();
-          assertThat(context.getBean("closing", Supplier.class).get()).isEqualTo(20);
         });
   }
 

@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.binding;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.set;
@@ -15,7 +16,8 @@ class IgnoredValuesTest {
   @ParameterizedTest
   @CsvSource({"shop.prices, tea", "shop.regions.north, port"})
   void valueAtTheKeyOfAConfiguredMapOrObjectIsRefused(String key, String part) {
-    local(Shop.bean())
+    local()
+        .with(binding(Shop.class))
         .withInitializer(configured(Map.of(key + "." + part, "1")))
         .run(context -> {
           assertThatThrownBy(() -> set(context, key, "{\"a\": 2}"))

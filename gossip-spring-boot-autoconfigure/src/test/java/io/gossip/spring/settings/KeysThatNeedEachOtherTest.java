@@ -1,5 +1,7 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.configured;
+import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,80 +10,56 @@ import static org.awaitility.Awaitility.await;
 import io.gossip.spring.Cluster;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.InitializingBean;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.cloud.context.config.annotation.RefreshScope;
-import org.springframework.context.annotation.Bean;
 import org.springframework.util.Assert;
 
 /** The endpoint writes one key at a time. */
 class KeysThatNeedEachOtherTest {
-  static class Range implements InitializingBean {
-    private int min;
-    private int max;
 
-    public void setMin(int min) {
-      this.min = min;
-    }
+  record Range(int min, int max) {
 
-    public void setMax(int max) {
-      this.max = max;
-    }
-
-    @Override
-    public void afterPropertiesSet() {
+    void check() {
       Assert.state((min == 0) == (max == 0) && min <= max, "both or none, and in order");
     }
-
-    public String text() {
-      return min + ".." + max;
-    }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void pairIsSetAndDeletedKeyByKey(boolean isScoped) {
-    application(isScoped)
-        .run(context -> {
-          Range range = context.getBean(Range.class);
-          assertThat(set(context, "shop.min", "1").refused()).hasSize(1);
-          assertThat(set(context, "shop.max", "10").refused()).isEmpty();
-          assertThat(range.text()).isEqualTo("1..10");
+  private final ApplicationContextRunner application =
+      member("shop").with(Applications.subscribing(Range.class, Range::check));
 
-          settings(context).remove("shop.min");
-          context.getBean(SettingsService.class).refreshNow();
-          assertThat(range.text()).isEqualTo("1..10");
-          settings(context).remove("shop.max");
-          context.getBean(SettingsService.class).refreshNow();
-          assertThat(range.text()).isEqualTo("0..0");
-        });
+  @Test
+  void pairIsSetAndDeletedKeyByKey() {
+    application.run(context -> {
+      assertThat(set(context, "shop.min", "1").refused()).hasSize(1);
+      assertThat(set(context, "shop.max", "10").refused()).isEmpty();
+      assertThat(Applications.shop(context, Range.class)).isEqualTo(new Range(1, 10));
+
+      settings(context).remove("shop.min");
+      assertThat(Applications.shop(context, Range.class)).isEqualTo(new Range(1, 10));
+      settings(context).remove("shop.max");
+      assertThat(Applications.shop(context, Range.class)).isEqualTo(new Range(0, 0));
+    });
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void refusedValueWaitsUntilAnotherKeyAllowsIt(boolean isScoped) {
-    application(isScoped)
-        .withInitializer(Applications.configured(Map.of("shop.min", 1, "shop.max", 10)))
+  @Test
+  void refusedValueWaitsUntilAnotherKeyAllowsIt() {
+    application
+        .withInitializer(configured(Map.of("shop.min", 1, "shop.max", 10)))
         .run(context -> {
-          Range range = context.getBean(Range.class);
           set(context, "shop.min", "20");
+          assertThat(set(context, "shop.max", "15").refused()).hasSize(1);
+          assertThat(Applications.shop(context, Range.class)).isEqualTo(new Range(1, 10));
 
-          assertThat(set(context, "shop.max", "15").applied()).isOne();
-          assertThat(range.text()).isEqualTo("1..15");
-          set(context, "shop.max", "30");
-          assertThat(range.text()).isEqualTo("20..30");
+          assertThat(set(context, "shop.max", "30").applied()).isOne();
+          assertThat(Applications.shop(context, Range.class)).isEqualTo(new Range(20, 30));
         });
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void memberStartsWithAPairOfWhichOneKeyWasRefusedAtFirst(boolean isScoped, @TempDir Path folder) {
+  @Test
+  void memberStartsWithAPairOfWhichOneKeyWasRefusedAtFirst(@TempDir Path folder) {
     ApplicationContextRunner stored =
-        application(isScoped).withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
+        application.withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     stored.run(context -> {
       LastGoodValues records = context.getBean(SettingsService.class).binding().accepted.lastGood;
       set(context, "shop.min", "1");
@@ -92,25 +70,7 @@ class KeysThatNeedEachOtherTest {
           .until(() -> records.refusedKeys().stream().allMatch(key -> records.find(key) != null));
     });
 
-    stored.run(context -> assertThat(context.getBean(Range.class).text()).isEqualTo("1..10"));
-  }
-
-  private static ApplicationContextRunner application(boolean isScoped) {
-    record Single() {
-      @Bean
-      @ConfigurationProperties("shop")
-      Range range() {
-        return new Range();
-      }
-    }
-    record Scoped() {
-      @Bean
-      @RefreshScope
-      @ConfigurationProperties("shop")
-      Range range() {
-        return new Range();
-      }
-    }
-    return Applications.member("shop", isScoped ? Scoped.class : Single.class);
+    stored.run(
+        context -> assertThat(Applications.shop(context, Range.class)).isEqualTo(new Range(1, 10)));
   }
 }

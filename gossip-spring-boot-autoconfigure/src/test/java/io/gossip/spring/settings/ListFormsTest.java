@@ -1,11 +1,13 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.binding;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,9 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.annotation.Bean;
 
 /** A list can be set with commas, or with a key for each element. */
 class ListFormsTest {
@@ -62,7 +62,7 @@ class ListFormsTest {
               .singleElement()
               .asString()
               .contains("shop.sizes has the whole list");
-          assertThat(context.getBean(Lists.class).getSizes()).containsExactly(3, 4);
+          assertThat(Applications.shop(context, Lists.class).getSizes()).containsExactly(3, 4);
         });
   }
 
@@ -72,14 +72,36 @@ class ListFormsTest {
         application().withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     stored.run(context -> {
       set(context, "shop.any.ports", "7");
-      assertThat(context.getBean(Lists.class).getAny()).containsEntry("ports", Map.of("0", 7));
+      assertThat(Applications.shop(context, Lists.class).getAny())
+          .containsEntry("ports", Map.of("0", 7));
     });
     stored.run(context -> {
-      assertThat(context.getBean(Lists.class).getAny()).containsEntry("ports", Map.of("0", 7));
+      assertThat(Applications.shop(context, Lists.class).getAny())
+          .containsEntry("ports", Map.of("0", 7));
       settings(context).remove("shop.any.ports");
-      assertThat(context.getBean(Lists.class).getAny())
+      assertThat(Applications.shop(context, Lists.class).getAny())
           .containsEntry("ports", Map.of("0", 1, "1", 2));
     });
+  }
+
+  @Test
+  void partOfAConfiguredListIsRefusedAndAWholeOneIsTaken() {
+    Applications.local()
+        .with(binding(Shop.class))
+        .withInitializer(configured(Map.of("shop.servers[0].host", "a", "shop.servers[0].port", 1)))
+        .run(context -> {
+          assertThatThrownBy(() -> set(context, "shop.servers[0].port", "2"))
+              .hasMessageContaining("would hide the rest of the configured shop.servers");
+
+          settings(context)
+              .update(Map.of("shop.servers[0].host", "b", "shop.servers[0].port", "2"));
+
+          assertThatThrownBy(() -> settings(context).remove("shop.servers[0].host"))
+              .hasMessageContaining("set the whole list");
+          assertThat(Applications.shop(context, Shop.class).getServers())
+              .extracting("host", "port")
+              .containsExactly(tuple("b", 2));
+        });
   }
 
   @Test
@@ -100,7 +122,7 @@ class ListFormsTest {
         "[http://a:80/, b@c.de]",
         "[\"a\",\"b\"]"
       })
-  void listInBracketsIsRefusedForBeansAndFlags(String json) {
+  void listInBracketsIsRefusedForHandlesAndFlags(String json) {
     application()
         .withInitializer(configured(Map.of("feature.names[0]", "ada")))
         .run(context -> {
@@ -143,19 +165,13 @@ class ListFormsTest {
 
           assertThat(settings(context).values())
               .containsOnlyKeys("shop.any.mail.host", "shop.any[404]");
-          assertThat(context.getBean(Lists.class).getSizes()).isEmpty();
+          assertThat(Applications.shop(context, Lists.class).getSizes()).isEmpty();
         });
   }
 
   private static ApplicationContextRunner application() {
-    record Beans() {
-      @Bean
-      @ConfigurationProperties("shop")
-      Lists lists() {
-        return new Lists();
-      }
-    }
-    return member("shop", Beans.class)
+    return member("shop")
+        .with(binding(Lists.class))
         .withInitializer(
             configured(
                 Map.of(

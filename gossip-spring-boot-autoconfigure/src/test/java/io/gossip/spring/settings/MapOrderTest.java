@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.binding;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.settings;
@@ -25,7 +26,8 @@ class MapOrderTest {
     List.of(".tea", ".green-tea", "[/**]", ".coffee")
         .forEach(key -> file.put("shop.prices" + key, "1"));
     ApplicationContextRunner stored =
-        member("shop", Shop.bean())
+        member("shop")
+            .with(binding(Shop.class))
             .withInitializer(configured(file))
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     List<String> order = List.of("water", "tea", "green-tea", "/**", "coffee", "beer");
@@ -33,10 +35,11 @@ class MapOrderTest {
       settings(context)
           .update(
               Map.of("shop.prices.coffee", "2", "shop.prices[/**]", "3", "shop.prices.beer", "4"));
-      assertThat(context.getBean(Shop.class).getPrices().keySet()).containsExactlyElementsOf(order);
+      assertThat(Applications.shop(context, Shop.class).getPrices().keySet())
+          .containsExactlyElementsOf(order);
     });
     stored.run(context -> {
-      Map<String, Integer> prices = context.getBean(Shop.class).getPrices();
+      Map<String, Integer> prices = Applications.shop(context, Shop.class).getPrices();
       assertThat(prices.keySet()).containsExactlyElementsOf(order);
       assertThat(prices.values()).containsExactly(1, 1, 1, 3, 2, 4);
     });
@@ -47,19 +50,21 @@ class MapOrderTest {
     Map<String, Object> file = new LinkedHashMap<>();
     List.of("a-b", "tea", "ab", "AB").forEach(key -> file.put("shop.prices[" + key + "]", "1"));
     ApplicationContextRunner stored =
-        member("shop", Shop.bean())
+        member("shop")
+            .with(binding(Shop.class))
             .withInitializer(configured(file))
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
     stored.run(context -> settings(context).set("shop.prices[AB]", "2"));
     stored.run(context ->
-        assertThat(context.getBean(Shop.class).getPrices().keySet())
+        assertThat(Applications.shop(context, Shop.class).getPrices().keySet())
             .containsExactly("water", "a-b", "tea", "ab", "AB"));
   }
 
   @Test
   void soDoTheyIfABuildAheadOfTimeDidNotKnowTheKeys(@TempDir Path folder) {
     ApplicationContextRunner stored =
-        member("shop", Shop.bean())
+        member("shop")
+            .with(binding(Shop.class))
             .withInitializer(
                 configured(new TreeMap<>(Map.of("shop.prices.a", "1", "shop.prices.b", "1"))))
             .withPropertyValues("gossip.settings.file=" + folder.resolve("file"));
@@ -73,7 +78,7 @@ class MapOrderTest {
             context.addBeanFactoryPostProcessor(afterConditions ->
                 TestPropertyValues.of("gossip.settings.keys=shop.*").applyTo(context)))
         .run(context ->
-            assertThat(context.getBean(Shop.class).getPrices())
+            assertThat(Applications.shop(context, Shop.class).getPrices())
                 .containsExactly(Map.entry("water", 1), Map.entry("a", 1), Map.entry("b", 2)));
   }
 }

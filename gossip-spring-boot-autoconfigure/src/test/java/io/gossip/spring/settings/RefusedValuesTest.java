@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.binding;
 import static io.gossip.spring.settings.Applications.member;
 import static io.gossip.spring.settings.Applications.set;
 import static io.gossip.spring.settings.Applications.settings;
@@ -7,9 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.openfeature.sdk.Client;
-import io.gossip.Settings;
 import io.gossip.spring.Cluster;
 import io.gossip.spring.autoconfigure.GossipSeedTableAutoConfiguration;
 import java.io.IOException;
@@ -19,8 +18,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,31 +29,30 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.Assert;
 
 /** What members do while the cluster holds a value that they refuse. */
 class RefusedValuesTest {
+
+  private static final String REFRESH = "gossip.settings.refresh-keys=shop.*";
+
   @Test
-  void newcomerWhoseRefreshScopeRefusesAValueStartsWithTheLastGoodOne() {
-    record Beans() {
-      @Bean
-      @RefreshScope
-      Supplier<String> zone(@Value("${shop.zone:UTC}") String zone) {
-        return ZoneId.of(zone)::getId;
-      }
-    }
-    member("first", Beans.class)
+  void newcomerWhoseCallbackRefusesAValueGetsTheLastGoodOne() {
+    record Zone(@DefaultValue("UTC") String zone) {}
+    var zones = Applications.subscribing(Zone.class, now -> ZoneId.of(now.zone()).getRules());
+    member("first")
+        .with(zones)
         .run(first -> {
           set(first, "shop.zone", "Europe/Berlin");
           set(first, "shop.zone", "Europe/Berln");
-          newcomer(first, "shop.zone", Beans.class)
+          newcomer(first, "shop.zone")
+              .with(zones)
               .run(second -> {
-                assertThat(second.getBean("zone", Supplier.class).get()).isEqualTo("Europe/Berlin");
+                assertThat(Applications.shop(second, Zone.class).zone()).isEqualTo("Europe/Berlin");
                 assertThat(settings(second).outcome("shop.zone").refused()).containsKey("second");
               });
         });
@@ -63,40 +60,24 @@ class RefusedValuesTest {
 
   @Test
   void valuesThatAreValidOnlyTogetherStayBesideARefusedOne() {
-    @ConfigurationProperties("shop")
-    record Box(int depth, int height, int width) {
+    record Box(int depth, int width) {
       @SuppressWarnings("UnusedMethod") // Spring calls it
       Box {
-        Assert.isTrue(depth == width && height >= 0, "square");
+        Assert.isTrue(depth == width, "square");
       }
     }
-    @EnableConfigurationProperties(Box.class)
-    record Beans() {}
-    member("first", Beans.class)
+    member("first")
+        .with(binding(Box.class))
         .run(first -> {
-          Settings table = Cluster.node(first).settings();
-          table.set("shop.height", "-1");
-          awaitRecord(first, "shop.height");
           settings(first).update(Map.of("shop.depth", "2", "shop.width", "2"));
-          table.set("shop.width", "3O");
-          newcomer(first, "shop.width", Beans.class)
+          Cluster.node(first).settings().set("shop.width", "3O");
+          newcomer(first, "shop.width")
+              .with(binding(Box.class))
               .run(second ->
                   assertThat(settings(second).values())
                       .isEqualTo(settings(first).values())
                       .isEqualTo(Map.of("shop.depth", "2", "shop.width", "2")));
         });
-  }
-
-  @Test
-  void pairThatWasOnceRefusedIsAcceptedBesideAWrongValue() {
-    Map<String, String> wanted = Map.of("shop.a.id", "1", "shop.a.host", "h", "shop.name", "");
-    Function<Map<String, String>, AcceptedValues.Choice> trial =
-        values ->
-            values.containsKey("shop.name") || values.size() == 1
-                ? new AcceptedValues.Choice(Map.of(), Map.copyOf(values))
-                : new AcceptedValues.Choice(values, Map.of());
-    assertThat(new Fallbacks(wanted, trial, key -> null).choose(key -> true).accepted())
-        .containsOnlyKeys("shop.a.id", "shop.a.host");
   }
 
   @Test
@@ -111,7 +92,7 @@ class RefusedValuesTest {
     record PresentBeans() {}
     Path file = folder.resolve("file");
     ApplicationContextRunner stored =
-        member("shop").withPropertyValues("gossip.settings.file=" + file);
+        member("shop").withPropertyValues("gossip.settings.file=" + file, REFRESH);
     stored
         .withUserConfiguration(OldBeans.class)
         .run(old -> {
@@ -131,50 +112,30 @@ class RefusedValuesTest {
   }
 
   @Test
-  void newcomerDoesNotStartAPoolWithARefusedUrl() {
-    record Pools() {
-      @Bean
-      @RefreshScope
-      @ConfigurationProperties("pool")
-      HikariDataSource pool() {
-        return new HikariDataSource();
-      }
-    }
-    member("first", Pools.class)
-        .run(first -> {
-          set(first, "pool.jdbc-url", "jdbc:h2:mem:");
-          set(first, "pool.jdbc-url", "jdbc:h3:mem:");
-
-          newcomer(first, "pool.jdbc-url", Pools.class)
-              .run(second ->
-                  assertThat(second.getBean(HikariDataSource.class).getJdbcUrl())
-                      .isEqualTo("jdbc:h2:mem:"));
-        });
-  }
-
-  @Test
   void deletionOfAKeyWithoutDefaultIsRefusedAndFailsNoStart(@TempDir Path folder)
       throws IOException {
-    record Beans() {
-      @Bean
-      Integer limit(@Value("${shop.limit}") int limit) {
-        return limit;
+    record Limit(Integer limit) {
+      @SuppressWarnings("UnusedMethod") // Spring calls it
+      Limit {
+        Objects.requireNonNull(limit);
       }
     }
     Path file =
         Files.writeString(
             folder.resolve("file"), "{\"version\": 1, \"settings\": {\"shop.limit\": 5}}");
     ApplicationContextRunner stored =
-        member("shop", Beans.class).withPropertyValues("gossip.settings.file=" + file);
+        member("shop")
+            .with(binding(Limit.class))
+            .withPropertyValues("gossip.settings.file=" + file);
     stored.run(context -> {
       assertThatThrownBy(() -> settings(context).remove("shop.limit"))
           .hasMessageContaining("no default");
-      Cluster.node(context).settings().remove("shop.limit"); // as a writer without the bean does
+      Cluster.node(context).settings().remove("shop.limit"); // as a writer without the handle does
       await().atMost(Cluster.PATIENCE).until(() -> Files.readString(file).contains("last-good"));
     });
 
     stored.run(context -> {
-      assertThat(context.getBean("limit")).isEqualTo(5);
+      assertThat(Applications.shop(context, Limit.class).limit()).isEqualTo(5);
       assertThat(settings(context).outcome("shop.limit").refused()).containsKey("shop");
       assertThat(set(context, "shop.limit", "5").applied()).isOne();
     });
@@ -207,6 +168,7 @@ class RefusedValuesTest {
               member("second", Beans.class)
                   .with(table)
                   .withPropertyValues(
+                      REFRESH,
                       "gossip.seeds=" + (byTable ? "" : "127.0.0.1:" + Cluster.port(first)),
                       "gossip.settings.startup-timeout=30s",
                       "gossip.settings.file=" + folder.resolve("file"));
@@ -263,61 +225,45 @@ class RefusedValuesTest {
         });
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"2", "5"})
-  void newcomerKeepsAGoodValueThatNeedsTheLastGoodOneOfAnotherKey(String tooSmall) {
-    record Beans() {
-      @Bean
-      @ConfigurationProperties("pool")
-      ThreadPoolTaskExecutor pool() {
-        ThreadPoolTaskExecutor pool = new ThreadPoolTaskExecutor();
-        pool.setCorePoolSize(4);
-        pool.setMaxPoolSize(8);
-        return pool;
-      }
-    }
-    member("first", Beans.class)
-        .run(first -> {
-          set(first, "pool.max-pool-size", "32");
-          set(first, "pool.core-pool-size", "16");
-          set(first, "pool.max-pool-size", tooSmall);
+  @Test
+  void placeholderIsNotLeftWithoutAValue() {
+    record Place(String url) {}
+    Applications.local()
+        .withInitializer(
+            Applications.configured(
+                Map.of("cart.url", "${shop.${shop.region:eu}.url}", "shop.eu.url", "a")))
+        .run(context -> {
+          SettingsHandle<Place> place = settings(context).bind("cart", Place.class);
+          assertThatThrownBy(() -> set(context, "shop.region", "us"))
+              .hasMessageContaining("no property has that name");
 
-          newcomer(first, "pool.max-pool-size", Beans.class)
-              .run(second ->
-                  assertThat(second.getBean(ThreadPoolTaskExecutor.class))
-                      .extracting("corePoolSize", "maxPoolSize")
-                      .containsExactly(16, 32));
+          settings(context).update(Map.of("shop.region", "us", "shop.us.url", "b"));
+
+          assertThatThrownBy(() -> settings(context).remove("shop.us.url"))
+              .hasMessageContaining("cannot be deleted");
+          assertThat(place.get()).isEqualTo(new Place("b"));
         });
   }
 
   @Test
-  void valueThatABeanWouldIgnoreIsRefused() {
-    record Beans() {
-      @Bean
-      @ConfigurationProperties(prefix = "pool", ignoreInvalidFields = true)
-      Shop.Server server() {
-        return new Shop.Server();
-      }
-    }
-    Applications.local(Beans.class)
-        .run(context ->
-            assertThatThrownBy(() -> set(context, "pool.port", "6OO"))
-                .hasMessageContaining("type int"));
-    Applications.local(Beans.class)
-        .withInitializer(Applications.configured(Map.of("pool.port", "wrong")))
+  void valueThatAnObjectWouldIgnoreIsRefused() {
+    @ConfigurationProperties(prefix = "shop", ignoreInvalidFields = true)
+    record Server(String host, Integer port) {}
+    Applications.local()
+        .with(binding(Server.class))
+        .withInitializer(Applications.configured(Map.of("shop.port", "wrong")))
         .run(context -> {
-          assertThat(set(context, "pool.host", "a").applied()).isOne();
-          assertThat(set(context, "pool.port", "6OO").refused()).containsKey("local");
+          assertThat(set(context, "shop.host", "a").applied()).isOne();
+          assertThatThrownBy(() -> set(context, "shop.port", "6OO"))
+              .hasMessageContaining("type Integer");
         });
   }
 
   @Test
   void emptyValueIsRefusedWhereItWouldBeNoValue() {
-    @ConfigurationProperties("shop")
     record Order(Duration timeout, Integer limit, String note, List<String> tags) {}
-    @EnableConfigurationProperties(Order.class)
-    record Beans() {}
-    Applications.local(Beans.class)
+    Applications.local()
+        .with(binding(Order.class))
         .run(context -> {
           assertThatThrownBy(() -> set(context, "shop.timeout", ""))
               .hasMessageContaining("type Duration");
@@ -330,14 +276,13 @@ class RefusedValuesTest {
 
   @Test
   void newcomerThatHasNotReadAFlagKeepsTheLastGoodWholeNumber() {
-    record NoBeans() {}
     member("first")
         .run(first -> {
           set(first, "feature.size", "5");
           first.getBean(Client.class).getIntegerValue("size", 0);
           Cluster.node(first).settings().set("feature.size", "2.5");
 
-          newcomer(first, "feature.size", NoBeans.class)
+          newcomer(first, "feature.size")
               .run(second ->
                   assertThat(second.getBean(Client.class).getIntegerValue("size", 0)).isEqualTo(5));
         });
@@ -364,19 +309,9 @@ class RefusedValuesTest {
   }
 
   private static ApplicationContextRunner newcomer(
-      ConfigurableApplicationContext first, String refused, Class<?> beans) {
-    awaitRecord(first, refused);
-    return member("second", beans)
-        .withPropertyValues(
-            "gossip.seeds=127.0.0.1:" + Cluster.port(first), "gossip.settings.startup-timeout=30s");
-  }
-
-  private static void awaitRecord(ConfigurableApplicationContext member, String key) {
-    await()
-        .atMost(Cluster.PATIENCE)
-        .until(() ->
-            Cluster.node(member).settings().entries().stream()
-                .anyMatch(entry -> entry.key().equals(LastGoodValues.recordOf(key))));
+      ConfigurableApplicationContext first, String refused) {
+    Applications.awaitRecord(first, refused);
+    return member("second").with(Applications.joining(first));
   }
 
   @Test
@@ -446,6 +381,7 @@ class RefusedValuesTest {
               Applications.member("second")
                   .withBean(Needs.class, Needs::new)
                   .withPropertyValues(
+                      REFRESH,
                       "gossip.seeds=127.0.0.1:" + Cluster.port(first),
                       "gossip.settings.startup-timeout=30s",
                       "gossip.settings.file=" + folder.resolve("file"));

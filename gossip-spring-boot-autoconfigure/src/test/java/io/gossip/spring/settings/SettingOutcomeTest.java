@@ -1,5 +1,6 @@
 package io.gossip.spring.settings;
 
+import static io.gossip.spring.settings.Applications.binding;
 import static io.gossip.spring.settings.Applications.configured;
 import static io.gossip.spring.settings.Applications.local;
 import static io.gossip.spring.settings.Applications.member;
@@ -14,67 +15,26 @@ import dev.openfeature.sdk.ImmutableContext;
 import io.gossip.Settings;
 import io.gossip.setting.Setting;
 import io.gossip.spring.Cluster;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.actuate.endpoint.Show;
-import org.springframework.boot.actuate.env.EnvironmentEndpoint;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.autoconfigure.task.TaskExecutionProperties;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration.RefreshProperties;
-import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
-import org.springframework.cloud.context.refresh.ContextRefresher;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.PropertySource;
-import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
-import org.springframework.core.env.Environment;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 
 class SettingOutcomeTest {
-  static class Cart {
-    final Shop shop;
-    final int firstLimit;
-
-    Cart(Shop shop) {
-      this.shop = shop;
-      this.firstLimit = limit();
-    }
-
-    private int limit() {
-      return shop.getLimit();
-    }
-
-    List<String> tags() {
-      return shop.getTags();
-    }
-  }
-
-  static class Till {
-    @Value("${shop.till:1}")
-    int number;
-  }
 
   @Test
   void flagAcceptsOnlyValuesOfItsKind() {
@@ -110,111 +70,47 @@ class SettingOutcomeTest {
   }
 
   @Test
-  void keyThatNothingReadsIsPointedOut() {
-    local(Shop.bean())
+  void onlyAKeyThatHasGoneIntoAnObjectOrAFlagIsApplied() {
+    local()
+        .with(binding(Shop.class))
         .run(context -> {
           assertThat(set(context, "shop.limt", "1").warning()).contains("check its spelling");
-          assertThat(set(context, "feature.paymnts", "off").notUsing()).containsExactly("local");
-          assertThat(context.getEnvironment().getProperty("shop.limt")).isEqualTo("1");
-          assertThat(settings(context).outcome("shop.LIMT").applied()).isOne();
+          assertThat(set(context, "shop.hours.form", "1").notUsing()).containsExactly("local");
+          assertThat(set(context, "shop.hours.from", "1").applied()).isOne();
+          assertThat(set(context, "shop.regions.eu.host", "a").applied()).isOne();
+          assertThat(set(context, "shop.regions.eu.prot", "1").notUsing()).containsExactly("local");
+          assertThat(set(context, "shop.tags", "a,b").applied()).isOne();
+          assertThat(set(context, "shop.prices[a b]", "1").applied()).isOne();
+          assertThat(set(context, "feature.payments", "off").notUsing()).containsExactly("local");
+
+          context.getBean(Client.class).getBooleanValue("payments", true);
+
+          assertThat(settings(context).outcome("feature.PAYMENTS").applied()).isOne();
         });
   }
 
   @Test
-  void whatIsReadOnlyAtTheStartIsNotCountedAsApplied() {
-    record Beans() {
-      @Bean
-      @ConfigurationProperties("pool")
-      TaskExecutionProperties tasks() {
-        return new TaskExecutionProperties();
-      }
-
-      @Bean
-      String greeting(Environment environment) {
-        return environment.getProperty("shop.greeting", "");
-      }
-    }
-    local(Till.class, Beans.class)
+  void levelOutlastsARefreshAndEndsWithItsSetting() {
+    local()
+        .withInitializer(configured(Map.of("logging.level.shop.kept", "warn")))
         .run(context -> {
-          for (String key : List.of("shop.till", "shop.greeting", "pool.pool.core-size")) {
-            assertThat(set(context, key, "2").needRestart().get("local"))
-                .as(key)
-                .contains("gossip.settings.file");
-            settings(context).remove(key);
-            assertThat(settings(context).outcome(key).needRestart()).isEmpty();
-          }
-        });
-  }
+          Logger logger = LoggerFactory.getLogger("shop.kept");
+          assertThatThrownBy(() -> set(context, "logging.level.shop.kept", "loud"))
+              .hasMessageContaining("a log level");
+          set(context, "logging.level.shop.kept", "trace");
 
-  @Test
-  void singletonThatHasCopiedAValueIsNamed() {
-    record Beans() {
-      @Bean
-      String host(Shop shop) {
-        return shop.getRegions().getOrDefault("eu", new Shop.Server()).getHost();
-      }
-    }
-    local(Shop.bean(), Cart.class, Beans.class)
-        .withInitializer(configured(Map.of("shop.regions.eu.host", "a")))
-        .run(context -> {
-          assertThat(set(context, "shop.limit", "8").needRestart().get("local")).contains("Cart");
-          assertThat(set(context, "shop.regions.eu.host", "b").needRestart().get("local"))
-              .contains("bean host");
-          assertThat(set(context, "shop.regions.eu.port", "1").applied()).isOne();
-          assertThat(set(context, "shop.tags", "a").applied()).isOne();
-          assertThat(context.getBean(Cart.class).tags()).containsExactly("a");
-        });
-  }
+          context.publishEvent(new EnvironmentChangeEvent(Set.of()));
+          assertThat(logger.isTraceEnabled()).isTrue();
 
-  @Test
-  void copyFromTheRefreshScopeThroughAnotherMethodIsNamed() {
-    record Beans() {
-      @Bean
-      @RefreshScope
-      @ConfigurationProperties("shop")
-      Shop shop() {
-        return new Shop();
-      }
-
-      @Bean
-      Integer most(Shop shop) {
-        return shop.doubled();
-      }
-    }
-    local(Beans.class)
-        .run(context -> {
-          assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
-              .contains("bean most");
-          assertThat(set(context, "shop.tags", "a").applied()).isOne();
-        });
-  }
-
-  @Test
-  void conditionOfTheApplicationsOwnClassIsNamed() {
-    record IsWholesale() implements Condition {
-      @Override
-      public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-        return context.getEnvironment().getProperty("shop.limit", int.class, 1) > 3;
-      }
-    }
-    record Beans() {
-      @Bean
-      @Conditional(IsWholesale.class)
-      String pallets() {
-        return "";
-      }
-    }
-    local(Shop.bean(), Beans.class)
-        .run(context -> {
-          assertThat(set(context, "shop.limit", "5").needRestart().get("local"))
-              .contains("a condition");
-          assertThat(set(context, "shop.tags", "a").complete()).isTrue();
+          settings(context).remove("logging.level.shop.kept");
+          assertThat(logger.isInfoEnabled()).isFalse();
         });
   }
 
   @Test
   void deletionOfAKeyThatIsOnlyConfiguredIsPointedOut() {
-    member("shop", Shop.bean())
+    member("shop")
+        .with(binding(Shop.class))
         .withInitializer(configured(Map.of("shop.limit", 3)))
         .run(context -> {
           var endpoint = Applications.endpoint(context);
@@ -248,22 +144,6 @@ class SettingOutcomeTest {
   }
 
   @Test
-  void valueAtWhichAListenerFailsIsNotApplied() {
-    local(Shop.bean())
-        .run(context -> {
-          context.addApplicationListener(event -> {
-            if (event instanceof EnvironmentChangeEvent
-                && "8".equals(context.getEnvironment().getProperty("shop.limit"))) {
-              throw new IllegalArgumentException("too many");
-            }
-          });
-          assertThat(set(context, "shop.limit", "8").needRestart().get("local"))
-              .contains("listener", "IllegalArgumentException");
-          assertThat(set(context, "shop.limit", "2").complete()).isTrue();
-        });
-  }
-
-  @Test
   void logLevelThatWasResetIsNotAppliedUntilItIsSetAgain() {
     String key = "logging.level.shop.reloaded";
     local()
@@ -292,76 +172,6 @@ class SettingOutcomeTest {
   }
 
   @Test
-  void placeholderWithAnotherPrefixIsCheckedAndReported() {
-    record Beans() {
-      @Bean
-      static PropertySourcesPlaceholderConfigurer configurer() {
-        PropertySourcesPlaceholderConfigurer configurer =
-            new PropertySourcesPlaceholderConfigurer();
-        configurer.setPlaceholderPrefix("@{");
-        return configurer;
-      }
-
-      @Bean
-      String copy(@Value("@{shop.limit:1}") int limit) {
-        return "at most " + limit;
-      }
-    }
-    local(Beans.class)
-        .run(context -> {
-          assertThatThrownBy(() -> set(context, "shop.limit", "x"))
-              .hasMessageContaining("type int");
-          assertThat(set(context, "shop.limit", "2").needRestart().get("local"))
-              .contains("bean copy");
-        });
-  }
-
-  @Test
-  void conditionThatCannotFollowIsNamed() {
-    record Beans() {
-      @Bean
-      @ConditionalOnProperty("feature.mail")
-      String mail() {
-        return "";
-      }
-
-      @Bean
-      @ConditionalOnProperty(
-          prefix = "shop",
-          name = {"fax", "fax-line"},
-          havingValue = "on")
-      String fax() {
-        return "";
-      }
-    }
-    local(Beans.class)
-        .withInitializer(configured(Map.of("feature.mail", true)))
-        .run(context -> {
-          assertThat(set(context, "feature.mail", "false").needRestart().get("local"))
-              .contains("condition");
-          assertThat(set(context, "shop.faxLine", "on").complete()).isFalse();
-          assertThat(set(context, "feature.mail", "true").complete()).isTrue();
-        });
-  }
-
-  @Test
-  void soIsItIfTheKeysComeFromAFileThatIsReadAfterTheCondition(@TempDir Path files)
-      throws IOException {
-    @ConditionalOnProperty("feature.mail")
-    record Mail() {}
-    @PropertySource("${keys-file}")
-    record Keys() {}
-    Path keys =
-        Files.writeString(files.resolve("keys.properties"), "gossip.settings.keys=feature.*");
-
-    Applications.withoutKeys(Mail.class, Keys.class)
-        .withPropertyValues("keys-file=" + keys.toUri())
-        .run(context ->
-            assertThat(set(context, "feature.mail", "true").needRestart().get("local"))
-                .contains("condition"));
-  }
-
-  @Test
   void writerLearnsWhoRefusesAndTheLastGoodValueSurvivesARestart() {
     member("admin")
         .run(admin -> {
@@ -369,7 +179,8 @@ class SettingOutcomeTest {
           GossipSettingsEndpoint endpoint = Applications.endpoint(admin);
           assertThat(endpoint.settings(SecurityContext.NONE).fetched()).isFalse();
           ApplicationContextRunner shops =
-              member("shop", Shop.bean())
+              member("shop")
+                  .with(binding(Shop.class))
                   .withPropertyValues(
                       "gossip.seeds=127.0.0.1:" + Cluster.port(admin),
                       "gossip.settings.startup-timeout=30s");
@@ -384,14 +195,15 @@ class SettingOutcomeTest {
             writer.set("shop.limit", "6OO");
             assertThat(writer.awaitApplied("shop.limit", "6OO", null, Cluster.PATIENCE).refused())
                 .isEqualTo(Map.of("shop", "shop.limit needs a value of type int"));
-            assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500);
+            assertThat(Applications.shop(shop, Shop.class).getLimit()).isEqualTo(500);
             await()
                 .atMost(Cluster.PATIENCE)
                 .until(() ->
                     Cluster.node(admin).settings().values().containsValue("500")
                         && endpoint.settings(SecurityContext.NONE).fetched());
           });
-          shops.run(shop -> assertThat(shop.getBean(Shop.class).getLimit()).isEqualTo(500));
+          shops.run(
+              shop -> assertThat(Applications.shop(shop, Shop.class).getLimit()).isEqualTo(500));
           assertThat(endpoint.settings(SecurityContext.NONE).settings()).hasSize(1);
           writer.remove("shop.limit");
           assertThat(Cluster.node(admin).settings().values()).isEmpty();
@@ -439,30 +251,6 @@ class SettingOutcomeTest {
   }
 
   @Test
-  void listingAllPropertiesIsNoUseOfAKey() {
-    Applications.local()
-        .run(context -> {
-          Applications.set(context, "shop.typo", "1");
-
-          new ContextRefresher(
-              context,
-              new org.springframework.cloud.context.scope.refresh.RefreshScope(),
-              new RefreshProperties()) {
-            @Override
-            protected void updateEnvironment() {}
-          }.refreshEnvironment();
-          EnvironmentEndpoint endpoint =
-              new EnvironmentEndpoint(context.getEnvironment(), List.of(), Show.ALWAYS);
-          endpoint.environment(null);
-          endpoint.environmentEntry("shop.typo");
-          assertThat(Applications.settings(context).outcome("shop.typo").notUsing()).hasSize(1);
-
-          assertThat(context.getEnvironment().getProperty("shop.typo")).isEqualTo("1");
-          assertThat(Applications.settings(context).outcome("shop.typo").applied()).isOne();
-        });
-  }
-
-  @Test
   void percentageIsNotAppliedWhileNoCallerPassesATargetingKey() {
     Applications.local()
         .run(context -> {
@@ -470,7 +258,7 @@ class SettingOutcomeTest {
           flags.getBooleanValue("beta", false);
 
           assertThat(Applications.set(context, "feature.beta", "100%").applied()).isOne();
-          assertThat(Applications.set(context, "feature.beta", "25%").needRestart().values())
+          assertThat(Applications.set(context, "feature.beta", "25%").refused().values())
               .singleElement()
               .asString()
               .contains("targeting key");
@@ -488,7 +276,7 @@ class SettingOutcomeTest {
           Applications.set(context, "feature.beta", "ture");
           context.getBean(Client.class).getBooleanValue("beta", false);
 
-          assertThat(Applications.settings(context).outcome("feature.beta").needRestart().values())
+          assertThat(Applications.settings(context).outcome("feature.beta").refused().values())
               .singleElement()
               .asString()
               .contains("set true, false");

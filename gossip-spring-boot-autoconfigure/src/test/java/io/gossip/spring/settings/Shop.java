@@ -35,20 +35,16 @@ public class Shop {
   /** A nested value. */
   public record Hours(int from, int to) {}
 
-  private final Map<String, Integer> prices = new LinkedHashMap<>();
+  private final Map<String, Integer> prices = new LinkedHashMap<>(Map.of("water", 1));
   private final List<String> tags = new ArrayList<>();
   private Map<String, Server> regions = new TreeMap<>();
   private Map<String, Object> extras = new LinkedHashMap<>();
   private List<Server> servers = List.of();
   private Hours hours = new Hours(0, 0);
-  private volatile int limit;
+  private int limit = 7;
 
   public Map<String, Integer> getPrices() {
     return prices;
-  }
-
-  int doubled() {
-    return 2 * limit;
   }
 
   public List<String> getTags() {
@@ -95,18 +91,13 @@ public class Shop {
     this.limit = limit;
   }
 
-  /**
-   * Returns the configuration of a shop with values from code. A local type gets no metadata file.
-   */
-  static Class<?> bean() {
+  /** Returns the configuration of a properties bean. A local type gets no metadata file. */
+  static Class<?> asBean() {
     record Beans() {
       @Bean
       @ConfigurationProperties("shop")
       Shop shop() {
-        Shop shop = new Shop();
-        shop.setLimit(7);
-        shop.getPrices().put("water", 1);
-        return shop;
+        return new Shop();
       }
     }
     return Beans.class;

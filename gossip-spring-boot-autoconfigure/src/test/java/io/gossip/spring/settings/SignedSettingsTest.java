@@ -13,33 +13,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
-import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.cloud.context.config.annotation.RefreshScope;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 
 /** Settings where only one member has the private key of the authority. */
 class SignedSettingsTest {
 
   private static final String BUNDLE = "spring.ssl.bundle.pem.boss.";
 
-  record Zones() {
-    @Bean
-    @RefreshScope
-    Supplier<String> zone(@Value("${shop.zone:UTC}") String zone) {
-      return ZoneId.of(zone)::getId;
-    }
-  }
+  record Zone(@DefaultValue("UTC") String zone) {}
 
   @TempDir Path folder;
 
@@ -57,13 +46,15 @@ class SignedSettingsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void valueThatIsRefusedInALaterWaveDoesNotFailTheNextStart(boolean wasSet) {
+  void valueThatACallbackRefusesDoesNotFailTheNextStart(boolean wasSet) {
     Path file = folder.resolve("settings");
     admin()
         .run(admin -> {
           ApplicationContextRunner shops =
-              trusting("shop", Zones.class)
-                  .withPropertyValues(joining(admin))
+              trusting("shop")
+                  .with(
+                      Applications.subscribing(Zone.class, now -> ZoneId.of(now.zone()).getRules()))
+                  .with(Applications.joining(admin))
                   .withPropertyValues("gossip.settings.file=" + file);
           if (wasSet) {
             settings(admin).set("shop.zone", "CET");
@@ -76,25 +67,19 @@ class SignedSettingsTest {
           });
 
           shops.run(shop ->
-              assertThat(shop.getBean("zone", Supplier.class).get())
+              assertThat(Applications.shop(shop, Zone.class).zone())
                   .isEqualTo(wasSet ? "CET" : "UTC"));
         });
   }
 
   @Test
   void valueThatAnotherKeyHasAllowedDoesNotFailTheNextStart() {
-    record Ranges() {
-      @Bean
-      @ConfigurationProperties("shop")
-      Range range() {
-        return new Range();
-      }
-    }
     admin()
         .run(admin -> {
           ApplicationContextRunner shops =
-              trusting("shop", Ranges.class)
-                  .withPropertyValues(joining(admin))
+              trusting("shop")
+                  .with(Applications.subscribing(Range.class, Range::check))
+                  .with(Applications.joining(admin))
                   .withPropertyValues("gossip.settings.file=" + folder.resolve("settings"));
           shops.run(shop -> {
             LastGoodValues records =
@@ -109,7 +94,8 @@ class SignedSettingsTest {
                 .until(() ->
                     records.refusedKeys().stream().allMatch(key -> records.find(key) != null));
           });
-          shops.run(shop -> assertThat(shop.getBean(Range.class).text()).isEqualTo("1..10"));
+          shops.run(
+              shop -> assertThat(Applications.shop(shop, Range.class)).isEqualTo(new Range(1, 10)));
         });
   }
 
@@ -120,14 +106,14 @@ class SignedSettingsTest {
           settings(old).set("shop.limit", "5");
 
           admin()
-              .withPropertyValues(joining(old))
+              .with(Applications.joining(old))
               .run(admin ->
                   assertThat(settings(admin).set("shop.limit", "5"))
                       .succeedsWithin(Cluster.PATIENCE)
                       .returns(true, ClusterSettings.Receipt::heldByOthers));
 
           trusting("new")
-              .withPropertyValues(joining(old))
+              .with(Applications.joining(old))
               .run(restarted ->
                   assertThat(settings(restarted).values()).isEqualTo(Map.of("shop.limit", "5")));
         });
@@ -140,17 +126,11 @@ class SignedSettingsTest {
             BUNDLE + "keystore.private-key=" + folder.resolve("key").toUri());
   }
 
-  private ApplicationContextRunner trusting(String id, Class<?>... beans) {
-    return member(id, beans)
+  private ApplicationContextRunner trusting(String id) {
+    return member(id)
         .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
         .withPropertyValues(
             "gossip.settings.authority=boss",
             BUNDLE + "truststore.certificate=" + folder.resolve("crt").toUri());
-  }
-
-  private static String[] joining(ConfigurableApplicationContext seed) {
-    return new String[] {
-      "gossip.seeds=127.0.0.1:" + Cluster.port(seed), "gossip.settings.startup-timeout=30s"
-    };
   }
 }

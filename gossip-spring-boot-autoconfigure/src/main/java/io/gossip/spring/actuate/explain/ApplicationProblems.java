@@ -7,6 +7,7 @@ import io.gossip.membership.NodeId;
 import io.gossip.membership.Problem;
 import io.gossip.netty.ProblemLog;
 import io.gossip.spring.batch.BackgroundLifecycle;
+import io.gossip.spring.diagnostics.ProblemSource;
 import io.gossip.spring.event.GossipEventPublisher;
 import io.gossip.spring.lifecycle.GossipLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
@@ -37,6 +38,7 @@ public final class ApplicationProblems extends BackgroundLifecycle {
   private final CallReasons reasons;
   private final Supplier<@Nullable NodeReport> reports;
   private final @Nullable GossipEventPublisher publisher;
+  private final List<ProblemSource> sources;
   private final ProblemLog problemLog = new ProblemLog();
   private final NotCalledLog notCalledLog = new NotCalledLog(this::isSuspected);
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
@@ -56,13 +58,15 @@ public final class ApplicationProblems extends BackgroundLifecycle {
       LocalService service,
       CallReasons reasons,
       Supplier<@Nullable NodeReport> reports,
-      @Nullable GossipEventPublisher publisher) {
+      @Nullable GossipEventPublisher publisher,
+      List<ProblemSource> sources) {
     super("gossip-problems");
     this.node = node;
     this.service = service;
     this.reasons = reasons;
     this.reports = reports;
     this.publisher = publisher;
+    this.sources = sources;
   }
 
   /** Returns the present problems, the most serious first. */
@@ -81,7 +85,10 @@ public final class ApplicationProblems extends BackgroundLifecycle {
   /** Checks once, as of this {@link System#nanoTime}. */
   synchronized void check(long now) {
     own =
-        Stream.of(publisher == null ? null : publisher.blockedBatchListener(now), lateStart(now))
+        Stream.concat(
+                Stream.of(
+                    publisher == null ? null : publisher.blockedBatchListener(now), lateStart(now)),
+                sources.stream().map(each -> each.problem(node.id())))
             .filter(Objects::nonNull)
             .toList();
     problemLog.update(

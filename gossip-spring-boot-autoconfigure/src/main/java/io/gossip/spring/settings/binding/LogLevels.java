@@ -1,14 +1,15 @@
 package io.gossip.spring.settings.binding;
 
 import io.gossip.spring.support.beans.PropertyNames;
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
@@ -29,17 +30,17 @@ public final class LogLevels {
 
   private record Given(ConfigurationPropertyName property, Optional<LogLevel> level) {}
 
-  /** Returns why a value is no level; {@code null} if it is one. */
-  static @Nullable String whyRefused(String key, String value) {
-
-    String level = value.trim();
-    boolean isLevel =
-        level.equalsIgnoreCase("false") // what YAML makes of off
-            || Arrays.stream(LogLevel.values())
-                .anyMatch(each -> each.name().equalsIgnoreCase(level));
-    return isLevel
-        ? null
-        : key + " needs a log level: one of " + Arrays.toString(LogLevel.values());
+  /**
+   * Returns why a key that changes these properties leaves a logger without a level, if it does.
+   */
+  public static @Nullable String whyRefused(
+      String key, List<ConfigurationPropertyName> properties, PropertyView view) {
+    try {
+      properties.stream().filter(LEVELS::isAncestorOf).forEach(each -> levelIn(view, each));
+      return null;
+    } catch (IllegalArgumentException e) {
+      return key + " needs a log level: one of " + Arrays.toString(LogLevel.values());
+    }
   }
 
   /** Returns the logger or group that a property below {@link #LEVELS} names. */
@@ -50,9 +51,9 @@ public final class LogLevels {
 
   /** Sets the level of a logger or a group, or puts back the one from before the setting. */
   public synchronized void follow(
-      ConfigurationPropertyName property, Binder binder, @Nullable LoggerGroups groups) {
+      ConfigurationPropertyName property, PropertyView view, @Nullable LoggerGroups groups) {
     String name = loggerOf(property);
-    LogLevel level = binder.bind(property, Bindable.of(LogLevel.class)).orElse(null);
+    LogLevel level = levelIn(view, property);
     LoggerGroup group = groups == null ? null : groups.get(name);
     LoggingSystem system = system();
     for (String logger : group != null && group.hasMembers() ? group.getMembers() : List.of(name)) {
@@ -72,6 +73,17 @@ public final class LogLevels {
     return given.entrySet().stream()
         .filter(each -> each.getValue().property.equals(property))
         .anyMatch(each -> !each.getValue().level.equals(levelOf(each.getKey())));
+  }
+
+  private static @Nullable LogLevel levelIn(PropertyView view, ConfigurationPropertyName name) {
+    ConfigurationProperty property = view.find(name);
+    if (property == null) {
+      return null;
+    }
+    String level = view.resolver().resolvePlaceholders(property.getValue().toString()).strip();
+    return level.equalsIgnoreCase("false") // what YAML makes of off
+        ? LogLevel.OFF
+        : LogLevel.valueOf(level.toUpperCase(Locale.ROOT));
   }
 
   private static Optional<LogLevel> levelOf(String logger) {

@@ -4,6 +4,8 @@ import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -42,6 +44,10 @@ public final class SettingKeys {
    * @throws InvalidGossipPropertyException if a pattern is malformed or names reserved properties
    */
   public SettingKeys(List<String> patterns) {
+    this(PROPERTY, patterns);
+  }
+
+  private SettingKeys(String property, List<String> patterns) {
     this.patterns = List.copyOf(patterns);
     for (String pattern : patterns) {
       boolean isPrefix = pattern.endsWith(ALL_BELOW);
@@ -49,16 +55,35 @@ public final class SettingKeys {
           isPrefix ? pattern.substring(0, pattern.length() - ALL_BELOW.length()) : pattern;
       if (!isName(name)) {
         throw new InvalidGossipPropertyException(
-            PROPERTY, pattern, "must list names such as shop.limit, or prefixes such as feature.*");
+            property, pattern, "must list names such as shop.limit, or prefixes such as feature.*");
       }
       if (isReserved(name)) {
         throw new InvalidGossipPropertyException(
-            PROPERTY,
+            property,
             pattern,
             "must not name gossip.*, spring.* or management.*, which control the process");
       }
       (isPrefix ? prefixes : names).add(parse(name));
     }
+  }
+
+  /**
+   * Reads the value of a property that chooses some of these keys.
+   *
+   * @throws InvalidGossipPropertyException if a pattern is malformed or chooses none
+   */
+  public SettingKeys choose(String property, List<String> chosen) {
+    for (String pattern : chosen) {
+      SettingKeys one = new SettingKeys(property, List.of(pattern));
+      if (one.names.stream().noneMatch(this::include)
+          && one.prefixes.stream().noneMatch(this::areBelow)) {
+        throw new InvalidGossipPropertyException(
+            property,
+            pattern,
+            "must be none, or name keys that " + PROPERTY + " " + patterns + " allows");
+      }
+    }
+    return new SettingKeys(property, chosen);
   }
 
   /**
@@ -78,8 +103,7 @@ public final class SettingKeys {
           + " cannot be set from outside, like all of gossip.*, spring.* and management.*: change"
           + " it in the configuration";
     }
-    ConfigurationPropertyName name = parse(key);
-    if (!names.contains(name) && prefixes.stream().noneMatch(prefix -> prefix.isAncestorOf(name))) {
+    if (!include(parse(key))) {
       return key + " is not in " + PROPERTY + " " + patterns + ": add it there to allow it";
     }
     if (value == null) {
@@ -109,14 +133,32 @@ public final class SettingKeys {
     return whyRefused(key, "") == null;
   }
 
+  public boolean isEmpty() {
+    return patterns.isEmpty();
+  }
+
+  /** Returns whether a pattern matches a name. */
+  public boolean include(ConfigurationPropertyName name) {
+    return names.contains(name) || prefixes.stream().anyMatch(prefix -> prefix.isAncestorOf(name));
+  }
+
+  /** Returns the values whose keys a pattern matches. */
+  public Map<String, String> select(Map<String, String> values) {
+    Map<String, String> selected = new TreeMap<>(isEmpty() ? Map.of() : values);
+    selected.keySet().removeIf(key -> !include(parse(key)));
+    return selected;
+  }
+
   /** Returns whether a name is allowed, or has allowed ones below it. */
   public boolean concerns(ConfigurationPropertyName name) {
-    for (ConfigurationPropertyName prefix : prefixes) {
-      if (prefix.isAncestorOf(name) || prefix.equals(name) || name.isAncestorOf(prefix)) {
-        return true;
-      }
-    }
-    return names.stream().anyMatch(each -> each.equals(name) || name.isAncestorOf(each));
+    return include(name) || areBelow(name);
+  }
+
+  private boolean areBelow(ConfigurationPropertyName name) {
+    return names.stream().anyMatch(name::isAncestorOf)
+        || prefixes.stream()
+            .anyMatch(
+                each -> each.equals(name) || each.isAncestorOf(name) || name.isAncestorOf(each));
   }
 
   private static boolean isName(String name) {
@@ -127,7 +169,7 @@ public final class SettingKeys {
    * Returns whether a name controls the process. That includes names like {@code GOSSIP_KEY}, which
    * placeholders in the configuration refer to.
    */
-  public static boolean isReserved(String name) {
+  private static boolean isReserved(String name) {
     ConfigurationPropertyName parsed = parse(name);
     String first =
         parsed.isEmpty() ? "" : parsed.getElement(0, ConfigurationPropertyName.Form.UNIFORM);

@@ -1,78 +1,86 @@
 package io.gossip.spring.settings.binding;
 
-import java.util.Collections;
-import java.util.HashMap;
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.Environment;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-/** The accepted settings as properties. It changes in place, because child contexts share it. */
-public final class SettingsSource extends EnumerablePropertySource<Object> {
+/**
+ * The place of the settings among the property sources. The environment gets only those of {@code
+ * gossip.settings.refresh-keys} from it. Handles and flags read past it, through a {@link
+ * PropertyView}.
+ */
+public final class SettingsSource extends EnumerablePropertySource<SettingsSource.Content> {
 
-  public static final String NAME = "gossipSettings";
+  static final String NAME = "gossipSettings";
 
-  private record Content(
-      Map<String, String> values, Map<ConfigurationPropertyName, String> byName) {}
+  /** It changes in place, because child contexts share it. */
+  public static final class Content implements PropertyView.Overlay {
 
-  private final AtomicReference<Content> content;
+    private final @Nullable Consumer<ConfigurationPropertyName> onRead;
+    private volatile SettingValues accepted = new SettingValues(Map.of());
+    private volatile SettingValues shown = accepted;
 
-  private final Consumer<ConfigurationPropertyName> onRead;
-
-  public SettingsSource(Consumer<ConfigurationPropertyName> onRead) {
-    this(new AtomicReference<>(new Content(Map.of(), Map.of())), onRead);
-  }
-
-  private SettingsSource(
-      AtomicReference<Content> content, Consumer<ConfigurationPropertyName> onRead) {
-    super(NAME);
-    this.content = content;
-    this.onRead = onRead;
-  }
-
-  /** Returns the value of a key in any spelling. */
-  public @Nullable String valueOf(String key) {
-    return content().byName.get(SettingKeys.parse(key));
-  }
-
-  public Map<String, String> values() {
-    return content().values;
-  }
-
-  public void set(Map<String, String> accepted) {
-    Map<ConfigurationPropertyName, String> named = new HashMap<>();
-    accepted.forEach((key, value) -> named.put(SettingKeys.parse(key), value));
-    content.set(new Content(Collections.unmodifiableMap(new TreeMap<>(accepted)), named));
-  }
-
-  /** Puts this source directly below the environment variables. */
-  public void placeIn(ConfigurableEnvironment environment) {
-    // After two threads have used a Binder at once, Spring Boot keeps the names of a source for
-    // good. It reads those of a new object.
-    new SettingsSource(content, onRead).placeIn(environment.getPropertySources());
-  }
-
-  void placeIn(MutablePropertySources sources) {
-    PropertySource<?> above =
-        sources.get(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
-    if (above == null) {
-      sources.addFirst(this);
-    } else if (sources.precedenceOf(this) == sources.precedenceOf(above) + 1) {
-      sources.replace(NAME, this);
-    } else {
-      sources.addAfter(above.getName(), this);
+    /**
+     * Begins without values.
+     *
+     * @param onRead is told each name that the environment is asked for
+     */
+    public Content(@Nullable Consumer<ConfigurationPropertyName> onRead) {
+      this.onRead = onRead;
     }
+
+    public Map<String, String> accepted() {
+      return accepted.getSource();
+    }
+
+    /** Returns the accepted value of a key in any spelling. */
+    public @Nullable String valueOf(String key) {
+      return accepted.valueOf(SettingKeys.parse(key));
+    }
+
+    public void accept(Map<String, String> values) {
+      accepted = new SettingValues(values);
+    }
+
+    /** Sets what environments show from their next {@link #placeIn} on. */
+    public void show(Map<String, String> values) {
+      shown = new SettingValues(values);
+    }
+
+    /** Puts the settings directly below the environment variables. */
+    public void placeIn(ConfigurableEnvironment environment) {
+      // After two threads have used a Binder at once, Spring Boot keeps the names of a source for
+      // good. It reads those of a new object.
+      SettingsSource fresh = new SettingsSource(this);
+      MutablePropertySources sources = environment.getPropertySources();
+      PropertySource<?> above =
+          sources.get(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+      if (above == null) {
+        sources.addFirst(fresh);
+      } else if (sources.precedenceOf(fresh) == sources.precedenceOf(above) + 1) {
+        sources.replace(NAME, fresh);
+      } else {
+        sources.addAfter(above.getName(), fresh);
+      }
+    }
+
+    @Override
+    public ConfigurationPropertySource values() {
+      return accepted.adapted();
+    }
+  }
+
+  private SettingsSource(Content content) {
+    super(NAME, content);
   }
 
   /**
@@ -83,41 +91,32 @@ public final class SettingsSource extends EnumerablePropertySource<Object> {
     return source instanceof PropertySource<?> named && named.getName().equals(NAME);
   }
 
-  /** Returns the name of a source above this one that has the key. */
-  public static @Nullable String overriddenBy(Environment environment, String key) {
-    ConfigurationPropertyName property = SettingKeys.parse(key);
-    for (ConfigurationPropertySource each : ConfigurationPropertySources.get(environment)) {
-      if (each.getUnderlyingSource() instanceof PropertySource<?> found
-          && each.getConfigurationProperty(property) != null) {
-        return is(found) ? null : found.getName();
-      }
-    }
-    return null;
+  /** Returns the name of a source above the settings that has the key. */
+  public static @Nullable String overriddenBy(PropertyView view, String key) {
+    ConfigurationProperty property = view.find(SettingKeys.parse(key));
+    return property != null
+            && property.getSource() != null
+            && property.getSource().getUnderlyingSource() instanceof PropertySource<?> found
+            && !is(found)
+        ? found.getName()
+        : null;
   }
 
   @Override
   public String[] getPropertyNames() {
-    return values().keySet().toArray(String[]::new);
+    return source.shown.getPropertyNames();
   }
 
   @Override
   public boolean containsProperty(String key) {
-    return getProperty(key) != null;
+    return source.shown.containsProperty(key);
   }
 
   @Override
   public @Nullable Object getProperty(String key) {
-    // Spring first asks for a whole placeholder with its default, such as "shop.limit:5".
-    if (key.lastIndexOf(':') > key.lastIndexOf(']')
-        || key.lastIndexOf(':', key.indexOf('[')) >= 0) {
-      return null;
+    if (source.onRead != null && !SettingValues.hasDefault(key)) {
+      source.onRead.accept(SettingKeys.parse(key));
     }
-    ConfigurationPropertyName name = SettingKeys.parse(key);
-    onRead.accept(name);
-    return content().byName.get(name);
-  }
-
-  private Content content() {
-    return Objects.requireNonNull(content.get());
+    return source.shown.getProperty(key);
   }
 }

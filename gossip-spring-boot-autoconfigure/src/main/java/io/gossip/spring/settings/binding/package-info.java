@@ -1,7 +1,4 @@
-/**
- * Which beans a property is bound to, and whether they would take a new value. Settings and the bus
- * share it.
- */
+/** Settings as properties, and whether a new object can be bound with them. */
 @NullMarked
 package io.gossip.spring.settings.binding;
 

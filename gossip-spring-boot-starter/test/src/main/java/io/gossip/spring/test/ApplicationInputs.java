@@ -5,6 +5,7 @@ import io.gossip.message.MessageRefusedException;
 import io.gossip.setting.SettingRefusedException;
 import io.gossip.spring.message.MessageDelivery;
 import io.gossip.spring.settings.SettingsService;
+import io.gossip.spring.support.beans.PropertyView;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,7 @@ final class ApplicationInputs {
     SettingsService service = context.getBean(SettingsService.class);
     withinRate(() -> service.settings().set(key, value));
     service.refreshNow();
-    String used = context.getEnvironment().getProperty(key);
+    String used = PropertyView.of(context.getEnvironment()).resolver().getProperty(key);
     if (used != null && !value.equals(used)) {
       throw new IllegalStateException(
           key

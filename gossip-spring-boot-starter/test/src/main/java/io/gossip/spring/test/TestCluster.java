@@ -76,7 +76,8 @@ public final class TestCluster implements DisposableBean {
   }
 
   /**
-   * Changes a setting. Properties, flags and the refresh scope have it when this method returns.
+   * Changes a setting. When this method returns, handles and flags have it, and its refresh has
+   * ended.
    *
    * @throws io.gossip.setting.SettingRefusedException if the key is not in {@code
    *     gossip.settings.keys}, or the value cannot be bound

@@ -10,6 +10,7 @@ import io.gossip.spring.event.MemberLeftEvent;
 import io.gossip.spring.message.ClusterMessage;
 import io.gossip.spring.message.ClusterMessages;
 import io.gossip.spring.number.ClusterNumbers;
+import io.gossip.spring.settings.ClusterSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,6 +46,7 @@ import org.springframework.web.client.RestClient;
       "spring.application.name=shop",
       "spring.main.banner-mode=off",
       "gossip.settings.keys=feature.*,shop.*",
+      "gossip.settings.refresh-keys=shop.limit,feature.gift",
       "feature.fixed=off",
       "gossip.loadbalancer.strategy=least-busy",
       "gossip.loadbalancer.load-number=load"
@@ -57,6 +59,7 @@ class TestClusterTest {
   @Autowired private ClusterMessages messages;
   @Autowired private @LoadBalanced RestClient.Builder client;
 
+  @Autowired private ClusterSettings settings;
   @Autowired private ClusterNumbers numbers;
   @Autowired private Environment environment;
   @Autowired private IntSupplier limit;
@@ -143,6 +146,8 @@ class TestClusterTest {
     assertThat(limit.getAsInt()).isEqualTo(1);
     cluster.set("shop.limit", 5);
     assertThat(limit.getAsInt()).isEqualTo(5);
+    cluster.set("shop.port", 8);
+    assertThat(settings.bind("shop", Place.class).get().port()).isEqualTo(8);
     cluster.flag("gift", true);
     assertThat(environment.getProperty("feature.gift")).isEqualTo("true");
     assertThatThrownBy(() -> cluster.flag("fixed", true)).hasMessageContaining("stays 'off'");
@@ -167,6 +172,8 @@ class TestClusterTest {
   private URI address() {
     return URI.create("http://127.0.0.1:" + pricing.getAddress().getPort());
   }
+
+  record Place(int port) {}
 
   @ClusterMessage("price-changed")
   record PriceChanged(String item) {}
