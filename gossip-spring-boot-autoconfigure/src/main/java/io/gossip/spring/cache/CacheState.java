@@ -101,6 +101,7 @@ final class CacheState {
 
   void markCleared() {
     clearedAt.accumulateAndGet(evictions.incrementAndGet(), Math::max);
+    index.clear();
   }
 
   /** Returns whether an eviction of another member would find this key. */

@@ -16,7 +16,7 @@ final class KeyIndex {
 
   private static final int LEAST_LIMIT = 1_024;
 
-  private final Map<Long, List<Object>> byHash = new ConcurrentHashMap<>();
+  private volatile Map<Long, List<Object>> byHash = new ConcurrentHashMap<>();
   private final Set<KeyHash.Shape> shapes = ConcurrentHashMap.newKeySet();
   private final AtomicInteger addsUntilPruning = new AtomicInteger(LEAST_LIMIT);
 
@@ -32,6 +32,14 @@ final class KeyIndex {
     return hash.shapes().stream()
         .anyMatch(theirs ->
             shapes.stream().anyMatch(own -> own.name() == theirs.name() && !own.equals(theirs)));
+  }
+
+  /** Forgets the keys, and lets go of the table that has held them. */
+  void clear() {
+    if (!byHash.isEmpty()) {
+      byHash = new ConcurrentHashMap<>();
+      addsUntilPruning.set(LEAST_LIMIT);
+    }
   }
 
   List<Object> find(long hash) {

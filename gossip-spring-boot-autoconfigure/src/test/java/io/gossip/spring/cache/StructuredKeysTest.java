@@ -3,7 +3,9 @@ package io.gossip.spring.cache;
 import static io.gossip.spring.cache.CachePair.cache;
 import static io.gossip.spring.cache.CachePair.keys;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.lang.ref.WeakReference;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -186,6 +188,23 @@ class StructuredKeysTest {
     here.evict(sku(1));
     assertThat(there.get(sku(1))).isNull();
     assertThat(there.get(sku(2), String.class)).isEqualTo("kept");
+  }
+
+  @Test
+  void clearLetsGoOfTheKeys() {
+    there.put(sku(1), 1);
+    WeakReference<Object> kept = new WeakReference<>(keys(there).iterator().next());
+
+    here.clear();
+
+    await()
+        .until(() -> {
+          System.gc();
+          return kept.get() == null;
+        });
+    there.put(sku(1), 2);
+    here.evict(sku(1));
+    assertThat(keys(there)).isEmpty();
   }
 
   @Test
