@@ -162,14 +162,15 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
     if (names.isEmpty() && SERVICE_NAME.matcher(app()).matches()) {
       names.add(app().toLowerCase(Locale.ROOT));
     }
+    Map<String, String> metadata = metadata();
     return host == null
         ? List.of()
         : names.stream()
-            .map(name -> new OutsideInstance(app(), service(name, host), statusCause()))
+            .map(name -> new OutsideInstance(app(), service(name, host, metadata), statusCause()))
             .toList();
   }
 
-  private ServiceRecord service(String name, String host) {
+  private ServiceRecord service(String name, String host, Map<String, String> metadata) {
     int grpcPort = port(METADATA + "gRPC_port");
     return new ServiceRecord(
         name,
@@ -182,7 +183,7 @@ public record OutsideRegistration(Map<String, String> fields, Map<String, String
         fields.get(METADATA + "version"),
         fields.get(METADATA + "region"),
         grpcPort == 0 ? Map.of() : Map.of("grpc", grpcPort),
-        metadata());
+        metadata);
   }
 
   /** Eureka's clients tell a context path only in the URL of their health. */

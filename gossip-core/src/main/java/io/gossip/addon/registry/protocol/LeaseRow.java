@@ -16,6 +16,9 @@ public final class LeaseRow implements Lease {
   /** The same for a field that the application has decoded. */
   private static final int FIELD_OVERHEAD = 64;
 
+  /** Fields beyond these are metadata. The application keeps it in maps, so it counts twice. */
+  private static final int USUAL_FIELDS = 32;
+
   final LeaseEntry entry;
   final @Nullable LeaseEntry noteEntry;
 
@@ -29,10 +32,8 @@ public final class LeaseRow implements Lease {
   }
 
   static int bytesOf(LeaseEntry entry) {
-    return OVERHEAD
-        + entry.key().length()
-        + entry.fields().size()
-        + entry.fields().count() * FIELD_OVERHEAD;
+    int counted = entry.fields().count() + Math.max(0, entry.fields().count() - USUAL_FIELDS);
+    return OVERHEAD + entry.key().length() + entry.fields().size() + counted * FIELD_OVERHEAD;
   }
 
   /** They travel together, so that no member lists a lease without its note. */

@@ -11,8 +11,10 @@ import io.gossip.sim.SimRegistry;
 import io.gossip.sim.Simulation;
 import io.gossip.swim.SwimStats.Drop;
 import io.gossip.wire.MessageType;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +189,20 @@ class LeaseProtocolTest {
     sim.restart(sim.node(1)).registry().keep(key -> true);
     renewForAMinute();
     assertAllList(1);
+  }
+
+  @Test
+  void manySmallFieldsCountWithTheHeapThatTheyTakeWhenDecoded() {
+    start(2);
+    Map<String, String> fields = new TreeMap<>();
+    IntStream.range(0, 900).forEach(i -> fields.put("metadata.k" + i, "v"));
+
+    IntStream.range(0, 500).forEach(i -> at(0).put("big-" + i, 90, fields));
+    sim.run(ofSeconds(1));
+
+    int bytesOfTwoTextsInAMap = 170;
+    assertThat(Collections.frequency(at(0).results, WriteResult.DONE) * 900 * bytesOfTwoTextsInAMap)
+        .isBetween(30_000_000, 50_000_000);
   }
 
   @Test

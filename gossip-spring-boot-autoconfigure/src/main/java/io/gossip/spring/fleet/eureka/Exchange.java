@@ -141,11 +141,15 @@ final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
       begin(context, head);
     }
     // A refused body is read too, because a close with unread bytes can destroy the response.
-    if (part instanceof HttpContent piece && refusal == null) {
-      if (body.size() + piece.content().readableBytes() > MAX_BODY_SIZE) {
+    if (part instanceof HttpContent piece) {
+      int bytes = piece.content().readableBytes();
+      if (refusal == null && body.size() + bytes > MAX_BODY_SIZE) {
         refusal = TOO_LARGE;
-      } else {
+      }
+      if (refusal == null) {
         body.writeBytes(ByteBufUtil.getBytes(piece.content()));
+      } else if (!isProven) {
+        connections.hold(context.channel(), -bytes); // they are not kept
       }
     }
     if (part instanceof LastHttpContent && request != null) {

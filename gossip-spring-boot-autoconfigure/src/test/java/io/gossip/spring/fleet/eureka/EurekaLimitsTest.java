@@ -57,6 +57,13 @@ class EurekaLimitsTest {
   }
 
   @Test
+  void bodyOfManyMegabytesIsAnsweredToo() throws IOException {
+    String head = "POST /eureka/apps/A HTTP/1.1\r\nContent-Length: 20000000\r\n\r\n";
+
+    assertThat(exchange(head + " ".repeat(20_000_000))).startsWith("HTTP/1.1 413");
+  }
+
+  @Test
   void clientThatAsksBeforeItSendsItsBodyIsToldToGoOn() throws IOException {
     assertThat(
             exchange(
