@@ -445,8 +445,11 @@ public record GossipProperties(
    * Meters.
    *
    * @param services Whether to register a gauge for each service and status.
+   * @param allSeries Whether each type of message, reason and problem has a series before it has
+   *     occurred, so that a rate counts its first occurrence too.
    */
-  public record Metrics(@DefaultValue("true") boolean services) {}
+  public record Metrics(
+      @DefaultValue("true") boolean services, @DefaultValue("false") boolean allSeries) {}
 
   /**
    * Web page that shows the cluster.

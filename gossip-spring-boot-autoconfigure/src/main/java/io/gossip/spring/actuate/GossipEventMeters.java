@@ -16,13 +16,12 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.DisposableBean;
 
 /**
  * Counts the events of members, and the instances of services. No meter has the id of a member as a
  * tag.
  */
-public final class GossipEventMeters implements MeterBinder, DisposableBean {
+public final class GossipEventMeters implements MeterBinder, AutoCloseable {
 
   private final GossipNode node;
   private final boolean perService;
@@ -46,7 +45,7 @@ public final class GossipEventMeters implements MeterBinder, DisposableBean {
   }
 
   @Override
-  public void destroy() {
+  public void close() {
     subscriptions.forEach(Subscription::close);
   }
 

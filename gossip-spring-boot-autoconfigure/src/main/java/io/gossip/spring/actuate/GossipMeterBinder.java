@@ -2,6 +2,7 @@ package io.gossip.spring.actuate;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.MemberStatus;
+import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.gossip.spring.batch.Background;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats.Counter;
@@ -20,11 +21,20 @@ public final class GossipMeterBinder implements MeterBinder {
 
   private final GossipNode node;
   private final Reports reports;
+  private final ApplicationProblems problems;
+  private final boolean hasAllSeries;
 
-  /** Reads from this node. */
-  public GossipMeterBinder(GossipNode node, Reports reports) {
+  /**
+   * Reads from this node.
+   *
+   * @param hasAllSeries whether each type, reason and problem has a series before it has occurred
+   */
+  public GossipMeterBinder(
+      GossipNode node, Reports reports, ApplicationProblems problems, boolean hasAllSeries) {
     this.node = node;
     this.reports = reports;
+    this.problems = problems;
+    this.hasAllSeries = hasAllSeries;
   }
 
   @Override
@@ -35,7 +45,10 @@ public final class GossipMeterBinder implements MeterBinder {
     syncs(registry);
     queue(registry);
     CounterMeters.bind(node, registry);
-    TrafficMeters.bind(node, registry);
+    RareCounters rare = new RareCounters(registry);
+    TrafficMeters.bind(node, rare, hasAllSeries);
+    problems.afterEachCheck(rare::update);
+    new ProblemMeters(problems, registry, hasAllSeries).follow();
     ReportMeters.bind(reports, registry);
   }
 

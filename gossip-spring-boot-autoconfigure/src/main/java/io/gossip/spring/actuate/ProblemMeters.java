@@ -5,42 +5,46 @@ import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A gauge for each present problem. Each kind also has one for the member "none", which is 0, so
- * that a healthy node has the meter but no id of a member in its tags.
+ * A gauge for each present problem. A kind that has occurred also has one for the member "none",
+ * which is 0. One kind has that from the beginning, so that a healthy node has the meter.
  */
-public final class ProblemMeters implements MeterBinder {
+final class ProblemMeters {
 
   private final ApplicationProblems problems;
+  private final MultiGauge gauges;
+  private final Set<Problem.Kind> seen;
+  private final Set<Tags> present = ConcurrentHashMap.newKeySet();
 
-  /** Shows these problems. */
-  public ProblemMeters(ApplicationProblems problems) {
-
+  ProblemMeters(ApplicationProblems problems, MeterRegistry registry, boolean hasAllSeries) {
     this.problems = problems;
-  }
-
-  @Override
-  public void bindTo(MeterRegistry registry) {
-    MultiGauge gauges =
+    this.seen =
+        hasAllSeries ? EnumSet.allOf(Problem.Kind.class) : EnumSet.of(Problem.Kind.NOT_JOINED);
+    this.gauges =
         MultiGauge.builder("gossip.problems")
             .description("1 while a problem of this kind concerns this member")
             .register(registry);
-    Set<Tags> present = ConcurrentHashMap.newKeySet();
-    update(gauges, present);
-    problems.afterEachCheck(() -> update(gauges, present));
   }
 
-  private void update(MultiGauge gauges, Set<Tags> present) {
+  void follow() {
+    update();
+    problems.afterEachCheck(this::update);
+  }
+
+  private void update() {
     Set<Tags> rows = new HashSet<>();
-    problems.current().forEach(problem -> rows.add(tags(problem.kind(), problem.member().value())));
+    for (Problem problem : problems.current()) {
+      seen.add(problem.kind());
+      rows.add(tags(problem.kind(), problem.member().value()));
+    }
     present.retainAll(rows);
     present.addAll(rows);
-    for (Problem.Kind kind : Problem.Kind.values()) {
+    for (Problem.Kind kind : seen) {
       rows.add(tags(kind, "none"));
     }
     gauges.register(

@@ -17,12 +17,17 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Checks the addressee of each request of a servlet application, before all other filters. */
+@Fallback
+@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 public final class ServletReceiver extends FilterRegistrationBean<Filter>
     implements PriorityOrdered, SmartInitializingSingleton {
 
@@ -36,8 +41,9 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
    *
    * @param check is asked for later, because the web server is created before all other beans
    */
-  public ServletReceiver(Supplier<AddresseeCheck> check) {
-    this.check = SingletonSupplier.of(check);
+  public ServletReceiver(ObjectProvider<AddresseeCheck> check) {
+    this.check = SingletonSupplier.of((Supplier<AddresseeCheck>) check::getObject);
+    setName("gossipServletReceiver");
     setFilter(new Checking(this.check));
     setOrder(HIGHEST_PRECEDENCE);
     setDispatcherTypes(EnumSet.allOf(DispatcherType.class));

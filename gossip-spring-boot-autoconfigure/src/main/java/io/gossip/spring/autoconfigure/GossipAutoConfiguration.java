@@ -14,12 +14,10 @@ import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.gossip.spring.actuate.explain.CallReasons;
-import io.gossip.spring.actuate.status.GossipRegistryProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.diagnostics.ProblemSource;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.event.GossipEventPublisher;
-import io.gossip.spring.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.lifecycle.AfterLastBean;
@@ -77,7 +75,6 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.restart.PauseHandler;
 import org.springframework.context.ApplicationContext;
@@ -106,10 +103,9 @@ import org.springframework.web.context.WebApplicationContext;
 @EnableConfigurationProperties({
   GossipProperties.class,
   GossipInstanceProperties.class,
-  GossipRegistryProperties.class,
   GossipSwimProperties.class
 })
-@Import(OtherRegistrySettingsConfiguration.class)
+@Import({OtherRegistrySettingsConfiguration.class, WebServerListener.class})
 public final class GossipAutoConfiguration {
 
   @Bean
@@ -128,11 +124,6 @@ public final class GossipAutoConfiguration {
   @Bean
   static StarterFallbacks gossipFallbacks() {
     return new StarterFallbacks();
-  }
-
-  @Bean
-  UnknownProperties gossipUnknownProperties(Environment environment) {
-    return new UnknownProperties(environment);
   }
 
   @Bean
@@ -163,13 +154,13 @@ public final class GossipAutoConfiguration {
       GossipConnectionDetails connection,
       ObjectProvider<SslBundles> bundles,
       ObjectProvider<MemberFilter> filter,
-      GossipRegistryProperties registry,
       GeneratedIdentity identity,
       ObjectProvider<GossipNodeCustomizer> customizers) {
     Environment environment = context.getEnvironment();
     AheadOfTime.warnIfSwitchedOffTooLate(environment);
     PlainImports.warn(context);
     MissingPlaceholders.refuse(context);
+    new UnknownProperties(environment).warn();
     SslBundles available = bundles.getIfAvailable();
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);
@@ -181,10 +172,12 @@ public final class GossipAutoConfiguration {
     if (SiblingContexts.of(context).addNode(context)) {
       factory.besideSibling();
     }
+
+    String registry = environment.getProperty("gossip.registry.authority");
     GossipNodeCustomizer authority =
         builder ->
             builder.registryAuthority(
-                AuthorityFactory.of("gossip.registry.authority", registry.authority(), available));
+                AuthorityFactory.of("gossip.registry.authority", registry, available));
     GossipNode node =
         factory.create(
             swim,
@@ -204,7 +197,7 @@ public final class GossipAutoConfiguration {
    */
   @Bean
   @ConditionalOnMissingBean
-  @Conditional(OnBundle.class)
+  @IfSet("gossip.ssl.bundle")
   @Nullable OwnCertificate gossipOwnCertificate(
       GossipNode node, GossipProperties properties, Environment environment, SslBundles bundles) {
     if (!node.protection().hasTls()) {
@@ -216,7 +209,7 @@ public final class GossipAutoConfiguration {
   /** Absent, or null, if the node has no keys. */
   @Bean
   @ConditionalOnMissingBean
-  @Conditional(OnKeys.class)
+  @IfSet("gossip.encryption.keys")
   @Nullable GossipKeys gossipKeys(GossipNode node, GossipProperties properties) {
     if (node.protection().keyring() == null) {
       return null;
@@ -276,7 +269,7 @@ public final class GossipAutoConfiguration {
    * Fails the start if there is no health endpoint, because the health group would have no effect.
    */
   @Bean
-  @Conditional(OnHealthGroup.class)
+  @IfSet("gossip.status.health-group")
   SmartInitializingSingleton gossipHealthGroupCheck(
       ApplicationContext context, GossipProperties properties) {
     return () -> {
@@ -319,12 +312,14 @@ public final class GossipAutoConfiguration {
       ObjectProvider<MembershipListener> listeners,
       ConfigurableApplicationContext context,
       AfterLastBean last) {
+    MembershipLog log = new MembershipLog();
+    last.add(log);
     return new GossipLifecycle(
         node,
         announcement,
         start,
         swim.leaveTimeout(),
-        listeners.orderedStream().toList(),
+        Stream.concat(listeners.orderedStream(), Stream.of(log)).toList(),
         context::isClosed,
         last);
   }
@@ -354,21 +349,6 @@ public final class GossipAutoConfiguration {
   }
 
   @Bean
-  MembershipLog gossipMembershipLog() {
-    return new MembershipLog();
-  }
-
-  /** Absent if {@code gossip.events.history} is 0. */
-  @Bean
-  @ConditionalOnMissingBean
-  @Conditional(OnHistory.class)
-  EventHistory gossipEventHistory(GossipProperties properties) {
-    int capacity = properties.events().history();
-    PropertyRules.between("gossip.events.history", capacity, 0, EventHistory.MAX_CAPACITY);
-    return new EventHistory(capacity);
-  }
-
-  @Bean
   @ConditionalOnMissingBean
   @ConditionalOnBooleanProperty(
       name = "gossip.loadbalancer.flap-damping.enabled",
@@ -385,33 +365,27 @@ public final class GossipAutoConfiguration {
   }
 
   @Bean
-  CallReasons gossipCallReasons(
-      GossipServices services,
-      ObjectProvider<CallerChoice> choice,
-      ObjectProvider<FlapScores> scores,
-      ObjectProvider<CallTable> calls) {
-    return new CallReasons(
-        services,
-        choice.getIfAvailable(() -> services::whyNotListed),
-        scores.getIfAvailable(),
-        calls.getIfAvailable());
-  }
-
-  @Bean
   ApplicationProblems gossipProblems(
       GossipNode node,
       LocalService service,
-      CallReasons reasons,
+      GossipServices services,
       Reports reports,
-      ObjectProvider<GossipEventPublisher> publisher,
-      ObjectProvider<ProblemSource> sources) {
+      ApplicationContext context) {
+    CallReasons reasons =
+        new CallReasons(
+            services,
+            context
+                .getBeanProvider(CallerChoice.class)
+                .getIfAvailable(() -> services::whyNotListed),
+            context.getBeanProvider(FlapScores.class).getIfAvailable(),
+            context.getBeanProvider(CallTable.class).getIfAvailable());
     return new ApplicationProblems(
         node,
         service,
         reasons,
         reports::peek,
-        publisher.getIfAvailable(),
-        sources.stream().toList());
+        context.getBeanProvider(GossipEventPublisher.class).getIfAvailable(),
+        context.getBeanProvider(ProblemSource.class).stream().toList());
   }
 
   @Bean
@@ -428,21 +402,6 @@ public final class GossipAutoConfiguration {
     return new GossipEventPublisher(
             node, context, properties.events(), properties.discovery().includeSelf())
         .withOutsideInstances(services);
-  }
-
-  /** For applications with a web server. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(WebServerInitializedEvent.class)
-  static class WebServerConfiguration {
-
-    @Bean
-    WebServerListener gossipWebServerListener(
-        LocalService service,
-        ServiceAnnouncement announcement,
-        ApplicationContext context,
-        GossipLeaveLifecycle leaving) {
-      return new WebServerListener(service, announcement, context, leaving);
-    }
   }
 
   /** For applications with a gRPC server. */
@@ -536,7 +495,7 @@ public final class GossipAutoConfiguration {
     }
 
     @Bean
-    @Conditional(OnKeys.class)
+    @IfSet("gossip.encryption.keys")
     KeyRefreshListener gossipKeyRefreshListener(
         ObjectProvider<GossipKeys> keys, ApplicationContext context, Environment environment) {
       return new KeyRefreshListener(

@@ -10,6 +10,7 @@ import io.gossip.spring.cache.CacheMeters;
 import io.gossip.spring.cache.HibernateCacheWarning;
 import io.gossip.spring.cache.TargetCacheMeters;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -17,8 +18,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
@@ -26,19 +27,19 @@ import org.springframework.core.env.Environment;
 /** Evictions that reach all members, for the caches in {@code gossip.cache.names}. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnBean(GossipNode.class)
-@Conditional(OnCacheNames.class)
+@IfSet("gossip.cache.names")
 @EnableConfigurationProperties(GossipCacheProperties.class)
 @ImportRuntimeHints(CacheHints.class)
 public final class GossipCacheAutoConfiguration {
 
   @Bean
   static CacheManagers gossipCacheManagers(Environment environment) {
-    return new CacheManagers(OnCacheNames.names(environment));
+    return new CacheManagers(names(environment));
   }
 
   @Bean
   static CacheAnnotations gossipCacheAnnotations(Environment environment) {
-    return new CacheAnnotations(!OnCacheNames.names(environment).isEmpty());
+    return new CacheAnnotations(!names(environment).isEmpty());
   }
 
   @Bean
@@ -57,6 +58,13 @@ public final class GossipCacheAutoConfiguration {
         beans,
         environment.getProperty("spring.application.name", ""),
         properties.clearOnFailure());
+  }
+
+  /** Post-processors come before the beans of properties. */
+  private static List<String> names(Environment environment) {
+    return Binder.get(environment)
+        .bindOrCreate("gossip.cache", GossipCacheProperties.class)
+        .names();
   }
 
   /** For applications with meters. */

@@ -13,14 +13,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.cloud.client.CommonsClientAutoConfiguration;
-import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.actuator.HasFeatures;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /** The discovery client, and the heartbeat that reports when its instances have changed. */
@@ -32,35 +30,32 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnBean(GossipNode.class)
 @ConditionalOnDiscoveryEnabled
 @ConditionalOnBooleanProperty(name = "gossip.discovery.enabled", matchIfMissing = true)
-@Import(ServiceInstancesConfiguration.class)
+@Import(OtherRegistriesConfiguration.class)
 public final class GossipDiscoveryClientAutoConfiguration {
 
-  /** The client for blocking callers, which has a switch of its own. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnBlockingDiscoveryEnabled
-  static class BlockingConfiguration {
+  private static final String BLOCKING = "spring.cloud.discovery.blocking.enabled";
 
-    @Bean
-    @ConditionalOnMissingBean
-    GossipDiscoveryClient gossipDiscoveryClient(
-        ServiceInstances instances, GossipProperties properties) {
-      GossipProperties.Discovery discovery = properties.discovery();
-      return new GossipDiscoveryClient(instances, discovery.includeSuspect(), discovery.order());
-    }
+  @Bean
+  @ConditionalOnBooleanProperty(name = BLOCKING, matchIfMissing = true)
+  @ConditionalOnMissingBean
+  GossipDiscoveryClient gossipDiscoveryClient(
+      ServiceInstances instances, GossipProperties properties) {
+    GossipProperties.Discovery discovery = properties.discovery();
+    return new GossipDiscoveryClient(instances, discovery.includeSuspect(), discovery.order());
+  }
 
-    @Bean
-    @ConditionalOnClass(name = AdminWiring.CONFIGURATION)
-    @ConditionalOnBooleanProperty(
-        name = "gossip.discovery.heartbeat.enabled",
-        matchIfMissing = true)
-    static AdminWiring gossipAdminWiring() {
-      return new AdminWiring();
-    }
+  @Bean
+  @ConditionalOnBooleanProperty(name = BLOCKING, matchIfMissing = true)
+  @ConditionalOnClass(name = AdminWiring.CONFIGURATION)
+  @ConditionalOnBooleanProperty(name = "gossip.discovery.heartbeat.enabled", matchIfMissing = true)
+  static AdminWiring gossipAdminWiring() {
+    return new AdminWiring();
+  }
 
-    @Bean
-    HasFeatures gossipFeatures() {
-      return HasFeatures.namedFeature("Gossip Discovery", GossipDiscoveryClient.class);
-    }
+  @Bean
+  @ConditionalOnBooleanProperty(name = BLOCKING, matchIfMissing = true)
+  HasFeatures gossipFeatures() {
+    return HasFeatures.namedFeature("Gossip Discovery", GossipDiscoveryClient.class);
   }
 
   @Bean

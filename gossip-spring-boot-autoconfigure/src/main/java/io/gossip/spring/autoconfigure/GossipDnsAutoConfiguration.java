@@ -19,13 +19,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /** The DNS server that {@code gossip.dns.port} turns on, and its meter. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
-@Conditional(GossipDnsAutoConfiguration.OnPort.class)
+@IfSet("gossip.dns.port")
 @ConditionalOnBean(value = GossipServices.class, search = SearchStrategy.CURRENT)
 @EnableConfigurationProperties(GossipDnsProperties.class)
 @Import(OutsidersConfiguration.class)
@@ -65,12 +64,6 @@ public final class GossipDnsAutoConfiguration {
     @Nullable DnsMeters gossipDnsMeters(ObjectProvider<DnsServer> servers) {
       DnsServer server = servers.getIfAvailable();
       return server == null ? null : new DnsMeters(server);
-    }
-  }
-
-  static final class OnPort extends OnServerPort {
-    OnPort() {
-      super(PORT);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.Explanations;
 import io.gossip.spring.actuate.GossipEndpoint;
 import io.gossip.spring.actuate.GossipEventsEndpoint;
@@ -10,7 +11,7 @@ import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.actuate.explain.ApplicationProblems;
-import io.gossip.spring.actuate.explain.CallReasons;
+import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
@@ -31,6 +32,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 
 /**
  * The endpoints {@code gossip}, {@code gossipevents}, {@code gossipinstances} and {@code
@@ -51,7 +53,6 @@ public final class GossipEndpointAutoConfiguration {
       GossipLeaveLifecycle leaving,
       GossipServices services,
       ApplicationProblems problems,
-      CallReasons reasons,
       ObjectProvider<FlapScores> scores,
       ObjectProvider<OwnCertificate> certificate,
       ObjectProvider<MessageCounts.Source> messages,
@@ -68,12 +69,23 @@ public final class GossipEndpointAutoConfiguration {
         services,
         new Explanations(
             problems::current,
-            reasons,
+            problems.reasons(),
             scores.getIfAvailable(),
             messages.getIfAvailable(() -> MessageCounts.Source.NONE)::counts,
             table == null ? List::of : table::called),
         certificate.getIfAvailable(),
         ShownValues.at("gossip", context));
+  }
+
+  /** Absent if {@code gossip.events.history} is 0, or if nobody could read it. */
+  @Bean
+  @ConditionalOnMissingBean
+  @Conditional(OnHistory.class)
+  @ConditionalOnAvailableEndpoint(GossipEventsEndpoint.class)
+  EventHistory gossipEventHistory(GossipProperties properties) {
+    int capacity = properties.events().history();
+    PropertyRules.between("gossip.events.history", capacity, 0, EventHistory.MAX_CAPACITY);
+    return new EventHistory(capacity);
   }
 
   @Bean

@@ -21,14 +21,13 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.util.ClassUtils;
 
 /** The server for Eureka's clients that {@code gossip.eureka.port} turns on, and its meter. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
-@Conditional(GossipEurekaPortAutoConfiguration.OnPort.class)
+@IfSet("gossip.eureka.port")
 @ConditionalOnBean(value = GossipServices.class, search = SearchStrategy.CURRENT)
 @EnableConfigurationProperties(GossipEurekaProperties.class)
 @Import(OutsidersConfiguration.class)
@@ -84,12 +83,6 @@ public final class GossipEurekaPortAutoConfiguration {
     @Nullable EurekaMeters gossipEurekaMeters(ObjectProvider<EurekaPort> ports) {
       EurekaPort port = ports.getIfAvailable();
       return port == null ? null : new EurekaMeters(port);
-    }
-  }
-
-  static final class OnPort extends OnServerPort {
-    OnPort() {
-      super(PORT);
     }
   }
 }

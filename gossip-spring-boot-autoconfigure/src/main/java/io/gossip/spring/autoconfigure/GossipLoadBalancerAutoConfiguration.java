@@ -4,6 +4,8 @@ import io.gossip.GossipNode;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.discovery.ServiceInstances;
+import io.gossip.spring.lifecycle.AfterLastBean;
+import io.gossip.spring.loadbalancer.Balancing;
 import io.gossip.spring.loadbalancer.CacheWarning;
 import io.gossip.spring.loadbalancer.ConfigurationOrder;
 import io.gossip.spring.loadbalancer.GossipLoadBalancerClientConfiguration;
@@ -26,6 +28,7 @@ import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfigurati
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
@@ -40,9 +43,12 @@ import org.springframework.util.StringUtils;
 @ConditionalOnDiscoveryEnabled
 @ConditionalOnBooleanProperty(name = "gossip.loadbalancer.enabled", matchIfMissing = true)
 @Import({
-  ServiceInstancesConfiguration.class,
-  CallsConfiguration.class,
-  ClientsConfiguration.class,
+  OtherRegistriesConfiguration.class,
+  ClientConfigurations.ForRestClient.class,
+  ClientConfigurations.ForWebClient.class,
+  ClientConfigurations.ForFeign.class,
+  ClientConfigurations.ForGateway.class,
+  ClientConfigurations.ForMvcGateway.class,
   BuiltLoadBalancers.class
 })
 @LoadBalancerClients(
@@ -83,5 +89,22 @@ public final class GossipLoadBalancerAutoConfiguration {
         scores.getIfAvailable(),
         avoidSuspects,
         keys.getIfAvailable(() -> service -> null));
+  }
+
+  @Bean
+  CallTable gossipCallTable(GossipProperties properties) {
+    return Balancing.table(properties.loadbalancer());
+  }
+
+  @Bean
+  @Lazy(false) // it checks properties, and learns from calls
+  Balancing gossipBalancing(
+      GossipNode node,
+      GossipProperties properties,
+      CallTable table,
+      InstanceChoices choices,
+      ObjectProvider<FlapScores> scores,
+      AfterLastBean last) {
+    return Balancing.of(node, properties, table, choices, scores.getIfAvailable(), last::add);
   }
 }

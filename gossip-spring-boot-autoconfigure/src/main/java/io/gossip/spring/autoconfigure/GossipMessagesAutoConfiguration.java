@@ -2,20 +2,19 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
-import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.message.ChildContextStart;
 import io.gossip.spring.message.ClusterMessages;
 import io.gossip.spring.message.GossipMessagesProperties;
 import io.gossip.spring.message.LocalMessages;
 import io.gossip.spring.message.MessageDelivery;
+import io.gossip.spring.message.MessageMeters;
+import io.gossip.spring.message.MessageReport;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -24,7 +23,6 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
-import org.springframework.util.unit.DataSize;
 
 /**
  * The bean {@link ClusterMessages}, and the delivery of messages to listeners. Both exist without a
@@ -32,25 +30,20 @@ import org.springframework.util.unit.DataSize;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
-@Import(GossipMessagesReportConfiguration.class)
+@Import(MessageMeters.class)
 public final class GossipMessagesAutoConfiguration {
 
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
-  @ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
+  @IfSet("gossip.messages.buffer-size")
   GossipNodeCustomizer gossipMessageBuffer(Environment environment) {
-    if (!Binder.get(environment).bind("gossip.messages.buffer-size", String.class).isBound()) {
-      return builder -> {};
-    }
-    DataSize size =
-        Binder.get(environment)
-            .bindOrCreate("gossip.messages", GossipMessagesProperties.class)
-            .bufferSize();
-    if (size.toMegabytes() < 2) {
-      throw new InvalidGossipPropertyException(
-          "gossip.messages.buffer-size", size, "must be at least 2MB");
-    }
-    return builder -> builder.messageBufferBytes(size.toBytes());
+    return GossipMessagesProperties.customizer(environment);
+  }
+
+  @Bean
+  @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
+  MessageReport gossipMessageReport(GossipNode node, MessageDelivery delivery) {
+    return new MessageReport(node.messages(), delivery);
   }
 
   @Bean

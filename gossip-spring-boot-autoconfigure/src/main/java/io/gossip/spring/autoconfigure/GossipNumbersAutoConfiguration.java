@@ -6,7 +6,6 @@ import io.gossip.spring.number.ConfiguredNumbers;
 import io.gossip.spring.number.GossipNumbersEndpoint;
 import io.gossip.spring.number.NumberMeters;
 import io.gossip.spring.number.SharedNumbers;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -19,14 +18,16 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * The bean {@link ClusterNumbers}, its endpoint and its meters. The bean exists without a node as
- * well, so that an application that uses it starts with {@code gossip.enabled=false}.
+ * The bean {@link ClusterNumbers} and its endpoint. The bean exists without a node as well, so that
+ * an application that uses it starts with {@code gossip.enabled=false}.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
+@Import(NumberMeters.class)
 public final class GossipNumbersAutoConfiguration {
 
   @Bean
@@ -53,27 +54,14 @@ public final class GossipNumbersAutoConfiguration {
   /** For applications with Actuator. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
+  @ConditionalOnAvailableEndpoint(GossipNumbersEndpoint.class)
   @ConditionalOnBean(GossipNode.class)
   static class EndpointConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnAvailableEndpoint
     GossipNumbersEndpoint gossipNumbersEndpoint(SharedNumbers numbers) {
       return new GossipNumbersEndpoint(numbers);
-    }
-  }
-
-  /** For applications with meters. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(MeterBinder.class)
-  @ConditionalOnBean(GossipNode.class)
-  static class MetersConfiguration {
-
-    @Bean
-    @ConditionalOnMissingBean
-    NumberMeters gossipNumberMeters(GossipNode node, SharedNumbers numbers) {
-      return new NumberMeters(node, numbers);
     }
   }
 }

@@ -1,9 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.spring.owner.CallKey;
 import io.gossip.spring.owner.CallKeys;
-import io.gossip.spring.owner.GossipOwnersProperties;
 import io.gossip.spring.owner.KeyOwners;
 import io.gossip.spring.owner.OwnershipPublisher;
 import io.gossip.spring.owner.OwnershipTable;
@@ -13,15 +11,12 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
-import org.springframework.http.HttpHeaders;
 
 /**
  * The bean {@link KeyOwners}, its events, and calls by key. The bean exists without a node as well,
@@ -29,6 +24,7 @@ import org.springframework.http.HttpHeaders;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
+@Import(CallKeys.class)
 public final class GossipOwnersAutoConfiguration {
 
   @Bean
@@ -47,19 +43,5 @@ public final class GossipOwnersAutoConfiguration {
     return publisher == null
         ? OwnershipTable.withoutNode(OwnServiceId.of(environment))
         : publisher.use();
-  }
-
-  /** For applications with a load balancer. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass({LoadBalancerClientFactory.class, HttpHeaders.class})
-  @ConditionalOnBean(GossipNode.class)
-  @EnableConfigurationProperties(GossipOwnersProperties.class)
-  static class CallKeysConfiguration {
-
-    @Bean
-    CallKeys gossipCallKeys(
-        ObjectProvider<CallKey> keys, GossipOwnersProperties properties, GossipServices services) {
-      return new CallKeys(keys.orderedStream().toList(), properties, services);
-    }
   }
 }

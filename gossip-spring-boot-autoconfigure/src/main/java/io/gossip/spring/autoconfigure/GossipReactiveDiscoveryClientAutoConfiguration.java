@@ -34,7 +34,7 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnDiscoveryEnabled
 @ConditionalOnReactiveDiscoveryEnabled
 @ConditionalOnBooleanProperty(name = "gossip.discovery.enabled", matchIfMissing = true)
-@Import(ServiceInstancesConfiguration.class)
+@Import(OtherRegistriesConfiguration.class)
 public final class GossipReactiveDiscoveryClientAutoConfiguration {
 
   @Bean

@@ -1,21 +1,15 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
-import io.gossip.crypto.Authority;
 import io.gossip.revocation.RevocationSource;
 import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
-import io.gossip.spring.node.AuthorityFactory;
-import io.gossip.spring.node.GeneratedIdentity;
 import io.gossip.spring.revocation.ClusterRevocations;
-import io.gossip.spring.revocation.GeneratedIds;
-import io.gossip.spring.revocation.GossipRevocationProperties;
 import io.gossip.spring.revocation.GossipRevocationsEndpoint;
 import io.gossip.spring.revocation.RevocationHealthIndicator;
 import io.gossip.spring.revocation.RevocationMeters;
 import io.gossip.spring.revocation.RevocationMonitor;
 import io.gossip.spring.revocation.RevokedReadiness;
-import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -26,7 +20,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.SslBundles;
@@ -34,13 +27,16 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /**
- * Revocation. The bean {@link ClusterRevocations} exists without a node as well. Monitor, meters
- * and health indicator are null unless there is an authority or a source.
+ * Revocation. The bean {@link ClusterRevocations} exists without a node as well. Monitor and health
+ * indicator are null unless there is an authority or a source.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
+@Import(RevocationMeters.class)
 public final class GossipRevocationAutoConfiguration {
 
   @Bean
@@ -66,55 +62,36 @@ public final class GossipRevocationAutoConfiguration {
     };
   }
 
-  /** For the context of the node. */
-  @Configuration(proxyBeanMethods = false)
+  @Bean
   @ConditionalOnBean(value = ServiceAnnouncement.class, search = SearchStrategy.CURRENT)
-  @EnableConfigurationProperties(GossipRevocationProperties.class)
-  static class NodeConfiguration {
+  GossipNodeCustomizer gossipRevocationAuthority(
+      Environment environment, ObjectProvider<SslBundles> bundles) {
+    return RevocationFactory.authority(environment, bundles::getIfAvailable);
+  }
 
-    @Bean
-    GossipNodeCustomizer gossipRevocationAuthority(
-        GossipRevocationProperties properties, ObjectProvider<SslBundles> bundles) {
-      return builder -> {
-        Authority authority =
-            AuthorityFactory.of(
-                RevocationFactory.AUTHORITY, properties.authority(), bundles.getIfAvailable());
-        if (authority != null) {
-          builder.revocationAuthority(authority);
-        }
-      };
-    }
+  @Bean
+  @ConditionalOnBean(value = ServiceAnnouncement.class, search = SearchStrategy.CURRENT)
+  @Nullable RevocationMonitor gossipRevocationMonitor(GossipNode node, ApplicationContext context) {
+    return RevocationFactory.monitor(node, context);
+  }
 
-    @Bean
-    @Nullable RevocationMonitor gossipRevocationMonitor(
-        GossipNode node,
-        GossipRevocationProperties properties,
-        GeneratedIdentity identity,
-        ApplicationContext context) {
-      RevocationMonitor monitor = RevocationFactory.monitor(node, properties, context);
-      if (monitor != null && node.id().equals(identity.id())) {
-        GeneratedIds.announce(node);
-      }
-      return monitor;
-    }
-
-    @Bean
-    static RevokedReadiness gossipRevokedReadiness(ApplicationContext context) {
-      return new RevokedReadiness(
-          () -> RevocationFactory.isInUse(context),
-          context.getBeanProvider(ClusterRevocations.class));
-    }
+  @Bean
+  @ConditionalOnBean(value = ServiceAnnouncement.class, search = SearchStrategy.CURRENT)
+  static RevokedReadiness gossipRevokedReadiness(ApplicationContext context) {
+    return new RevokedReadiness(
+        () -> RevocationFactory.isInUse(context),
+        context.getBeanProvider(ClusterRevocations.class));
   }
 
   /** For applications with Actuator. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
+  @ConditionalOnAvailableEndpoint(GossipRevocationsEndpoint.class)
   @ConditionalOnBean(GossipNode.class)
   static class EndpointConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnAvailableEndpoint
     GossipRevocationsEndpoint gossipRevocationsEndpoint(ObjectProvider<RevocationMonitor> monitor) {
       return new GossipRevocationsEndpoint(monitor.getIfAvailable());
     }
@@ -131,18 +108,6 @@ public final class GossipRevocationAutoConfiguration {
     @Nullable RevocationHealthIndicator gossipRevocationHealthIndicator(
         ObjectProvider<RevocationMonitor> monitor) {
       return monitor.stream().findFirst().map(RevocationHealthIndicator::new).orElse(null);
-    }
-  }
-
-  /** For applications with Micrometer. */
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(MeterBinder.class)
-  @ConditionalOnBean(GossipNode.class)
-  static class MetersConfiguration {
-
-    @Bean
-    @Nullable RevocationMeters gossipRevocationMeters(ObjectProvider<RevocationMonitor> monitor) {
-      return monitor.stream().findFirst().map(RevocationMeters::new).orElse(null);
     }
   }
 }

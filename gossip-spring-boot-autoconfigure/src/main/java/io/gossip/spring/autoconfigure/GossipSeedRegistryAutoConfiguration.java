@@ -59,9 +59,7 @@ public final class GossipSeedRegistryAutoConfiguration {
             .getEnvironment()
             .getProperty("spring.cloud.discovery.blocking.enabled", Boolean.class, true);
     List<DiscoveryClient> clients =
-        isBlocking
-            ? OtherClientBeans.blocking(context)
-            : OtherClientBeans.Reactive.clients(context);
+        isBlocking ? OtherClientBeans.blocking(context) : OtherClientBeans.reactive(context);
     return clients.stream().filter(each -> !OtherClients.isStaticList(each)).toList();
   }
 }

@@ -10,6 +10,7 @@ import io.gossip.spring.registry.RegistrationEvents;
 import io.gossip.spring.registry.RegistrationFollower;
 import io.gossip.spring.registry.RegistryEndpointWrites;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.OperationFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -20,6 +21,7 @@ import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationA
 import org.springframework.cloud.client.serviceregistry.RegistrationLifecycle;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration;
+import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistryEndpoint;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -82,9 +84,10 @@ public final class GossipServiceRegistryAutoConfiguration {
     return new NoAutoServiceRegistration(new RegistrationEvents(context, registration));
   }
 
-  /** For applications with endpoints. */
+  /** For applications that have the endpoint {@code serviceregistry}. */
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(OperationFilter.class)
+  @ConditionalOnClass({OperationFilter.class, ConditionalOnAvailableEndpoint.class})
+  @ConditionalOnAvailableEndpoint(ServiceRegistryEndpoint.class)
   static class EndpointConfiguration {
 
     @Bean

@@ -46,8 +46,6 @@ import org.springframework.cloud.logging.LoggingRebinder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -56,7 +54,6 @@ import org.springframework.context.annotation.Role;
 import org.springframework.context.event.AbstractApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.env.Environment;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * The bean {@link ClusterSettings}, the binding of settings, their file and their endpoint. Without
@@ -92,7 +89,7 @@ public final class GossipSettingsAutoConfiguration {
   }
 
   @Bean
-  @Conditional(OnKeys.class)
+  @IfSet("gossip.settings.keys")
   static SettingsPostProcessor gossipSettingsPostProcessor(ConfigurableApplicationContext context) {
     // By name, because a search by type would make Spring ask the factory beans too early.
     return new SettingsPostProcessor(
@@ -100,7 +97,7 @@ public final class GossipSettingsAutoConfiguration {
   }
 
   @Bean
-  @Conditional(OnKeys.class)
+  @IfSet("gossip.settings.keys")
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsBindHandlers(
       Environment environment) {
@@ -142,7 +139,7 @@ public final class GossipSettingsAutoConfiguration {
     }
 
     @Bean
-    @Conditional(OnKeys.class)
+    @IfSet("gossip.settings.keys")
     @Lazy(false)
     CloudRefresh.AfterLevels gossipSettingsAfterLogLevels(
         SettingsStart start, ObjectProvider<LoggingRebinder> rebinders) {
@@ -154,11 +151,11 @@ public final class GossipSettingsAutoConfiguration {
   /** For applications with endpoints. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
+  @ConditionalOnAvailableEndpoint(GossipSettingsEndpoint.class)
   static class EndpointConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    @ConditionalOnAvailableEndpoint
     GossipSettingsEndpoint gossipSettingsEndpoint(
         SettingsService service, ApplicationContext context) {
       return new GossipSettingsEndpoint(service, ShownValues.at("gossipsettings", context));
@@ -170,10 +167,16 @@ public final class GossipSettingsAutoConfiguration {
     SettingsWebExtension gossipSettingsWebExtension(GossipSettingsEndpoint endpoint) {
       return new SettingsWebExtension(endpoint);
     }
+  }
+
+  /** For applications with settings and endpoints. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(OperationInvokerAdvisor.class)
+  @IfSet("gossip.settings.keys")
+  static class ListingConfiguration {
 
     /** The endpoint {@code env} resolves all placeholders, which is no use of their keys. */
     @Bean
-    @Conditional(OnKeys.class)
     OperationInvokerAdvisor gossipSettingsListing() {
       return (id, type, parameters, invoker) ->
           id.toString().equals("env")
@@ -212,15 +215,6 @@ public final class GossipSettingsAutoConfiguration {
               SimpleApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS)
           .registerType(
               AbstractApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS);
-    }
-  }
-
-  /** Matches if the application allows any setting, or may do so when it is deployed. */
-  static final class OnKeys implements Condition {
-
-    @Override
-    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      return AheadOfTime.isBuilding() || SettingKeys.areIn(context.getEnvironment());
     }
   }
 }

@@ -11,7 +11,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 
 /**
  * Lets a health group decide whether the service is called, if {@code gossip.status.health-group}
@@ -23,7 +22,7 @@ import org.springframework.context.annotation.Conditional;
         "org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration")
 @ConditionalOnClass(HealthEndpoint.class)
 @ConditionalOnBean({GossipNode.class, HealthEndpoint.class})
-@Conditional(OnHealthGroup.class)
+@IfSet("gossip.status.health-group")
 public final class GossipStatusAutoConfiguration {
 
   /** Null if an application that was built ahead of time has no health group when it starts. */

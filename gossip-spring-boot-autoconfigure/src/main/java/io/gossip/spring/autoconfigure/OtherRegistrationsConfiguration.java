@@ -3,18 +3,16 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.otherregistry.registration.ClientHints;
-import io.gossip.spring.otherregistry.registration.EurekaServerView;
-import io.gossip.spring.otherregistry.registration.EurekaStatus;
 import io.gossip.spring.otherregistry.registration.EveryRegistryEndpoints;
-import io.gossip.spring.otherregistry.registration.Inheritance;
 import io.gossip.spring.otherregistry.registration.OtherRegistrations;
 import io.gossip.spring.otherregistry.registration.RegistrySettings;
-import io.gossip.spring.otherregistry.registration.RunnerWait;
 import io.gossip.spring.registry.GossipServiceRegistry;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.cloud.client.serviceregistry.endpoint.ServiceRegistryEndpoint;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -31,20 +29,13 @@ class OtherRegistrationsConfiguration {
       LocalService service,
       RegistrySettings settings,
       GossipProperties properties) {
-    EurekaServerView server = new EurekaServerView();
-    EurekaStatus eureka = new EurekaStatus(service, properties.status(), server);
-    return new OtherRegistrations(
-        context,
-        service,
-        settings,
-        new Inheritance(service, settings, context.getEnvironment(), server),
-        eureka,
-        new RunnerWait(service, settings, eureka));
+    return OtherRegistrations.of(context, service, settings, properties.status());
   }
 
-  /** For applications with endpoints. */
+  /** For applications that have the endpoint {@code serviceregistry}. */
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(Endpoint.class)
+  @ConditionalOnClass({Endpoint.class, ConditionalOnAvailableEndpoint.class})
+  @ConditionalOnAvailableEndpoint(ServiceRegistryEndpoint.class)
   static class EndpointConfiguration {
 
     @Bean

@@ -1,28 +1,37 @@
 package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
+import io.gossip.crypto.Authority;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationSource;
+import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
+import io.gossip.spring.node.AuthorityFactory;
 import io.gossip.spring.node.BundleContext;
+import io.gossip.spring.node.GeneratedIdentity;
+import io.gossip.spring.revocation.GeneratedIds;
 import io.gossip.spring.revocation.GossipRevocationProperties;
+import io.gossip.spring.revocation.GossipRevocationProperties.WhenStale;
 import io.gossip.spring.revocation.RevocationMonitor;
 import io.gossip.spring.service.RevocationObserver;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /** Sets up revocation from the properties and the beans of the application. */
@@ -41,12 +50,29 @@ final class RevocationFactory {
         || hasSource(context);
   }
 
+  /** Returns what gives a node the authority of the revocations, if there is one. */
+  static GossipNodeCustomizer authority(
+      Environment environment, Supplier<@Nullable SslBundles> bundles) {
+    return builder -> {
+      Authority authority =
+          AuthorityFactory.of(AUTHORITY, environment.getProperty(AUTHORITY), bundles.get());
+      if (authority != null) {
+        builder.revocationAuthority(authority);
+      }
+    };
+  }
+
   /** Returns the monitor; {@code null} if revocation is not in use. */
-  static @Nullable RevocationMonitor monitor(
-      GossipNode node, GossipRevocationProperties properties, ApplicationContext context) {
+  static @Nullable RevocationMonitor monitor(GossipNode node, ApplicationContext context) {
+    Binder binder = Binder.get(context.getEnvironment());
     if (!isInUse(context)) {
-      checkUnused(properties);
+      checkUnused(binder);
       return null;
+    }
+    GossipRevocationProperties properties =
+        binder.bindOrCreate("gossip.revocation", GossipRevocationProperties.class);
+    if (node.id().equals(context.getBean(GeneratedIdentity.class).id())) {
+      GeneratedIds.announce(node);
     }
     checkTimes(properties);
     String bundle = context.getBean(GossipProperties.class).ssl().bundle();
@@ -76,13 +102,14 @@ final class RevocationFactory {
     return all;
   }
 
-  private static void checkUnused(GossipRevocationProperties properties) {
+  private static void checkUnused(Binder binder) {
     String rule = "needs " + AUTHORITY + " or a RevocationSource bean";
-    if (properties.whenStale() == GossipRevocationProperties.WhenStale.REFUSE) {
+    if (binder.bind(PREFIX + "when-stale", WhenStale.class).orElse(null) == WhenStale.REFUSE) {
       throw new InvalidGossipPropertyException(PREFIX + "when-stale", "refuse", rule);
     }
-    if (properties.file() != null && !properties.file().isBlank()) {
-      throw new InvalidGossipPropertyException(PREFIX + "file", properties.file(), rule);
+    String file = binder.bind(PREFIX + "file", String.class).orElse(null);
+    if (file != null && !file.isBlank()) {
+      throw new InvalidGossipPropertyException(PREFIX + "file", file, rule);
     }
   }
 

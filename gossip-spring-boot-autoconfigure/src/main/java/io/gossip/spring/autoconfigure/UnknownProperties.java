@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -21,7 +20,7 @@ import org.springframework.core.env.Environment;
  * that were probably meant. The start goes on, because an application may keep its own values
  * there. Environment variables and system properties are not checked, as everywhere in Spring Boot.
  */
-final class UnknownProperties implements SmartInitializingSingleton {
+final class UnknownProperties {
 
   private static final ConfigurationPropertyName GOSSIP = ConfigurationPropertyName.of("gossip");
 
@@ -48,8 +47,8 @@ final class UnknownProperties implements SmartInitializingSingleton {
     this.environment = environment;
   }
 
-  @Override
-  public void afterSingletonsInstantiated() {
+  /** Does its work on another thread, so that the start does not wait. */
+  void warn() {
     CompletableFuture.runAsync(() -> find().stream().limit(MAX_WARNINGS).forEach(log::warn));
   }
 

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.DisposableBean;
 
 /**
  * Logs one line for each member that joins, restarts, leaves or fails, as long as there are few.
@@ -20,7 +19,7 @@ import org.springframework.beans.factory.DisposableBean;
  * these events are logged at debug level, like most events that are not about a member that comes
  * or goes, and the evidence trail of a failure.
  */
-public final class MembershipLog implements MembershipListener, DisposableBean {
+public final class MembershipLog implements MembershipListener, AutoCloseable {
 
   /** Maximum number of lines about members in a second. */
   static final int LINES_PER_SECOND = 10;
@@ -99,7 +98,7 @@ public final class MembershipLog implements MembershipListener, DisposableBean {
 
   /** Logs the changes that were counted and not logged yet. */
   @Override
-  public void destroy() {
+  public void close() {
     debouncer.close();
     logRest();
   }

@@ -4,17 +4,21 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.web.server.WebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Fallback;
 
 /**
  * Learns the ports of the web server and of the management server. The web server may belong to a
  * child context, if the context of the node has none.
  */
+@Fallback
+@ConditionalOnClass(WebServerInitializedEvent.class)
 public final class WebServerListener implements ApplicationListener<WebServerInitializedEvent> {
 
   private static final Logger log = LoggerFactory.getLogger(WebServerListener.class);

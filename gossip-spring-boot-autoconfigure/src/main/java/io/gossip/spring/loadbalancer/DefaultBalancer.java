@@ -1,7 +1,6 @@
 package io.gossip.spring.loadbalancer;
 
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.loadbalancer.calls.LeastBusy;
 import io.gossip.spring.support.beans.Declarations;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
@@ -50,6 +49,8 @@ final class DefaultBalancer implements BeanPostProcessor, PriorityOrdered {
         service,
         context.getBeanProvider(ServiceInstanceListSupplier.class),
         context.getBean(InstanceChoices.class).of(service),
-        strategy == GossipProperties.Strategy.LEAST_BUSY ? context.getBean(LeastBusy.class) : null);
+        strategy == GossipProperties.Strategy.LEAST_BUSY
+            ? context.getBean(Balancing.class).leastBusy()
+            : null);
   }
 }

@@ -3,7 +3,6 @@ package io.gossip.spring.loadbalancer;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.addressee.Addressee;
-import io.gossip.spring.loadbalancer.clients.AttemptRules;
 import io.gossip.spring.loadbalancer.portcheck.PortProbe;
 import io.gossip.spring.support.beans.Declarations;
 import java.util.List;
@@ -136,13 +135,13 @@ public final class GossipLoadBalancerClientConfiguration {
 
   @Bean
   CallTracker gossipCallTracker(
-      Environment environment, GossipNode node, InstanceChoices choices, AttemptRules rules) {
+      Environment environment, GossipNode node, InstanceChoices choices, Balancing balancing) {
     String service = environment.getRequiredProperty(LoadBalancerClientFactory.PROPERTY_NAME);
     return new CallTracker(
         service,
         new Addressee.Cluster(node.cluster()),
         choices.of(service),
-        rules,
+        balancing.rules(),
         PortProbe::isClosed);
   }
 

@@ -1,6 +1,9 @@
 package io.gossip.spring.message;
 
+import io.gossip.GossipNode;
 import io.gossip.spring.actuate.MessageCounts;
+import io.gossip.spring.support.beans.FirstUse;
+import io.gossip.spring.support.beans.SendsMessages;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -8,19 +11,42 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 
 /** Meters for the messages of applications; {@code gossip.messages} has those of the protocol. */
+@ConditionalOnClass(MeterBinder.class)
+@ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
 public final class MessageMeters implements MeterBinder {
 
   private final Supplier<MessageCounts> counts;
+  private final FirstUse firstUse;
+  private final boolean isUsedByAddOn;
 
-  /** Reads these counts. */
-  public MessageMeters(Supplier<MessageCounts> counts) {
-    this.counts = counts;
+  /** Creates meters that appear when the application, or an add-on, uses messages. */
+  public MessageMeters(MessageReport report, ListableBeanFactory beans) {
+    this.counts = report::counts;
+    this.firstUse = report.firstUse;
+    this.isUsedByAddOn =
+        BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+                    beans, SendsMessages.class, false, false)
+                .length
+            > 0;
   }
 
   @Override
   public void bindTo(MeterRegistry registry) {
+    if (isUsedByAddOn) {
+      register(registry);
+    } else {
+      firstUse.then(() -> register(registry));
+    }
+  }
+
+  private void register(MeterRegistry registry) {
     count(registry, "published", MessageCounts::published);
     count(registry, "delivered", MessageCounts::delivered);
     count(registry, "missed", MessageCounts::missed);

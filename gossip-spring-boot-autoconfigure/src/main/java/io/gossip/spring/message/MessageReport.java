@@ -4,24 +4,22 @@ import io.gossip.Messages;
 import io.gossip.message.MessageStats;
 import io.gossip.spring.actuate.AddOnHealth;
 import io.gossip.spring.actuate.MessageCounts;
+import io.gossip.spring.support.beans.FirstUse;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Tells endpoint, health and meters what has happened to messages. */
 public final class MessageReport implements MessageCounts.Source, AddOnHealth {
 
+  final FirstUse firstUse;
   private final Messages messages;
   private final DeliveryLog log;
 
-  /**
-   * Creates the report.
-   *
-   * @param delivery {@code null} if its auto-configuration is excluded
-   */
-  public MessageReport(Messages messages, @Nullable MessageDelivery delivery) {
+  /** Reports on the messages of a node, and on their delivery. */
+  public MessageReport(Messages messages, MessageDelivery delivery) {
     this.messages = messages;
-    this.log = delivery == null ? new DeliveryLog() : delivery.log();
+    this.log = delivery.log();
+    this.firstUse = delivery.firstUse();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gossip.spring.owner;
 
+import io.gossip.GossipNode;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.loadbalancer.KeyRouting;
 import io.gossip.spring.loadbalancer.RequestCookies;
@@ -9,9 +10,18 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.core.env.Environment;
+import org.springframework.http.HttpHeaders;
 
 /** Where the calls to each service have their keys: in a function, a header or a cookie. */
+@ConditionalOnClass({LoadBalancerClientFactory.class, HttpHeaders.class})
+@ConditionalOnBean(GossipNode.class)
 public final class CallKeys implements KeyRouting.Source {
 
   /** What HTTP allows in the name of a header or cookie. */
@@ -25,9 +35,11 @@ public final class CallKeys implements KeyRouting.Source {
    *
    * @throws InvalidGossipPropertyException if no header or cookie can have a configured name
    */
-  public CallKeys(List<CallKey> beans, GossipOwnersProperties properties, GossipServices services) {
+  public CallKeys(ObjectProvider<CallKey> beans, Environment environment, GossipServices services) {
+    GossipOwnersProperties properties =
+        Binder.get(environment).bindOrCreate("gossip.owners", GossipOwnersProperties.class);
     this.services = services;
-    for (CallKey bean : beans) {
+    for (CallKey bean : beans.orderedStream().toList()) {
       keys.add(
           new CallKey(bean.serviceId(), request -> bean.function().apply(withCookies(request))));
     }

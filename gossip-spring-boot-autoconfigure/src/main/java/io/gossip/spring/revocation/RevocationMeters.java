@@ -1,24 +1,34 @@
 package io.gossip.spring.revocation;
 
+import io.gossip.GossipNode;
 import io.gossip.revocation.RevocationList;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 
 /** The meters {@code gossip.revocation.*}. */
+@ConditionalOnClass(MeterBinder.class)
+@ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
 public final class RevocationMeters implements MeterBinder {
 
-  private final RevocationMonitor monitor;
+  private final @Nullable RevocationMonitor monitor;
 
-  /** Reads this monitor. */
-  public RevocationMeters(RevocationMonitor monitor) {
+  /** Reads this monitor. An application without authority and source has none, and no meters. */
+  public RevocationMeters(@Nullable RevocationMonitor monitor) {
     this.monitor = monitor;
   }
 
   @Override
   public void bindTo(MeterRegistry registry) {
+    if (monitor == null) {
+      return;
+    }
     Gauge.builder("gossip.revocation.entries", monitor, all -> list(all).entries().size())
         .description("Revocations that are in force")
         .register(registry);
@@ -30,12 +40,15 @@ public final class RevocationMeters implements MeterBinder {
             "gossip.revocation.refusing", monitor, all -> all.standing().refusal() == null ? 0 : 1)
         .description("1 while this instance refuses traffic: it is revoked, or its list is stale")
         .register(registry);
-    failures(registry, "source", all -> (double) all.poller().failures().count());
-    failures(registry, "file", all -> (double) all.fileFailures());
+    failures(registry, monitor, "source", all -> (double) all.poller().failures().count());
+    failures(registry, monitor, "file", all -> (double) all.fileFailures());
   }
 
-  private void failures(
-      MeterRegistry registry, String part, ToDoubleFunction<RevocationMonitor> count) {
+  private static void failures(
+      MeterRegistry registry,
+      RevocationMonitor monitor,
+      String part,
+      ToDoubleFunction<RevocationMonitor> count) {
     FunctionCounter.builder("gossip.revocation.failures", monitor, count)
         .description("Failed calls of the revocation source, and failed uses of the file")
         .tag("part", part)

@@ -29,7 +29,7 @@ class CounterMetersTest {
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     GossipNode node = GossipNode.builder().id("self").build();
     CounterMeters.bind(node, registry);
-    TrafficMeters.bind(node, registry);
+    TrafficMeters.bind(node, new RareCounters(registry), true);
     int expected =
         CounterMeters.ROWS.size()
             + 2 * EnumSet.range(MessageType.PING, MessageType.INTRODUCTION_ANSWER).size()

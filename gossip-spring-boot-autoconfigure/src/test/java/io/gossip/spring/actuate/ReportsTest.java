@@ -2,10 +2,12 @@ package io.gossip.spring.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.mock;
 
 import io.gossip.GossipNode;
 import io.gossip.NodeReport;
 import io.gossip.membership.TrailEntry;
+import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
@@ -151,7 +153,7 @@ class ReportsTest {
     GossipNode node = GossipNode.builder().id("self").build();
     Reports reports = new Reports(node);
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    new GossipMeterBinder(node, reports).bindTo(registry);
+    new GossipMeterBinder(node, reports, mock(ApplicationProblems.class), false).bindTo(registry);
     assertThat(registry.get("gossip.local.health").gauge().value()).isNaN();
     assertThat(registry.get("gossip.members").tag("state", "alive").gauge().value()).isEqualTo(1);
     assertThat(registry.get("gossip.phase").tag("phase", "left").gauge().value()).isEqualTo(1);

@@ -52,7 +52,6 @@ class BuiltSwitchesTest {
     Stream<String> others =
         CLASSES.stream()
             .filter(type -> type.isAssignableTo(Condition.class))
-            .filter(type -> !type.isAssignableTo(OnServerPort.class))
             .filter(type ->
                 type.getMethodCallsFromSelf().stream()
                     .noneMatch(call -> call.getTargetOwner().isEquivalentTo(AheadOfTime.class)))

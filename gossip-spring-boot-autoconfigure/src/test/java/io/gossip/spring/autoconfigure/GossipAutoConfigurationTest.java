@@ -73,7 +73,7 @@ class GossipAutoConfigurationTest {
           .hasSingleBean(WebServerListener.class)
           .hasSingleBean(RefreshListener.class)
           .hasBean("gossipHealthIndicator")
-          .hasBean("gossipMeterBinder");
+          .hasBean("gossipMeters");
       assertThat(loadBalances(context)).isTrue();
     });
   }
@@ -111,7 +111,7 @@ class GossipAutoConfigurationTest {
                   "gossipClusterSettings",
                   "gossipSettingsAuthority",
                   "gossipSettingsMeters",
-                  "gossipSettingsPlaceKeeper",
+                  "gossipSettingsBeforeRefresh",
                   "gossipSettingsService",
                   "gossipSettingsStart",
                   "gossip.settings-io.gossip.spring.settings.GossipSettingsProperties",

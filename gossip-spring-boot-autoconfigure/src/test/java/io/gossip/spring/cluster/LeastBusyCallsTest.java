@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.Cluster;
+import io.gossip.spring.loadbalancer.Balancing;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.calls.CalledInstance;
 import io.gossip.spring.loadbalancer.calls.LeastBusy;
@@ -141,7 +142,7 @@ class LeastBusyCallsTest {
     await()
         .atMost(Cluster.PATIENCE)
         .until(() -> idle.numbers().find("queue", busy.members().self()).isPresent());
-    LeastBusy choice = shop.getBean(LeastBusy.class);
+    LeastBusy choice = shop.getBean(Balancing.class).leastBusy();
     assertThat(
             Stream.generate(() ->
                     choice.choose(

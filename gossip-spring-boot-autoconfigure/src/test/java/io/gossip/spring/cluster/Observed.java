@@ -45,6 +45,7 @@ final class Observed implements AutoCloseable {
             NothingRevoked.class,
             "shop",
             "gossip.cache.names=prices",
+            "gossip.metrics.all-series=true",
             "gossip.settings.file=target/observed/" + UUID.randomUUID() + ".json",
             "management.metrics.tags." + APPLICATION + "=${spring.application.name}");
     Cluster.awaitMembers(application, 2);

@@ -34,7 +34,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.logging.LoggingRebinder;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /** Text with a line break is refused in a clear sentence, or stays on its line of the log. */
@@ -159,11 +158,11 @@ class LineBreaksTest {
                 .addFirst(new MapPropertySource("text", Map.of(property, value))));
   }
 
-  record ParsesLimit(Environment environment) {
+  record ParsesLimit(ClusterSettings settings) {
 
     @EventListener
     void on(SettingsChangedEvent event) {
-      int _ = Integer.parseInt(environment.getRequiredProperty("shop.limit"));
+      int _ = Integer.parseInt(settings.values().getOrDefault("shop.limit", ""));
     }
   }
 }

@@ -43,7 +43,7 @@ class MembershipLogTest {
 
   @AfterEach
   void stop() {
-    log.destroy();
+    log.close();
     logger.detachAppender(lines);
     logger.setLevel(before);
     logger.setAdditive(true);
@@ -69,7 +69,7 @@ class MembershipLogTest {
   @Test
   void manyFailuresAreTenLinesAndASummary() {
     fail(2000);
-    log.destroy();
+    log.close();
     assertThat(lines())
         .hasSize(MembershipLog.LINES_PER_SECOND + 1)
         .last()
@@ -108,7 +108,7 @@ class MembershipLogTest {
     assertThat(lines()).last().isEqualTo("Besides, 1 member of zone b failed; 1 member");
     fail(hasty, 1);
     assertThat(lines()).last().asString().startsWith("m-0 failed");
-    hasty.destroy();
+    hasty.close();
   }
 
   private void fail(int count) {

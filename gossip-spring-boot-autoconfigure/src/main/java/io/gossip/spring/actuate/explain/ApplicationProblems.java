@@ -77,6 +77,11 @@ public final class ApplicationProblems extends BackgroundLifecycle {
         .toList();
   }
 
+  /** Returns why instances are not called. */
+  public CallReasons reasons() {
+    return reasons;
+  }
+
   /** Runs an action after each check. */
   public void afterEachCheck(Runnable observer) {
     observers.add(observer);

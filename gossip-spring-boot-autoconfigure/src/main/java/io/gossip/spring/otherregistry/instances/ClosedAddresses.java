@@ -16,14 +16,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.DisposableBean;
 
 /**
  * Addresses that another registry still lists after their member has departed. Each address is
  * tried once a second by opening a connection, so that no call is lost on it. When that succeeds,
  * the address is open again. Thread-safe.
  */
-public final class ClosedAddresses implements DisposableBean {
+public final class ClosedAddresses {
 
   /**
    * Maximum number of remembered addresses. Beyond it, the one that was closed longest ago is
@@ -154,8 +153,7 @@ public final class ClosedAddresses implements DisposableBean {
         .toList();
   }
 
-  @Override
-  public void destroy() {
+  void destroy() {
     background.stop();
   }
 }

@@ -20,19 +20,26 @@ public final class OtherClientBeans {
 
   /** Returns the blocking clients, and the application's own reactive ones. */
   public static List<DiscoveryClient> blocking(BeanFactory beans) {
-    List<DiscoveryClient> clients = new ArrayList<>();
-    if (ClassUtils.isPresent(
-        "reactor.core.publisher.Flux", OtherClientBeans.class.getClassLoader())) {
-      Reactive.clients(beans).stream().filter(OtherClients::isOwn).forEach(clients::add);
+    List<DiscoveryClient> clients = new ArrayList<>(reactive(beans));
+    clients.removeIf(each -> !OtherClients.isOwn(each));
+    for (DiscoveryClient each :
+        beans.getBeanProvider(DiscoveryClient.class).orderedStream().toList()) {
+      if (!(each instanceof GossipDiscoveryClient
+          || each instanceof CompositeDiscoveryClient
+          || isEmptyList(each))) {
+        clients.add(each);
+      }
     }
-    beans
-        .getBeanProvider(DiscoveryClient.class)
-        .orderedStream()
-        .filter(each -> !(each instanceof GossipDiscoveryClient))
-        .filter(each -> !(each instanceof CompositeDiscoveryClient) && !isEmptyList(each))
-        .forEach(clients::add);
     clients.sort(Comparator.comparingInt(DiscoveryClient::getOrder));
     return clients;
+  }
+
+  /** Returns the reactive clients as blocking ones. */
+  public static List<DiscoveryClient> reactive(BeanFactory beans) {
+    return ClassUtils.isPresent(
+            "reactor.core.publisher.Flux", OtherClientBeans.class.getClassLoader())
+        ? Reactive.clients(beans)
+        : List.of();
   }
 
   private static boolean isEmptyList(DiscoveryClient client) {
@@ -40,20 +47,19 @@ public final class OtherClientBeans {
   }
 
   /** Needs Reactor. */
-  public static final class Reactive {
+  private static final class Reactive {
 
-    private Reactive() {}
-
-    /** Returns the reactive clients as blocking ones. */
-    public static List<DiscoveryClient> clients(BeanFactory beans) {
-      return beans
-          .getBeanProvider(ReactiveDiscoveryClient.class)
-          .orderedStream()
-          .filter(each -> !(each instanceof GossipReactiveDiscoveryClient))
-          .filter(each -> !(each instanceof ReactiveCompositeDiscoveryClient))
-          .<DiscoveryClient>map(ReactiveRegistry::new)
-          .filter(each -> !isEmptyList(each))
-          .toList();
+    static List<DiscoveryClient> clients(BeanFactory beans) {
+      List<DiscoveryClient> clients = new ArrayList<>();
+      for (ReactiveDiscoveryClient each :
+          beans.getBeanProvider(ReactiveDiscoveryClient.class).orderedStream().toList()) {
+        if (!(each instanceof GossipReactiveDiscoveryClient
+            || each instanceof ReactiveCompositeDiscoveryClient)) {
+          clients.add(new ReactiveRegistry(each));
+        }
+      }
+      clients.removeIf(OtherClientBeans::isEmptyList);
+      return clients;
     }
   }
 }

@@ -9,13 +9,13 @@ import org.springframework.context.ApplicationListener;
  * Asks the other registries again when one of them publishes a heartbeat with a new value. Consul
  * repeats the old one every few seconds.
  */
-public final class OtherHeartbeats implements ApplicationListener<HeartbeatEvent> {
+final class OtherHeartbeats implements ApplicationListener<HeartbeatEvent> {
 
   private final Runnable askAgain;
   private final HeartbeatMonitor monitor = new HeartbeatMonitor();
 
   /** Creates a listener that ignores the cluster's own heartbeats. */
-  public OtherHeartbeats(Runnable askAgain) {
+  OtherHeartbeats(Runnable askAgain) {
     this.askAgain = askAgain;
   }
 

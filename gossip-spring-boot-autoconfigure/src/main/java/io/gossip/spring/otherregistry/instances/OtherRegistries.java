@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
@@ -26,7 +25,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  * found last. If the application allows no answer of that age, calls ask instead. If a registry
  * fails or hangs, its last answer stays in use. Thread-safe.
  */
-public final class OtherRegistries implements DisposableBean {
+public final class OtherRegistries {
 
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
@@ -309,8 +308,7 @@ public final class OtherRegistries implements DisposableBean {
         .toList();
   }
 
-  @Override
-  public void destroy() {
+  void destroy() {
     background.stop();
     clients.close();
   }

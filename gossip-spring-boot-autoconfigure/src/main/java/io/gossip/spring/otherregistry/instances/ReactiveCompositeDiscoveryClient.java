@@ -17,4 +17,15 @@ class ReactiveCompositeDiscoveryClient extends MergingReactiveDiscoveryClient {
       Environment environment) {
     super(clients, others, new GatewayPaths(environment), new NewRoutes(environment));
   }
+
+  /** Returns the replacement of Spring Cloud's composite. */
+  static Object replacing(
+      Object composite, Supplier<OtherInstances> others, Environment environment) {
+    var original =
+        (org.springframework.cloud.client.discovery.composite.reactive
+                .ReactiveCompositeDiscoveryClient)
+            composite;
+    return new ReactiveCompositeDiscoveryClient(
+        original.getDiscoveryClients(), others, environment);
+  }
 }

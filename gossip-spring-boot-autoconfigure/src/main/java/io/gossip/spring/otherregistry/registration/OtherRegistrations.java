@@ -1,5 +1,6 @@
 package io.gossip.spring.otherregistry.registration;
 
+import io.gossip.spring.GossipProperties;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.registry.GossipRegistration;
 import io.gossip.spring.registry.RegistrationFollower;
@@ -20,6 +21,7 @@ import org.springframework.cloud.client.serviceregistry.AbstractAutoServiceRegis
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -67,6 +69,23 @@ public final class OtherRegistrations
     this.eurekaStatus = eurekaStatus;
     this.runnerWait = runnerWait;
     this.override = new SharedOverride(service, this::askForStatus);
+  }
+
+  /** Returns the registrations of the application that has this service. */
+  public static OtherRegistrations of(
+      ApplicationContext context,
+      LocalService service,
+      RegistrySettings settings,
+      GossipProperties.Status status) {
+    EurekaServerView server = new EurekaServerView();
+    EurekaStatus eureka = new EurekaStatus(service, status, server);
+    return new OtherRegistrations(
+        context,
+        service,
+        settings,
+        new Inheritance(service, settings, context.getEnvironment(), server),
+        eureka,
+        new RunnerWait(service, settings, eureka));
   }
 
   @Override

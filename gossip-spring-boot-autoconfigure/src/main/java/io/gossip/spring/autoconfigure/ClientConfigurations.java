@@ -28,8 +28,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.function.ServerRequest;
 
 /** Lets each client of Spring Cloud that the application has address, repeat and end its calls. */
-@Configuration(proxyBeanMethods = false)
-class ClientsConfiguration {
+final class ClientConfigurations {
+
+  private ClientConfigurations() {}
 
   private static boolean repeatsOrEnds(Environment environment) {
     Binder binder = Binder.get(environment);
@@ -40,7 +41,7 @@ class ClientsConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.web.client.RestClient")
   @ImportRuntimeHints(RequestFactories.Hints.class)
-  static class RestClientConfiguration {
+  static class ForRestClient {
 
     @Bean
     static RequestFactories gossipRequestFactories(
@@ -57,7 +58,7 @@ class ClientsConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.web.reactive.function.client.WebClient")
   @ImportRuntimeHints(WebClientBuilders.Hints.class)
-  static class WebClientConfiguration {
+  static class ForWebClient {
 
     @Bean
     static WebClientBuilders gossipWebClientBuilders(ConfigurableListableBeanFactory beans) {
@@ -73,7 +74,7 @@ class ClientsConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "feign.Client")
   @ImportRuntimeHints(FeignCalls.Hints.class)
-  static class FeignConfiguration {
+  static class ForFeign {
 
     @Bean
     static FeignCalls gossipFeignCalls(ConfigurableListableBeanFactory beans) {
@@ -84,7 +85,7 @@ class ClientsConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.cloud.gateway.filter.GlobalFilter")
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
-  static class GatewayConfiguration {
+  static class ForGateway {
 
     @Bean
     GatewayCalls gossipGatewayCalls() {
@@ -131,7 +132,7 @@ class ClientsConfiguration {
   @ConditionalOnClass(name = "org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange")
   @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
   @ImportRuntimeHints(MvcGatewayHints.class)
-  static class MvcGatewayConfiguration {
+  static class ForMvcGateway {
 
     @Bean
     static MvcGatewayCalls gossipMvcGatewayCalls(ConfigurableListableBeanFactory beans) {
