@@ -355,10 +355,13 @@
             <artifactId>gossip-compatibility</artifactId>
             <artifactId>gossip-application-tests</artifactId>
             <artifactId>gossip-samples</artifactId>
+            <artifactId>gossip-sample-stock</artifactId>
+            <artifactId>gossip-sample-shop</artifactId>
             <artifactId>gossip-sample-admin</artifactId>
             <artifactId>gossip-sample-quickstart</artifactId>
             <artifactId>gossip-sample-chaos</artifactId>
             <artifactId>gossip-sample-console</artifactId>
+            <artifactId>gossip-sample-drill</artifactId>
             <artifactId>gossip-sample-eureka</artifactId>
           </excludeArtifactId>
         </configuration>
@@ -546,8 +549,8 @@
       </activation>
       <modules>
         <module>gossip-spring-boot-starter/test</module>
-        <module>.ci/compatibility-tests</module>
-        <module>.ci/application-tests</module>
+        <module>gossip-spring-boot-starter/compatibility-tests</module>
+        <module>gossip-spring-boot-starter/application-tests</module>
       </modules>
     </profile>
     <profile>

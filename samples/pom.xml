@@ -34,11 +34,13 @@
         </property>
       </activation>
       <modules>
+        <module>minimal/stock</module>
+        <module>minimal/shop</module>
         <module>admin</module>
-        <module>chaos</module>
         <module>console</module>
-        <module>drill</module>
-        <module>eureka</module>
+        <module>benchmarks/chaos</module>
+        <module>benchmarks/drill</module>
+        <module>benchmarks/eureka</module>
       </modules>
     </profile>
   </profiles>

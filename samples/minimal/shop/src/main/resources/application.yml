@@ -1,0 +1,3 @@
+spring.application.name: shop
+server.port: 8080
+gossip.seeds: localhost

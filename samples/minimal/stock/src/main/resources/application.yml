@@ -1,0 +1,3 @@
+spring.application.name: stock
+server.port: 8081
+gossip.seeds: localhost
