@@ -35,7 +35,6 @@ final class BuiltSwitches implements BeanFactoryPostProcessor {
           Map.entry("gossip.events.enabled", true),
           Map.entry("gossip.loadbalancer.bypass-cache", true),
           Map.entry("gossip.loadbalancer.enabled", true),
-          Map.entry("gossip.loadbalancer.feedback.enabled", true),
           Map.entry("gossip.loadbalancer.flap-damping.enabled", true),
           Map.entry("gossip.seed-registry.enabled", false),
           Map.entry("gossip.seed-table.enabled", false));

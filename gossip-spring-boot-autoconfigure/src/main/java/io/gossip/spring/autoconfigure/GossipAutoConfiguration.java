@@ -18,6 +18,7 @@ import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.diagnostics.ProblemSource;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.event.GossipEventPublisher;
+import io.gossip.spring.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.lifecycle.AfterLastBean;
@@ -161,6 +162,8 @@ public final class GossipAutoConfiguration {
     PlainImports.warn(context);
     MissingPlaceholders.refuse(context);
     new UnknownProperties(environment).warn();
+    PropertyRules.between(
+        "gossip.events.history", properties.events().history(), 0, EventHistory.MAX_CAPACITY);
     SslBundles available = bundles.getIfAvailable();
     StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
     Signing signing = IdentityFactory.of(properties, available);

@@ -11,7 +11,6 @@ import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.actuate.explain.ApplicationProblems;
-import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
@@ -83,9 +82,7 @@ public final class GossipEndpointAutoConfiguration {
   @Conditional(OnHistory.class)
   @ConditionalOnAvailableEndpoint(GossipEventsEndpoint.class)
   EventHistory gossipEventHistory(GossipProperties properties) {
-    int capacity = properties.events().history();
-    PropertyRules.between("gossip.events.history", capacity, 0, EventHistory.MAX_CAPACITY);
-    return new EventHistory(capacity);
+    return new EventHistory(properties.events().history());
   }
 
   @Bean

@@ -171,6 +171,7 @@ class CallsByKeyTest {
         .run(context ->
             assertThat(context)
                 .getFailure()
+                .rootCause()
                 .hasMessageContaining(
                     "gossip.owners.header.my-carts must be the name of one header"));
   }
