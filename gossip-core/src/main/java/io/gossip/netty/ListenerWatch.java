@@ -25,7 +25,7 @@ public final class ListenerWatch {
           "io.gossip.internal.delivery.Mailbox",
           "io.gossip.internal.delivery.CallQueue",
           "io.gossip.addon.",
-          "io.gossip.spring.batch.",
+          "io.gossip.spring.support.tasks.",
           "io.gossip.spring.message.Message",
           "io.gossip.spring.event.GossipEventPublisher");
 

@@ -4,6 +4,7 @@ import io.gossip.swim.GossipMode;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -58,6 +59,7 @@ import org.springframework.util.unit.DataSize;
  * @param trailLength Number of entries in the evidence trail of a member. 0 for none.
  * @param pauseWarning Shortest pause of this process that is reported as a problem.
  */
+@Lazy // the node reads each property by itself
 @ConfigurationProperties("gossip.swim")
 public record GossipSwimProperties(
     @Nullable Duration probeInterval,

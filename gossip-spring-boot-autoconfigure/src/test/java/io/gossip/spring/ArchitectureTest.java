@@ -30,9 +30,9 @@ class ArchitectureTest {
           Map.entry("override", "GossipOverride"),
           Map.entry("owner", "GossipOwners"),
           Map.entry("fleet.prometheus", "GossipTargets"),
-          Map.entry("revocation", "GossipRevocation|Revocation"),
+          Map.entry("revocation", "GossipRevocation"),
           Map.entry("seeds", "GossipSeed"),
-          Map.entry("settings|flag", "GossipSettings|GossipFlags|Settings"));
+          Map.entry("settings|flag", "GossipSettings|GossipFlags"));
 
   /** The bus checks values as settings do, and nodes without beans read the table of seeds. */
   private static final Map<String, String> FURTHER_USERS =
@@ -48,7 +48,8 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(addOn)
           .and()
-          .haveNameNotMatching(".*\\.autoconfigure\\.(PropertyRecords|" + setUp + ").*")
+          .haveNameNotMatching(
+              ".*\\.(properties\\.PropertyRecords|autoconfigure\\.(" + setUp + ").*)")
           .and()
           .haveNameNotMatching(FURTHER_USERS.getOrDefault(packages, ""))
           .should()
@@ -65,7 +66,7 @@ class ArchitectureTest {
           .resideOutsideOfPackage("..spring.otherregistry..")
           .and()
           .haveNameNotMatching(
-              ".*\\.autoconfigure\\.(OtherRegist|GossipSeedRegistry|PropertyRecords).*")
+              ".*\\.(autoconfigure\\.(OtherRegist|GossipSeedRegistry).*|properties\\.PropertyRecords)")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("..spring.otherregistry..");

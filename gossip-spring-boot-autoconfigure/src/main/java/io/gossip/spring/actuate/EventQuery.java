@@ -1,9 +1,9 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.spring.history.EventHistory;
-import io.gossip.spring.history.RecordedTransition;
-import io.gossip.spring.history.Transition;
-import io.gossip.spring.history.TransitionType;
+import io.gossip.spring.actuate.history.EventHistory;
+import io.gossip.spring.actuate.history.RecordedTransition;
+import io.gossip.spring.transition.Transition;
+import io.gossip.spring.transition.TransitionType;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.spring.history.EventHistory;
-import io.gossip.spring.history.RecordedTransition;
-import io.gossip.spring.history.Transition;
+import io.gossip.spring.actuate.history.EventHistory;
+import io.gossip.spring.actuate.history.RecordedTransition;
+import io.gossip.spring.transition.Transition;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.spring.history.EventHistory;
+import io.gossip.spring.actuate.history.EventHistory;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;

@@ -3,7 +3,7 @@ package io.gossip.spring.actuate;
 import io.gossip.GossipNode;
 import io.gossip.membership.MemberStatus;
 import io.gossip.spring.actuate.explain.ApplicationProblems;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.SwimStats.Counter;
 import io.micrometer.core.instrument.FunctionCounter;

@@ -1,8 +1,8 @@
 package io.gossip.spring.actuate;
 
-import io.gossip.spring.batch.BackgroundLifecycle;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.ServiceStatus;
+import io.gossip.spring.support.tasks.BackgroundLifecycle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,22 +3,19 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.MembershipListener;
 import io.gossip.membership.NodeId;
-import io.gossip.netty.MemberFilter;
-import io.gossip.netty.Signing;
-import io.gossip.seed.SeedSource;
 import io.gossip.spring.GossipConnectionDetails;
 import io.gossip.spring.GossipInstanceProperties;
-import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.GossipSwimProperties;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.actuate.explain.ApplicationProblems;
 import io.gossip.spring.actuate.explain.CallReasons;
+import io.gossip.spring.actuate.history.EventHistory;
+import io.gossip.spring.aot.AheadOfTime;
 import io.gossip.spring.diagnostics.InvalidGossipPropertyException;
 import io.gossip.spring.diagnostics.ProblemSource;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.event.GossipEventPublisher;
-import io.gossip.spring.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.lifecycle.AfterLastBean;
@@ -41,26 +38,24 @@ import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.lifecycle.ServiceAnnouncer;
 import io.gossip.spring.lifecycle.ServiceDefinition;
 import io.gossip.spring.lifecycle.ServletContainer;
-import io.gossip.spring.lifecycle.SiblingContexts;
 import io.gossip.spring.lifecycle.WebServerListener;
 import io.gossip.spring.loadbalancer.calls.CallTable;
 import io.gossip.spring.loadbalancer.damping.FlapScores;
-import io.gossip.spring.node.AuthorityFactory;
+import io.gossip.spring.node.ApplicationNode;
 import io.gossip.spring.node.EncryptionFactory;
 import io.gossip.spring.node.GeneratedIdentity;
-import io.gossip.spring.node.IdentityFactory;
 import io.gossip.spring.node.JoinWaits;
-import io.gossip.spring.node.NodeFactory;
 import io.gossip.spring.node.PropertiesConnectionDetails;
 import io.gossip.spring.node.StreamTlsFactory;
 import io.gossip.spring.node.SwimConfigs;
+import io.gossip.spring.properties.MissingPlaceholders;
+import io.gossip.spring.properties.UnknownProperties;
 import io.gossip.spring.service.CallerChoice;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.swim.SwimConfig;
 import jakarta.servlet.ServletContext;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.crac.Resource;
 import org.jspecify.annotations.Nullable;
@@ -153,10 +148,7 @@ public final class GossipAutoConfiguration {
       ConfigurableApplicationContext context,
       SwimConfig swim,
       GossipConnectionDetails connection,
-      ObjectProvider<SslBundles> bundles,
-      ObjectProvider<MemberFilter> filter,
-      GeneratedIdentity identity,
-      ObjectProvider<GossipNodeCustomizer> customizers) {
+      GeneratedIdentity identity) {
     Environment environment = context.getEnvironment();
     AheadOfTime.warnIfSwitchedOffTooLate(environment);
     PlainImports.warn(context);
@@ -164,33 +156,10 @@ public final class GossipAutoConfiguration {
     new UnknownProperties(environment).warn();
     PropertyRules.between(
         "gossip.events.history", properties.events().history(), 0, EventHistory.MAX_CAPACITY);
-    SslBundles available = bundles.getIfAvailable();
-    StreamTlsFactory tls = new StreamTlsFactory(properties.ssl(), available);
-    Signing signing = IdentityFactory.of(properties, available);
-    NodeFactory factory =
-        new NodeFactory(properties, withDefaults(instance, defaults), environment);
-    factory
-        .withSources(context.getBeanProvider(SeedSource.class).orderedStream().toList())
-        .askAgain(connection);
-    if (SiblingContexts.of(context).addNode(context)) {
-      factory.besideSibling();
-    }
-
-    String registry = environment.getProperty("gossip.registry.authority");
-    GossipNodeCustomizer authority =
-        builder ->
-            builder.registryAuthority(
-                AuthorityFactory.of("gossip.registry.authority", registry, available));
     GossipNode node =
-        factory.create(
-            swim,
-            NodeFactory.seedsOf(connection),
-            tls,
-            signing,
-            filter.getIfAvailable(),
-            Stream.concat(Stream.of(authority), customizers.orderedStream()));
+        ApplicationNode.create(
+            identity, properties, withDefaults(instance, defaults), swim, connection, context);
     last.add(node);
-    identity.set(factory.generatedId(), signing);
     return node;
   }
 
@@ -446,22 +415,12 @@ public final class GossipAutoConfiguration {
         LocalService service,
         GossipProperties properties,
         GossipInstanceProperties instance,
-        Environment environment,
-        ObjectProvider<SslBundles> bundles) {
+        ApplicationContext context) {
       return new CheckpointListener(
           lifecycle,
           () -> {
-            if (!node.id().equals(identity.id())) {
-              return; // the application has chosen it
-            }
-            NodeId id = new NodeId(new NodeFactory(properties, instance, environment).id());
-            Signing signing = node.protection().signing();
-            if (Objects.equals(signing, identity.signing())) {
-              signing = IdentityFactory.of(properties, bundles.getIfAvailable());
-            }
-            node.rename(id, signing);
-            identity.set(id, signing);
-            if (instance.instanceId() == null) {
+            NodeId id = ApplicationNode.renew(node, identity, properties, instance, context);
+            if (id != null && instance.instanceId() == null) {
               service.instanceId(id.value());
             }
           });

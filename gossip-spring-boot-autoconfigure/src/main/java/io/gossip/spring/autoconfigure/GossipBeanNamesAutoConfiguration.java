@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.aot.BuiltSwitches;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

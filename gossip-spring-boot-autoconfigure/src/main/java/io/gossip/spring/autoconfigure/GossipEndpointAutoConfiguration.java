@@ -11,7 +11,7 @@ import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.actuate.Reports;
 import io.gossip.spring.actuate.ShownValues;
 import io.gossip.spring.actuate.explain.ApplicationProblems;
-import io.gossip.spring.history.EventHistory;
+import io.gossip.spring.actuate.history.EventHistory;
 import io.gossip.spring.keys.GossipKeys;
 import io.gossip.spring.keys.OwnCertificate;
 import io.gossip.spring.lifecycle.GossipLeaveLifecycle;

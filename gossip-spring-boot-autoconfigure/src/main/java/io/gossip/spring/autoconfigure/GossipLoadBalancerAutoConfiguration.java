@@ -3,6 +3,7 @@ package io.gossip.spring.autoconfigure;
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipInstanceProperties;
 import io.gossip.spring.GossipProperties;
+import io.gossip.spring.aot.BuiltLoadBalancers;
 import io.gossip.spring.discovery.ServiceInstances;
 import io.gossip.spring.lifecycle.AfterLastBean;
 import io.gossip.spring.loadbalancer.Balancing;

@@ -6,6 +6,7 @@ import io.gossip.spring.number.ConfiguredNumbers;
 import io.gossip.spring.number.GossipNumbersEndpoint;
 import io.gossip.spring.number.NumberMeters;
 import io.gossip.spring.number.SharedNumbers;
+import io.gossip.spring.service.OwnServiceId;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;

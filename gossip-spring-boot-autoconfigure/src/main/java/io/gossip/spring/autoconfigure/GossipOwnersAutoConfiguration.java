@@ -6,6 +6,7 @@ import io.gossip.spring.owner.KeyOwners;
 import io.gossip.spring.owner.OwnershipPublisher;
 import io.gossip.spring.owner.OwnershipTable;
 import io.gossip.spring.service.GossipServices;
+import io.gossip.spring.service.OwnServiceId;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -6,6 +6,7 @@ import io.gossip.spring.GossipNodeCustomizer;
 import io.gossip.spring.lifecycle.ServiceAnnouncement;
 import io.gossip.spring.revocation.ClusterRevocations;
 import io.gossip.spring.revocation.GossipRevocationsEndpoint;
+import io.gossip.spring.revocation.RevocationFactory;
 import io.gossip.spring.revocation.RevocationHealthIndicator;
 import io.gossip.spring.revocation.RevocationMeters;
 import io.gossip.spring.revocation.RevocationMonitor;

@@ -2,15 +2,15 @@ package io.gossip.spring.autoconfigure;
 
 import io.gossip.GossipNode;
 import io.gossip.spring.GossipNodeCustomizer;
-import io.gossip.spring.GossipProperties;
 import io.gossip.spring.actuate.ShownValues;
-import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.settings.CloudRefresh;
 import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.EnvironmentReads;
 import io.gossip.spring.settings.GossipSettingsEndpoint;
 import io.gossip.spring.settings.GossipSettingsProperties;
 import io.gossip.spring.settings.MapOrder;
+import io.gossip.spring.settings.SettingsAuthority;
+import io.gossip.spring.settings.SettingsHints;
 import io.gossip.spring.settings.SettingsMeters;
 import io.gossip.spring.settings.SettingsPostProcessor;
 import io.gossip.spring.settings.SettingsService;
@@ -18,14 +18,8 @@ import io.gossip.spring.settings.SettingsStart;
 import io.gossip.spring.settings.SettingsWebExtension;
 import io.gossip.spring.settings.binding.ConfiguredTypes;
 import io.gossip.spring.settings.binding.EntriesFromCode;
-import io.gossip.spring.settings.binding.ObjectBinder;
 import io.gossip.spring.settings.binding.SettingKeys;
-import io.gossip.spring.settings.store.SettingsFile;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import org.jspecify.annotations.Nullable;
-import org.springframework.aot.hint.MemberCategory;
-import org.springframework.aot.hint.RuntimeHints;
-import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -39,7 +33,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.logging.LoggingRebinder;
@@ -51,8 +44,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
-import org.springframework.context.event.AbstractApplicationEventMulticaster;
-import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.env.Environment;
 
 /**
@@ -62,7 +53,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
 @EnableConfigurationProperties(GossipSettingsProperties.class)
-@ImportRuntimeHints(GossipSettingsAutoConfiguration.Hints.class)
+@ImportRuntimeHints(SettingsHints.class)
 public final class GossipSettingsAutoConfiguration {
 
   @Bean
@@ -72,20 +63,7 @@ public final class GossipSettingsAutoConfiguration {
     if (parent != null && !context.containsLocalBean("gossipSettingsService")) {
       return new SettingsStart(context, parent.getBean(SettingsStart.class));
     }
-    Binder binder = Binder.get(context.getEnvironment());
-    GossipSettingsProperties properties =
-        binder.bindOrCreate("gossip.settings", GossipSettingsProperties.class);
-    PropertyRules.notNegative("gossip.settings.startup-timeout", properties.startupTimeout());
-    PropertyRules.notNegative("gossip.settings.wave-interval", properties.waveInterval());
-    String path = properties.path();
-    if (path == null || context.getBeanNamesForType(GossipNode.class, false, false).length == 0) {
-      return new SettingsStart(context, properties, null);
-    }
-    String cluster = binder.bindOrCreate("gossip", GossipProperties.class).clusterName();
-    SettingsFile file = new SettingsFile(path, cluster);
-    SettingsStart start = new SettingsStart(context, properties, file);
-    start.onFailureWithStoredValues(new SettingsAfterFailedStart(context, properties, file));
-    return start;
+    return SettingsStart.of(context);
   }
 
   @Bean
@@ -194,27 +172,6 @@ public final class GossipSettingsAutoConfiguration {
     @ConditionalOnMissingBean
     SettingsMeters gossipSettingsMeters(SettingsService service) {
       return new SettingsMeters(service);
-    }
-  }
-
-  /** The classes and members that are looked up by name. */
-  static final class Hints implements RuntimeHintsRegistrar {
-
-    @Override
-    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-      hints
-          .reflection()
-          .registerTypeIfPresent(
-              loader, ObjectBinder.VALIDATOR, MemberCategory.INVOKE_DECLARED_CONSTRUCTORS)
-          .registerTypeIfPresent(loader, "jakarta.validation.Validator")
-          .registerTypeIfPresent(loader, "dev.openfeature.sdk.Client")
-          .registerTypeIfPresent(loader, "tools.jackson.core.JsonParser")
-          .registerTypeIfPresent(
-              loader, "org.springframework.cloud.context.environment.EnvironmentChangeEvent")
-          .registerType(
-              SimpleApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS)
-          .registerType(
-              AbstractApplicationEventMulticaster.class, MemberCategory.INVOKE_DECLARED_METHODS);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.aot.AheadOfTime;
 import java.util.List;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;

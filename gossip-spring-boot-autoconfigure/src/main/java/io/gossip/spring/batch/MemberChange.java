@@ -2,7 +2,7 @@ package io.gossip.spring.batch;
 
 import io.gossip.membership.Member;
 import io.gossip.membership.MembershipEvent;
-import io.gossip.spring.history.TransitionType;
+import io.gossip.spring.transition.TransitionType;
 import org.jspecify.annotations.Nullable;
 
 /**

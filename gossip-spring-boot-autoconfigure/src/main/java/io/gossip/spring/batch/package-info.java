@@ -1,4 +1,4 @@
-/** Work that is done later: once for many triggers, or on a thread of its own. */
+/** What a batch of member events consists of. */
 @NullMarked
 package io.gossip.spring.batch;
 

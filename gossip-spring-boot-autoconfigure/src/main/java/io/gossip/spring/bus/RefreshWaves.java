@@ -2,8 +2,8 @@ package io.gossip.spring.bus;
 
 import io.gossip.membership.Membership;
 import io.gossip.membership.NodeId;
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.service.Waves;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

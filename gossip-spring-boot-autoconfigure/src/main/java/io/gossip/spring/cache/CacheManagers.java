@@ -1,7 +1,7 @@
 package io.gossip.spring.cache;
 
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.support.beans.ProxyingPostProcessor;
+import io.gossip.spring.support.tasks.Background;
 import java.util.ArrayList;
 import java.util.List;
 import org.aopalliance.intercept.MethodInterceptor;

@@ -4,7 +4,7 @@ import io.gossip.GossipNode;
 import io.gossip.crypto.Key;
 import io.gossip.crypto.Keyring;
 import io.gossip.membership.Member;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

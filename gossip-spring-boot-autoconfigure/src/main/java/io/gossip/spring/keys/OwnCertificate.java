@@ -1,6 +1,6 @@
 package io.gossip.spring.keys;
 
-import io.gossip.spring.batch.BackgroundLifecycle;
+import io.gossip.spring.support.tasks.BackgroundLifecycle;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.CertificateParsingException;

@@ -2,7 +2,7 @@ package io.gossip.spring.lifecycle;
 
 import io.gossip.GossipNode;
 import io.gossip.SpreadResult;
-import io.gossip.spring.batch.Timeouts;
+import io.gossip.spring.support.tasks.Timeouts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

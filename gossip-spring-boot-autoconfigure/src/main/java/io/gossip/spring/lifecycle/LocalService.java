@@ -2,11 +2,9 @@ package io.gossip.spring.lifecycle;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.AddressText;
-import io.gossip.spring.diagnostics.InvalidServiceIdException;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.ServiceStatus;
 import io.gossip.spring.service.StatusCause;
-import io.gossip.wire.Limits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +23,7 @@ import org.springframework.core.env.Environment;
  *
  * <p>Other components report what happens: the web server listens, the readiness has changed, an
  * operator has set a status, the application closes. This class tells the node what differs from
- * the last announcement. The status {@code LEAVING} has priority over an operator's status, which
- * has priority over readiness, health and the status in another registry.
+ * the last announcement. {@link StatusFacts} has the rules for the status.
  */
 public final class LocalService {
 
@@ -37,20 +34,19 @@ public final class LocalService {
       Set.of("UP", "OUT_OF_SERVICE", "DOWN", CANCEL_OVERRIDE);
 
   private static final Logger log = LoggerFactory.getLogger(LocalService.class);
-  private static final int MUCH_METADATA = 512;
   private static final String PAUSED = "paused through /actuator/pause until /actuator/resume";
 
   private final GossipNode node;
   private final Environment environment;
   private final LocalServiceSettings settings;
+  private final ServiceNotices notices;
+  private final StatusFacts facts;
   private final Map<String, String> registered = new TreeMap<>();
 
   private volatile boolean isOffered;
   private volatile OverrideListener overrideListener = (status, through, isLasting) -> {};
   private ServiceDefinition definition;
   private boolean announced;
-  private boolean serving;
-  private boolean leaving;
 
   /** Whether the operator's status is from before this start. */
   private boolean isOverrideRestored;
@@ -61,23 +57,11 @@ public final class LocalService {
   /** The context path in a servlet container; {@code null} outside of one. */
   private @Nullable String containerPath;
 
-  private boolean awaitsContainer;
   private @Nullable Integer managementPort;
   private @Nullable Integer grpcPort;
-  private @Nullable Boolean accepting;
-  private @Nullable ServiceStatus health;
-  private @Nullable ServiceStatus override;
-  private @Nullable String refusal;
-  private String healthCause = "";
-  private String overrideCause = "";
   private String overriddenThrough = "";
-  private boolean isLate;
   private boolean wasCallable;
   private InheritedValues inherited = InheritedValues.NONE;
-  private ServiceStatus elsewhere = ServiceStatus.UP;
-  private String elsewhereCause = "";
-  private boolean metadataChecked;
-  private boolean nameChecked;
 
   /** Creates the service without announcing it. */
   public LocalService(
@@ -89,6 +73,8 @@ public final class LocalService {
     this.environment = environment;
     this.definition = definition;
     this.settings = settings;
+    this.notices = new ServiceNotices(environment);
+    this.facts = new StatusFacts(settings.readiness());
     this.isOffered = settings.register() && ServiceRecord.isServiceId(definition.serviceId());
     node.statusRequests().subscribe(OVERRIDES, this::overrideFromElsewhere);
   }
@@ -160,7 +146,7 @@ public final class LocalService {
   public synchronized void endOffer() {
     withdraw();
     isOffered = false;
-    nameChecked = true;
+    notices.ignoreName();
   }
 
   /** Withdraws the service. The node stays a member. */
@@ -175,10 +161,12 @@ public final class LocalService {
   void nodeStarted() {
     change(() -> {
       definition.checkRoom(environment, settings.autoMetadata(), node.state());
-      leaving = false;
-      serving = false;
-      isLate = false;
-      warnIfNameIsInvalid();
+      facts.leaving = false;
+      facts.serving = false;
+      facts.isLate = false;
+      if (settings.register() && !isOffered) {
+        notices.invalidName(definition.serviceId());
+      }
     });
   }
 
@@ -187,18 +175,12 @@ public final class LocalService {
    * closed the previous one.
    */
   void endLeaving() {
-    change(() -> leaving = false);
+    change(() -> facts.leaving = false);
   }
 
   /** Sets the port on which the web server now listens. */
   void webServer(int port) {
-    String local = WebServerAddress.loopback(environment);
-    if (local != null && !node.members().self().address().getAddress().isLoopbackAddress()) {
-      log.warn(
-          "The web server listens on {} only (server.address), so other machines cannot call it; "
-              + "remove server.address, unless a proxy on this machine forwards calls",
-          local);
-    }
+    notices.webServerListens(node.members().self().address().getAddress());
     change(() -> webPort = port);
   }
 
@@ -217,16 +199,12 @@ public final class LocalService {
 
   /** Sets whether the servlet container has yet to answer calls. */
   void awaitContainer(boolean awaits) {
-    change(() -> awaitsContainer = awaits);
+    change(() -> facts.awaitsContainer = awaits);
   }
 
   /** Returns whether the application is ready, but its servlet container is not. */
   public synchronized boolean awaitsOnlyContainer() {
-    return awaitsContainer && hasStarted();
-  }
-
-  private boolean hasStarted() {
-    return serving && (!settings.readiness() || accepting != null);
+    return facts.awaitsContainer && facts.hasStarted();
   }
 
   /** Sets the port of the management server, if it has its own. */
@@ -241,13 +219,13 @@ public final class LocalService {
 
   /** Notes that all components of the context have started. */
   void serving() {
-    change(() -> serving = true);
+    change(() -> facts.serving = true);
   }
 
   /** Sets whether the application accepts calls. */
   void readiness(boolean accepts) {
     change(() -> {
-      accepting = accepts;
+      facts.accepting = accepts;
       wasCallable |= accepts;
     });
   }
@@ -259,7 +237,7 @@ public final class LocalService {
 
   /** Returns whether an offered service has yet to hear that the application is ready. */
   public synchronized boolean awaitsReadiness() {
-    return isOffered && settings.readiness() && accepting == null;
+    return isOffered && settings.readiness() && facts.accepting == null;
   }
 
   /** Counts the application as ready if that is awaited, and returns whether it was. */
@@ -273,22 +251,22 @@ public final class LocalService {
 
   /** Sets why the service must get no calls, whatever an operator sets; {@code null} ends that. */
   void refuse(@Nullable String cause) {
-    change(() -> refusal = cause);
+    change(() -> facts.refusal = cause);
   }
 
   /** Sets the status that follows from the observed health group, and the reason for callers. */
   public void health(ServiceStatus status, String cause) {
     change(() -> {
-      health = status;
-      healthCause = cause;
+      facts.health = status;
+      facts.healthCause = cause;
     });
   }
 
   /** Sets the status that the application has in another registry, and the reason for callers. */
   public synchronized void statusElsewhere(ServiceStatus status, String cause) {
-    if (status != elsewhere || !cause.equals(elsewhereCause)) {
-      elsewhere = status;
-      elsewhereCause = cause;
+    if (status != facts.elsewhere || !cause.equals(facts.elsewhereCause)) {
+      facts.elsewhere = status;
+      facts.elsewhereCause = cause;
       publish();
     }
   }
@@ -321,7 +299,7 @@ public final class LocalService {
 
   /** Announces that the application closes, so that it gets no more calls. */
   void leave() {
-    change(() -> leaving = true);
+    change(() -> facts.leaving = true);
   }
 
   /**
@@ -367,14 +345,14 @@ public final class LocalService {
               + " To end that, post the status CANCEL_OVERRIDE",
           wanted,
           through,
-          override);
+          facts.override);
       return;
     }
     isOverrideRestored = false;
     change(() -> {
-      override = wanted;
+      facts.override = wanted;
       overriddenThrough = through;
-      overrideCause =
+      facts.overrideCause =
           StatusCause.byOperator(through) + "; to end this, post the status CANCEL_OVERRIDE there";
     });
     overrideListener.overridden(wanted, through, isLasting);
@@ -388,14 +366,14 @@ public final class LocalService {
 
   /** Returns whether the operator's status that is in force was set in this way. */
   public synchronized boolean isOverriddenThrough(String through) {
-    return override != null && overriddenThrough.equals(through);
+    return facts.override != null && overriddenThrough.equals(through);
   }
 
   /** Ends the operator's status if it was set in this way, and returns whether it was. */
   public synchronized boolean cancelOverrideThrough(String through) {
     boolean isMeant = isOverriddenThrough(through);
     if (isMeant) {
-      change(() -> override = null);
+      change(() -> facts.override = null);
     }
     return isMeant;
   }
@@ -403,9 +381,9 @@ public final class LocalService {
   /** Sets {@code OUT_OF_SERVICE} for Spring Cloud's pause, unless an operator keeps calls away. */
   void pause() {
     change(() -> {
-      if (override == null || override == ServiceStatus.UP) {
-        override = ServiceStatus.OUT_OF_SERVICE;
-        overrideCause = PAUSED;
+      if (facts.override == null || facts.override == ServiceStatus.UP) {
+        facts.override = ServiceStatus.OUT_OF_SERVICE;
+        facts.overrideCause = PAUSED;
         overriddenThrough = PAUSED;
       }
     });
@@ -428,71 +406,33 @@ public final class LocalService {
 
   /** Returns the status that an operator has set; {@code null} if there is none. */
   public synchronized @Nullable ServiceStatus override() {
-    return override;
+    return facts.override;
   }
 
   /** Returns the status that is announced, or would be if the service were announced. */
   public synchronized ServiceStatus status() {
-    if (leaving) {
-      return ServiceStatus.LEAVING;
-    }
-    if (refusal != null) {
-      return ServiceStatus.OUT_OF_SERVICE;
-    }
-    if (override != null) {
-      return override;
-    }
-    if (!hasStarted() || awaitsContainer) {
-      return definition.initialStatus();
-    }
-    if (settings.readiness() && Boolean.FALSE.equals(accepting)) {
-      return ServiceStatus.OUT_OF_SERVICE;
-    }
-    return health == null || elsewhere != ServiceStatus.UP ? elsewhere : health;
+    return facts.status(definition.initialStatus());
   }
 
   /** Returns why the status is not UP; {@code null} if it is, and in an ordinary start or stop. */
   public synchronized @Nullable String statusCause() {
-    if (leaving || status() == ServiceStatus.UP) {
-      return null;
-    }
-    if (refusal != null) {
-      return StatusCause.plain(refusal);
-    }
-    if (override != null) {
-      return overrideCause;
-    }
-    if (isStarting()) {
-      return isLate ? whatTheStartAwaits() : null;
-    }
-    return settings.readiness() && Boolean.FALSE.equals(accepting)
-        ? "the application has set its readiness state to REFUSING_TRAFFIC"
-        : StatusCause.plain(elsewhere == ServiceStatus.UP ? healthCause : elsewhereCause);
-  }
-
-  private String whatTheStartAwaits() {
-    if (hasStarted()) {
-      return "the servlet container has not finished its start";
-    }
-    return serving
-        ? "a CommandLineRunner or ApplicationRunner has not returned"
-        : "a Lifecycle bean has not finished its start";
+    return status() == ServiceStatus.UP ? null : facts.cause(isStarting());
   }
 
   /** Returns whether the service gets no calls only because it still starts. */
   public synchronized boolean isStarting() {
     return isOffered()
-        && (announced || (serving && record().hasPort()))
-        && !leaving
-        && refusal == null
-        && override == null
+        && (announced || (facts.serving && record().hasPort()))
+        && !facts.leaving
+        && facts.refusal == null
+        && facts.override == null
         && status() != ServiceStatus.UP
-        && (!hasStarted() || awaitsContainer);
+        && (!facts.hasStarted() || facts.awaitsContainer);
   }
 
   /** Tells callers what the start waits for, because it takes unusually long. */
   public void startIsLate() {
-    change(() -> isLate = true);
+    change(() -> facts.isLate = true);
   }
 
   /** Returns the service as it is announced, or would be. */
@@ -558,7 +498,10 @@ public final class LocalService {
       node.update(changes);
     }
     if (wanted != null) {
-      logChanges(wanted, changes);
+      if (changes.containsKey("service.status")) {
+        notices.statusChanged(wanted, inherited.serviceId() != null);
+      }
+      notices.metadata(StateBudget.metadataBytes(record(InheritedValues.NONE)));
     }
   }
 
@@ -572,62 +515,6 @@ public final class LocalService {
     } catch (IllegalArgumentException e) {
       log.debug("The status of the service is announced without its cause", e);
       return false;
-    }
-  }
-
-  private void logChanges(ServiceRecord wanted, Map<String, @Nullable String> changes) {
-    if (changes.containsKey("service.status")) {
-      log.info(
-          "Service {} is announced as {}{}",
-          wanted.serviceId(),
-          wanted.status(),
-          wanted.hasPort() || wanted.status() != ServiceStatus.UP
-              ? ""
-              : ", without a port, so no client can call it (gossip.instance.port)");
-      if (wanted.hasPort()) {
-        warnIfUnnamed();
-      }
-    }
-    int bytes = StateBudget.metadataBytes(record(InheritedValues.NONE));
-    if (bytes > MUCH_METADATA && !metadataChecked) {
-      metadataChecked = true;
-      log.warn(
-          "The service announces {} bytes of metadata (gossip.instance.metadata). Every member"
-              + " stores them, and a member can announce {} bytes in all: remove what is not"
-              + " needed. Up to {} bytes, there is no warning",
-          bytes,
-          Limits.STATE_BYTES,
-          MUCH_METADATA);
-    }
-  }
-
-  /**
-   * Logs a warning if the application has no name: only once, and not before the service can be
-   * called.
-   */
-  private void warnIfUnnamed() {
-    if (!nameChecked
-        && inherited.serviceId() == null
-        && !environment.containsProperty("spring.application.name")
-        && !environment.containsProperty("gossip.instance.service-id")) {
-      log.warn(
-          "The application has no name. Its service is called '{}', like that of any other without"
-              + " a name, and calls alternate between them: set spring.application.name",
-          definition.serviceId());
-    }
-    nameChecked = true;
-  }
-
-  private void warnIfNameIsInvalid() {
-    if (settings.register() && !isOffered && !nameChecked) {
-      nameChecked = true;
-      log.warn(
-          "The name '{}' (spring.application.name) cannot be the host of a URL, so this application"
-              + " offers no service in the cluster. It can call others, and its entries in other"
-              + " registries stay. Set gossip.instance.service-id={} and call it by that name, or set"
-              + " gossip.instance.register=false if it needs no calls through the cluster",
-          StatusCause.plain(definition.serviceId()),
-          InvalidServiceIdException.proposal(definition.serviceId()));
     }
   }
 

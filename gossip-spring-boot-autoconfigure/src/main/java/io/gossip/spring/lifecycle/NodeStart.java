@@ -3,7 +3,7 @@ package io.gossip.spring.lifecycle;
 import io.gossip.GossipNode;
 import io.gossip.Subscription;
 import io.gossip.membership.Membership;
-import io.gossip.spring.batch.Timeouts;
+import io.gossip.spring.support.tasks.Timeouts;
 import io.gossip.swim.SwimReport.Phase;
 import io.gossip.swim.join.SourceContact;
 import java.time.Duration;

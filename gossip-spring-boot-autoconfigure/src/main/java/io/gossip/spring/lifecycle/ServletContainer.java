@@ -1,8 +1,8 @@
 package io.gossip.spring.lifecycle;
 
 import io.gossip.membership.AddressText;
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.service.ServiceRecord;
+import io.gossip.spring.support.tasks.Background;
 import jakarta.servlet.GenericServlet;
 import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletRegistration;

@@ -9,7 +9,7 @@ import io.gossip.message.MessageRefusedException.Reason;
 import io.gossip.message.MessageStats;
 import io.gossip.message.Publication;
 import io.gossip.message.ReceivedMessage;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -8,7 +8,7 @@ import io.gossip.swim.SwimConfig;
 import io.gossip.swim.SwimConfigBuilder;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
@@ -49,9 +49,7 @@ public final class SwimConfigs {
    * @throws InvalidGossipPropertyException if one of them is invalid
    */
   public static SwimConfig of(GossipProperties gossip, Binder binder) {
-    SwimConfigBuilder builder = profile(gossip.profile()).toBuilder();
-    new SwimConfigs(binder).bindAll(builder);
-    return build(builder);
+    return build(new SwimConfigs(binder).override(profile(gossip.profile())));
   }
 
   private static SwimConfig profile(GossipProperties.Profile profile) {
@@ -63,54 +61,55 @@ public final class SwimConfigs {
   }
 
   /** The node knows the overheads of its packets itself, so they have no property. */
-  private void bindAll(SwimConfigBuilder builder) {
-    bind("cluster", String.class, builder::cluster);
-    bind("probeInterval", Duration.class, builder::probeInterval);
-    bind("probeTimeout", Duration.class, builder::probeTimeout);
-    bind("probeTimeoutFloor", Duration.class, builder::probeTimeoutFloor);
-    bind("relays", Integer.class, builder::relays);
-    bind("streamPing", Boolean.class, builder::streamPing);
-    bind("watchLinks", Integer.class, builder::watchLinks);
-    bind("suspicionMultiplier", Double.class, builder::suspicionMultiplier);
-    bind("suspicionMaxMultiplier", Double.class, builder::suspicionMaxMultiplier);
-    bind("confirmations", Integer.class, builder::confirmations);
-    bind("unresponsiveFloor", Duration.class, builder::unresponsiveFloor);
-    bind("maxLocalHealth", Integer.class, builder::maxLocalHealth);
-    bind("deafHold", Duration.class, builder::deafHold);
-    bind("deathShare", Double.class, builder::deathShare);
-    bind("partitionHold", Duration.class, builder::partitionHold);
-    bind("gossipInterval", Duration.class, builder::gossipInterval);
-    bind("eagerInterval", Duration.class, builder::eagerInterval);
-    bind("eagerRounds", Integer.class, builder::eagerRounds);
-    bind("fanout", Integer.class, builder::fanout);
-    bind("crossZoneShare", Double.class, builder::crossZoneShare);
-    bind("retransmitMultiplier", Integer.class, builder::retransmitMultiplier);
-    bind("mode", GossipMode.class, builder::mode);
-    bind(
-        "maxPacketSize",
-        DataSize.class,
-        size -> builder.maxPacketSize(bytes("maxPacketSize", size)));
-    bind("bandwidth", DataSize.class, size -> builder.bandwidth(bytes("bandwidth", size)));
-    bind("syncInterval", Duration.class, builder::syncInterval);
-    bind("reconnectInterval", Duration.class, builder::reconnectInterval);
-    bind("joinTimeout", Duration.class, builder::joinTimeout);
-    bind("joinRetryInitial", Duration.class, builder::joinRetryInitial);
-    bind("joinRetryMax", Duration.class, builder::joinRetryMax);
-    bind("maxJoins", Integer.class, builder::maxJoins);
-    bind("leaveTimeout", Duration.class, builder::leaveTimeout);
-    bind("departedRetention", Duration.class, builder::departedRetention);
-    bind("tombstoneRetention", Duration.class, builder::tombstoneRetention);
-    bind("trailLength", Integer.class, builder::trailLength);
-    bind("maxMembers", Integer.class, builder::maxMembers);
-    bind("maxTombstones", Integer.class, builder::maxTombstones);
-    bind("pauseWarning", Duration.class, builder::pauseWarning);
+  private SwimConfigBuilder override(SwimConfig usual) {
+    return usual.toBuilder()
+        .cluster(read("cluster", String.class, usual.cluster()))
+        .probeInterval(read("probeInterval", Duration.class, usual.probeInterval()))
+        .probeTimeout(read("probeTimeout", Duration.class, usual.probeTimeout()))
+        .probeTimeoutFloor(read("probeTimeoutFloor", Duration.class, usual.probeTimeoutFloor()))
+        .relays(read("relays", Integer.class, usual.relays()))
+        .streamPing(read("streamPing", Boolean.class, usual.streamPing()))
+        .watchLinks(read("watchLinks", Integer.class, usual.watchLinks()))
+        .suspicionMultiplier(read("suspicionMultiplier", Double.class, usual.suspicionMultiplier()))
+        .suspicionMaxMultiplier(
+            read("suspicionMaxMultiplier", Double.class, usual.suspicionMaxMultiplier()))
+        .confirmations(read("confirmations", Integer.class, usual.confirmations()))
+        .unresponsiveFloor(read("unresponsiveFloor", Duration.class, usual.unresponsiveFloor()))
+        .maxLocalHealth(read("maxLocalHealth", Integer.class, usual.maxLocalHealth()))
+        .deafHold(read("deafHold", Duration.class, usual.deafHold()))
+        .deathShare(read("deathShare", Double.class, usual.deathShare()))
+        .partitionHold(read("partitionHold", Duration.class, usual.partitionHold()))
+        .gossipInterval(read("gossipInterval", Duration.class, usual.gossipInterval()))
+        .eagerInterval(read("eagerInterval", Duration.class, usual.eagerInterval()))
+        .eagerRounds(read("eagerRounds", Integer.class, usual.eagerRounds()))
+        .fanout(read("fanout", Integer.class, usual.fanout()))
+        .crossZoneShare(read("crossZoneShare", Double.class, usual.crossZoneShare()))
+        .retransmitMultiplier(
+            read("retransmitMultiplier", Integer.class, usual.retransmitMultiplier()))
+        .mode(read("mode", GossipMode.class, usual.mode()))
+        .maxPacketSize(bytes("maxPacketSize", usual.maxPacketSize()))
+        .bandwidth(bytes("bandwidth", usual.bandwidth()))
+        .syncInterval(read("syncInterval", Duration.class, usual.syncInterval()))
+        .reconnectInterval(read("reconnectInterval", Duration.class, usual.reconnectInterval()))
+        .joinTimeout(read("joinTimeout", Duration.class, usual.joinTimeout()))
+        .joinRetryInitial(read("joinRetryInitial", Duration.class, usual.joinRetryInitial()))
+        .joinRetryMax(read("joinRetryMax", Duration.class, usual.joinRetryMax()))
+        .maxJoins(read("maxJoins", Integer.class, usual.maxJoins()))
+        .leaveTimeout(read("leaveTimeout", Duration.class, usual.leaveTimeout()))
+        .departedRetention(read("departedRetention", Duration.class, usual.departedRetention()))
+        .tombstoneRetention(read("tombstoneRetention", Duration.class, usual.tombstoneRetention()))
+        .trailLength(read("trailLength", Integer.class, usual.trailLength()))
+        .maxMembers(read("maxMembers", Integer.class, usual.maxMembers()))
+        .maxTombstones(read("maxTombstones", Integer.class, usual.maxTombstones()))
+        .pauseWarning(read("pauseWarning", Duration.class, usual.pauseWarning()));
   }
 
-  private <T> void bind(String setting, Class<T> type, Consumer<T> setter) {
-    binder.bind(property(setting), type).ifBound(setter);
+  private <T> T read(String setting, Class<T> type, T usual) {
+    return Objects.requireNonNullElse(binder.bind(property(setting), type).orElse(null), usual);
   }
 
-  private static int bytes(String setting, DataSize size) {
+  private int bytes(String setting, int usual) {
+    DataSize size = read(setting, DataSize.class, DataSize.ofBytes(usual));
     if (size.toBytes() > Integer.MAX_VALUE) {
       throw new InvalidGossipPropertyException(property(setting), size, "must be less than 2GB");
     }

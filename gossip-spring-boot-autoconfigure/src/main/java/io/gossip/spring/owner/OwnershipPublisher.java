@@ -2,11 +2,11 @@ package io.gossip.spring.owner;
 
 import io.gossip.GossipNode;
 import io.gossip.membership.OneLine;
-import io.gossip.spring.batch.Background;
-import io.gossip.spring.batch.Debouncer;
 import io.gossip.spring.service.GossipServices;
 import io.gossip.spring.service.ViewWatch;
 import io.gossip.spring.support.beans.FirstUse;
+import io.gossip.spring.support.tasks.Background;
+import io.gossip.spring.support.tasks.Debouncer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

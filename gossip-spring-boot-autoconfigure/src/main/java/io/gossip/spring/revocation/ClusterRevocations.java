@@ -4,7 +4,7 @@ import io.gossip.Revocations;
 import io.gossip.revocation.Revocation;
 import io.gossip.revocation.RevocationList;
 import io.gossip.setting.SettingRefusedException;
-import io.gossip.spring.batch.Timeouts;
+import io.gossip.spring.support.tasks.Timeouts;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

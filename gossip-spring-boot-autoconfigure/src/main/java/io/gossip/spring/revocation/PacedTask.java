@@ -1,6 +1,6 @@
 package io.gossip.spring.revocation;
 
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 
 /** Runs a task on request: at once, but at most twice a second. Requests that wait become one. */

@@ -1,8 +1,8 @@
 package io.gossip.spring.settings;
 
 import io.gossip.setting.Setting;
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.settings.store.FileSync;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.gossip.spring.settings;
 
 import io.gossip.GossipNode;
 import io.gossip.setting.Setting;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;

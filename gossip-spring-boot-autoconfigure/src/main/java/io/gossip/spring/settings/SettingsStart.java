@@ -1,5 +1,8 @@
 package io.gossip.spring.settings;
 
+import io.gossip.GossipNode;
+import io.gossip.spring.GossipProperties;
+import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.settings.binding.BindTarget;
 import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.binding.SettingValues;
@@ -15,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -38,6 +42,24 @@ public final class SettingsStart
   private volatile @Nullable SettingsBinding binding;
   private volatile boolean isDue;
   private volatile Runnable onFailure = () -> {};
+
+  /** Prepares the settings of an application as its properties say. */
+  public static SettingsStart of(ConfigurableApplicationContext context) {
+    Binder binder = Binder.get(context.getEnvironment());
+    GossipSettingsProperties properties =
+        binder.bindOrCreate("gossip.settings", GossipSettingsProperties.class);
+    PropertyRules.notNegative("gossip.settings.startup-timeout", properties.startupTimeout());
+    PropertyRules.notNegative("gossip.settings.wave-interval", properties.waveInterval());
+    String path = properties.path();
+    if (path == null || context.getBeanNamesForType(GossipNode.class, false, false).length == 0) {
+      return new SettingsStart(context, properties, null);
+    }
+    String cluster = binder.bindOrCreate("gossip", GossipProperties.class).clusterName();
+    SettingsFile file = new SettingsFile(path, cluster);
+    SettingsStart start = new SettingsStart(context, properties, file);
+    start.onFailureWithStoredValues(new SettingsAfterFailedStart(context, properties, file));
+    return start;
+  }
 
   /**
    * Takes the settings of a file.
@@ -71,7 +93,7 @@ public final class SettingsStart
   }
 
   /** Sets what runs last if the beans cannot be created, and there is a file for their values. */
-  public void onFailureWithStoredValues(Runnable action) {
+  void onFailureWithStoredValues(Runnable action) {
     onFailure = action;
   }
 

@@ -7,7 +7,7 @@ import io.gossip.membership.Member;
 import io.gossip.membership.MemberStatus;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
-import io.gossip.spring.history.EventHistory;
+import io.gossip.spring.actuate.history.EventHistory;
 import io.gossip.spring.service.Members;
 import java.time.Duration;
 import java.time.Instant;

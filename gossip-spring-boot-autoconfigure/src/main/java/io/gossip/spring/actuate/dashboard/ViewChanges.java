@@ -5,7 +5,7 @@ import io.gossip.MembershipListener;
 import io.gossip.Subscription;
 import io.gossip.membership.Membership;
 import io.gossip.membership.MembershipEvent;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

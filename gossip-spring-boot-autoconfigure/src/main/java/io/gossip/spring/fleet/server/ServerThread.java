@@ -1,7 +1,7 @@
 package io.gossip.spring.fleet.server;
 
 import io.gossip.internal.io.LastingLoop;
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;

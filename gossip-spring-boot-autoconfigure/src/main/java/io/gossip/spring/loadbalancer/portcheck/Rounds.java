@@ -1,6 +1,6 @@
 package io.gossip.spring.loadbalancer.portcheck;
 
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;

@@ -1,10 +1,10 @@
 package io.gossip.spring.otherregistry.instances;
 
 import io.gossip.membership.Identity;
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.discovery.WebAddress;
 import io.gossip.spring.loadbalancer.calls.Callee;
 import io.gossip.spring.loadbalancer.portcheck.PortProbe;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.gossip.spring.otherregistry.instances;
 
 import io.gossip.membership.OneLine;
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.discovery.WebAddress;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.gossip.spring.otherregistry.registration;
 
-import io.gossip.spring.batch.Background;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.gossip.spring.otherregistry.registration;
 
 import io.gossip.spring.GossipProperties;
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.ServiceStatus;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

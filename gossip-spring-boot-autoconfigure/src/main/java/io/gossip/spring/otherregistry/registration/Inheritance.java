@@ -1,12 +1,12 @@
 package io.gossip.spring.otherregistry.registration;
 
 import io.gossip.membership.AddressText;
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.lifecycle.InheritedValues;
 import io.gossip.spring.lifecycle.LocalService;
 import io.gossip.spring.service.ConsulTags;
 import io.gossip.spring.service.ServiceRecord;
 import io.gossip.spring.service.StatusCause;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.gossip.spring.otherregistry.registration;
 
-import io.gossip.spring.batch.Background;
 import io.gossip.spring.lifecycle.LocalService;
+import io.gossip.spring.support.tasks.Background;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
