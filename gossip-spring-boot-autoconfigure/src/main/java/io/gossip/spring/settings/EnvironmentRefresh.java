@@ -73,12 +73,13 @@ final class EnvironmentRefresh {
       return;
     }
     binding.failures.increment();
-    LateRefusal late =
-        LateRefusal.of("refresh of the beans", failure, settings, keys, keys::contains);
-    binding.change(() -> binding.accepted.goBack(keys, lastGood, List.of(late)));
     if (refresh(refreshed, keys, isStarting) instanceof Throwable again) {
       log.warn("The refresh fails with the old values too", OneLine.trace(again));
     }
+    // Last, because the outcome "refused" says that the old values are in force.
+    LateRefusal late =
+        LateRefusal.of("refresh of the beans", failure, settings, keys, keys::contains);
+    binding.change(() -> binding.accepted.goBack(keys, lastGood, List.of(late)));
   }
 
   private @Nullable Throwable refresh(
