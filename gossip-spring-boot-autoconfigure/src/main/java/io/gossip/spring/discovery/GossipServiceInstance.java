@@ -2,9 +2,7 @@ package io.gossip.spring.discovery;
 
 import io.gossip.spring.service.CallerMetadata;
 import io.gossip.spring.service.GossipInstance;
-import java.net.URI;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -13,13 +11,9 @@ import org.springframework.cloud.client.ServiceInstance;
  * their service and instance id are equal, so that a load balancer recognises an instance that it
  * chose before.
  */
-public final class GossipServiceInstance implements ServiceInstance {
+public final class GossipServiceInstance extends AnnouncedInstance {
 
   private final GossipInstance instance;
-  private final String serviceId;
-  private final String host;
-  private final URI uri;
-  private final Map<String, String> metadata;
 
   /** Creates the Spring Cloud form of an instance. */
   public GossipServiceInstance(GossipInstance instance) {
@@ -27,12 +21,8 @@ public final class GossipServiceInstance implements ServiceInstance {
   }
 
   private GossipServiceInstance(GossipInstance instance, String serviceId, String host) {
-    this.serviceId = serviceId;
-    this.host = host;
+    super(instance.service(), serviceId, host, metadata(instance));
     this.instance = instance;
-    this.uri =
-        URI.create(instance.service().scheme() + "://" + host + ":" + instance.service().port());
-    this.metadata = new ConcurrentSkipListMap<>(metadata(instance));
   }
 
   /**
@@ -64,57 +54,15 @@ public final class GossipServiceInstance implements ServiceInstance {
 
   /** Returns this instance with another spelling of its service id. */
   GossipServiceInstance withServiceId(String spelling) {
-    return new GossipServiceInstance(instance, spelling, host);
+    return new GossipServiceInstance(instance, spelling, getHost());
   }
 
   /** Returns this instance at the host that it has in another registry. */
   GossipServiceInstance atRegisteredHost() {
     String registered = instance.service().registeredHost();
-    return registered == null ? this : new GossipServiceInstance(instance, serviceId, registered);
-  }
-
-  @Override
-  public String getInstanceId() {
-    return instance.service().instanceId();
-  }
-
-  @Override
-  public String getServiceId() {
-    return serviceId;
-  }
-
-  @Override
-  public String getHost() {
-    return host;
-  }
-
-  @Override
-  public int getPort() {
-    return instance.service().port();
-  }
-
-  @Override
-  public boolean isSecure() {
-    return instance.service().scheme().equals("https");
-  }
-
-  @Override
-  public String getScheme() {
-    return instance.service().scheme();
-  }
-
-  @Override
-  public URI getUri() {
-    return uri;
-  }
-
-  /**
-   * Returns this application's copy of the metadata. As with other registries, it may be edited, by
-   * any thread. The edits reach no other member, and last at most until the member changes.
-   */
-  @Override
-  public Map<String, String> getMetadata() {
-    return metadata;
+    return registered == null
+        ? this
+        : new GossipServiceInstance(instance, getServiceId(), registered);
   }
 
   @Override
@@ -127,10 +75,5 @@ public final class GossipServiceInstance implements ServiceInstance {
   @Override
   public int hashCode() {
     return getInstanceId().hashCode();
-  }
-
-  @Override
-  public String toString() {
-    return getServiceId() + "/" + getInstanceId() + " at " + uri;
   }
 }
