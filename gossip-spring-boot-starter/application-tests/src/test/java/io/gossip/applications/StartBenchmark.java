@@ -3,6 +3,8 @@ package io.gossip.applications;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToDoubleFunction;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,20 +24,43 @@ import org.junit.jupiter.api.Timeout;
 class StartBenchmark {
 
   private static final int ROUNDS = Integer.getInteger("start.rounds", 30);
+  private static final boolean HAS_AOT_CACHE = Boolean.getBoolean("start.aot-cache");
   private static final Pattern FIGURE = Pattern.compile("(\\w+)=(\\d+)");
 
   /** One way to find services, with the figures of its rounds. */
   private record Variant(
       String name, Application application, List<String> arguments, Map<String, List<Long>> cost) {
 
-    static Variant of(String name, String starter, String... arguments) {
+    static Variant of(String name, String starter, String... arguments) throws IOException {
       Application compiled =
           Application.compile(
               "measured.Measured", Pom.of(starter, Pom.boot("webmvc"), Pom.boot("actuator")));
       Application withJvmDefaults =
           new Application(
               compiled.mainClass(), compiled.classes(), compiled.classPath(), List.of());
-      return new Variant(name, withJvmDefaults, List.of(arguments), new LinkedHashMap<>());
+      return new Variant(
+          name,
+          HAS_AOT_CACHE ? trained(withJvmDefaults, arguments) : withJvmDefaults,
+          List.of(arguments),
+          new LinkedHashMap<>());
+    }
+
+    /** Makes the training run of the manual. The cache takes classes only from jars. */
+    private static Application trained(Application plain, String... arguments) throws IOException {
+      Path folder = Build.newFolder("cache");
+      Path jar = folder.resolve("measured.jar");
+      Path cache = folder.resolve("measured.aot");
+      String[] packing = {"-cf", jar.toString(), "-C", plain.classes().toString(), "."};
+      assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, packing))
+          .isZero();
+      Application packed = new Application(plain.mainClass(), jar, plain.classPath(), List.of());
+      try (ApplicationProcess training =
+          packed
+              .withJvmOptions("-XX:AOTCacheOutput=" + cache, "-Dspring.context.exit=onRefresh")
+              .start("training", arguments)) {
+        assertThat(training.awaitExit()).as(training.output()).isZero();
+      }
+      return packed.withJvmOptions("-XX:AOTCache=" + cache, "-XX:AOTMode=on");
     }
 
     void measure() {
@@ -54,7 +80,7 @@ class StartBenchmark {
 
   @Test
   @Timeout(value = 1, unit = TimeUnit.HOURS)
-  void startsWithEachClientInTurn() {
+  void startsWithEachClientInTurn() throws IOException {
     try (ApplicationProcess eureka = RealEureka.start(RealEureka.server(), false).awaitStarted();
         ApplicationProcess consul = RealConsul.start(Ports.free())) {
       consul.awaitThat(() -> assertThat(consul.get("/v1/catalog/services")).contains("consul"));
