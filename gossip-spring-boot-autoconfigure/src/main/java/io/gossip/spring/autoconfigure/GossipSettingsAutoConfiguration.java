@@ -8,7 +8,6 @@ import io.gossip.spring.settings.ClusterSettings;
 import io.gossip.spring.settings.EnvironmentReads;
 import io.gossip.spring.settings.GossipSettingsEndpoint;
 import io.gossip.spring.settings.GossipSettingsProperties;
-import io.gossip.spring.settings.MapOrder;
 import io.gossip.spring.settings.SettingsAuthority;
 import io.gossip.spring.settings.SettingsHints;
 import io.gossip.spring.settings.SettingsMeters;
@@ -16,9 +15,6 @@ import io.gossip.spring.settings.SettingsPostProcessor;
 import io.gossip.spring.settings.SettingsService;
 import io.gossip.spring.settings.SettingsStart;
 import io.gossip.spring.settings.SettingsWebExtension;
-import io.gossip.spring.settings.binding.ConfiguredTypes;
-import io.gossip.spring.settings.binding.EntriesFromCode;
-import io.gossip.spring.settings.binding.SettingKeys;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -44,7 +40,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
-import org.springframework.core.env.Environment;
 
 /**
  * The bean {@link ClusterSettings}, the binding of settings, their file and their endpoint. Without
@@ -78,10 +73,8 @@ public final class GossipSettingsAutoConfiguration {
   @IfSet("gossip.settings.keys")
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static ConfigurationPropertiesBindHandlerAdvisor gossipSettingsBindHandlers(
-      Environment environment) {
-    return SettingKeys.areIn(environment)
-        ? handler -> new EntriesFromCode(new ConfiguredTypes(new MapOrder(handler)))
-        : handler -> handler;
+      ApplicationContext context) {
+    return context.getBean("gossipSettingsStart", SettingsStart.class)::watching;
   }
 
   /** Also without keys: each member passes settings on, and must check them first. */

@@ -115,6 +115,7 @@ final class AcceptedValues {
       Set<String> refused = new HashSet<>(choice.refusals().keySet());
       refused.removeAll(
           refusals.reasons().keySet()); // their records may be from before their group
+      refused.addAll(deletionsThatGoWith(refused));
       Map<String, String> recorded = withRecords(offered, refused);
       if (!recorded.equals(offered)) {
         accepted = choose(recorded, accepted).accepted();
@@ -126,6 +127,20 @@ final class AcceptedValues {
     if (!accepted.equals(source.accepted())) {
       source.accept(accepted);
     }
+  }
+
+  /** A newcomer has never had a deleted key, so only its record shows the deletion. */
+  private Set<String> deletionsThatGoWith(Set<String> refused) {
+    Set<String> deleted = new HashSet<>(lastGood.refusedKeys());
+    deleted.removeAll(offered.keySet());
+    if (!deleted.isEmpty()) {
+      deleted.retainAll(
+          check.withTheirGroups(
+              refused,
+              withRecords(offered, deleted),
+              SettingValues.with(offered, refused, Map.of())));
+    }
+    return deleted;
   }
 
   private ValueCheck.Choice choose(Map<String, String> wanted, Map<String, String> before) {

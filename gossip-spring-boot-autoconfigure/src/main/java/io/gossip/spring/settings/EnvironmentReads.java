@@ -12,6 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
@@ -25,15 +29,16 @@ public final class EnvironmentReads {
   private static final String REMEDIES =
       "Read such a key through a handle (ClusterSettings.bind), or list it in "
           + PROPERTY
-          + " to get Spring Cloud's refresh. If the configured value is meant, set "
-          + PROPERTY
-          + "=none";
+          + " to get Spring Cloud's refresh. If the configured value is meant, ";
+
+  private static final String OR_NONE = "set " + PROPERTY + "=none";
 
   private static final int MOST_NAMES = 10_000;
   private static final int MOST_SHOWN = 20;
   private static final ScopedValue<Boolean> IS_LISTING = ScopedValue.newInstance();
 
   private final SettingKeys keys;
+  private final SettingKeys refreshKeys;
   private final Thread starter = Thread.currentThread();
 
   /** Allowed names and their ancestors, each with whether the starting thread has asked. */
@@ -45,8 +50,12 @@ public final class EnvironmentReads {
    */
   private final Set<ConfigurationPropertyName> objects = ConcurrentHashMap.newKeySet();
 
-  EnvironmentReads(SettingKeys keys) {
+  /** Names that were bound as maps. Their entries are asked for one by one too. */
+  private final Set<ConfigurationPropertyName> maps = ConcurrentHashMap.newKeySet();
+
+  EnvironmentReads(SettingKeys keys, SettingKeys refreshKeys) {
     this.keys = keys;
+    this.refreshKeys = refreshKeys;
   }
 
   /** Runs work that goes through all properties, which is no use of them. */
@@ -65,15 +74,40 @@ public final class EnvironmentReads {
     if (asked.containsKey(parent) && !keys.include(parent)) {
       objects.add(parent);
     }
-    if (keys.concerns(name) && asked.size() < MOST_NAMES) {
+    if (keys.concerns(name) && !isRefreshed(name) && asked.size() < MOST_NAMES) {
       asked.merge(name, Thread.currentThread().equals(starter), Boolean::logicalOr);
     }
   }
 
-  /** Fails the start if it has asked for a key. What other threads do meanwhile is chance. */
+  /** Returns a handler that notes the maps of {@code @ConfigurationProperties}. */
+  BindHandler notingMaps(BindHandler parent) {
+    return new AbstractBindHandler(parent) {
+      @Override
+      public <T> @Nullable Bindable<T> onStart(
+          ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+        if (Map.class.isAssignableFrom(target.getType().toClass())
+            && keys.concerns(name)
+            && maps.size() < MOST_NAMES) {
+          maps.add(name);
+        }
+        return super.onStart(name, target, context);
+      }
+    };
+  }
+
+  /** A map or list is asked for as a whole and in parts, and may be listed in either way. */
+  private boolean isRefreshed(ConfigurationPropertyName name) {
+    ConfigurationPropertyName list = ConfiguredValues.listOf(name);
+    return refreshKeys.concerns(name) || (list != null && refreshKeys.include(list));
+  }
+
+  /**
+   * Fails the start if it has asked for a key, unless the application has chosen keys to refresh.
+   * What other threads do meanwhile is chance.
+   */
   void failIfStartHasAsked() {
     String names = names(name -> asked.getOrDefault(name, false));
-    if (!names.isEmpty()) {
+    if (!names.isEmpty() && refreshKeys.isEmpty()) {
       throw new InvalidGossipPropertyException(
           PROPERTY,
           "",
@@ -81,7 +115,8 @@ public final class EnvironmentReads {
               + names
               + " from its Environment (by @Value, @ConfigurationProperties or a call), which"
               + " settings do not reach. "
-              + REMEDIES);
+              + REMEDIES
+              + OR_NONE);
     }
   }
 
@@ -95,13 +130,14 @@ public final class EnvironmentReads {
             "The application has read "
                 + names
                 + " from its Environment, which settings do not reach",
-            REMEDIES);
+            REMEDIES
+                + (refreshKeys.isEmpty() ? OR_NONE : "take the key out of gossip.settings.keys"));
   }
 
   private String names(Predicate<ConfigurationPropertyName> counts) {
     List<String> names =
         asked.keySet().stream()
-            .filter(name -> counts.test(name) && !objects.contains(name))
+            .filter(name -> counts.test(name) && (maps.contains(name) || !objects.contains(name)))
             .map(name -> keys.include(name) ? name.toString() : name + ".*")
             .sorted()
             .toList();

@@ -39,9 +39,12 @@ public record GossipSettingsProperties(
 
   /** Returns the patterns of the keys that go into the environment. */
   List<String> refreshPatterns() {
-    return refreshKeys.size() == 1 && refreshKeys.getFirst().strip().equalsIgnoreCase(NONE)
-        ? List.of()
-        : refreshKeys;
+    return areReadsMeant() ? List.of() : refreshKeys;
+  }
+
+  /** Returns whether beans are meant to read only configured values. */
+  boolean areReadsMeant() {
+    return refreshKeys.size() == 1 && refreshKeys.getFirst().strip().equalsIgnoreCase(NONE);
   }
 
   /** Returns whether the settings are meant to end with the last member. */

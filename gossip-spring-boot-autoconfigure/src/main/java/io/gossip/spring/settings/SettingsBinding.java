@@ -78,9 +78,8 @@ final class SettingsBinding {
     this.application = application;
     this.keys = new SettingKeys(properties.keys());
     this.refreshKeys = keys.choose(EnvironmentReads.PROPERTY, properties.refreshPatterns());
-    this.reads = new EnvironmentReads(keys);
-    this.source =
-        new SettingsSource.Content(properties.refreshKeys().isEmpty() ? reads::note : null);
+    this.reads = new EnvironmentReads(keys, refreshKeys);
+    this.source = new SettingsSource.Content(properties.areReadsMeant() ? null : reads::note);
     this.view = PropertyView.of(application.getEnvironment());
     this.accepted = new AcceptedValues(keys, source, check);
   }

@@ -158,6 +158,8 @@ public final class SettingsService implements SmartLifecycle, DisposableBean, Pr
       }
       apply();
       binding().refresh.run(/* isStarting= */ true);
+      apply(); // if that has failed, the last good values of the cluster must not wait for a wave
+      binding().refresh.run(/* isStarting= */ true);
       arrivals.start();
       refresh.start();
       records.start();

@@ -4,6 +4,8 @@ import io.gossip.GossipNode;
 import io.gossip.spring.GossipProperties;
 import io.gossip.spring.diagnostics.PropertyRules;
 import io.gossip.spring.settings.binding.BindTarget;
+import io.gossip.spring.settings.binding.ConfiguredTypes;
+import io.gossip.spring.settings.binding.EntriesFromCode;
 import io.gossip.spring.settings.binding.SettingKeys;
 import io.gossip.spring.settings.binding.SettingValues;
 import io.gossip.spring.settings.store.SettingsFile;
@@ -18,6 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -90,6 +93,15 @@ public final class SettingsStart
     this.isDue = hasKeys() && file != null;
     this.context = hasKeys() ? join() : null;
     keepPlace();
+  }
+
+  /** Returns the handler with which the application's properties beans are bound. */
+  public BindHandler watching(BindHandler handler) {
+    return hasKeys()
+        ? binding()
+            .reads
+            .notingMaps(new EntriesFromCode(new ConfiguredTypes(new MapOrder(handler))))
+        : handler;
   }
 
   /** Sets what runs last if the beans cannot be created, and there is a file for their values. */

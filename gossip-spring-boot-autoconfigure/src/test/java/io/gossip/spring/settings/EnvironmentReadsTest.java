@@ -97,6 +97,38 @@ class EnvironmentReadsTest {
   }
 
   @Test
+  void mapWithOtherEntriesFailsTheStartToo() {
+    withoutKeys(Shop.asBean())
+        .withInitializer(configured(Map.of("shop.prices.tea", "1")))
+        .withPropertyValues("gossip.settings.keys=shop.prices.coffee")
+        .run(context ->
+            assertThat(context).getFailure().hasMessageContaining("reads shop.prices.* from"));
+  }
+
+  @Test
+  void keyThatRefreshKeysLeaveOutIsAProblem() {
+    local(Injected.class)
+        .withPropertyValues("gossip.settings.refresh-keys=shop.size")
+        .run(context ->
+            assertThat(context.getBean(SettingsService.class).problem(new NodeId("shop")))
+                .asString()
+                .contains("has read shop.limit from")
+                .doesNotContain("=none"));
+  }
+
+  @Test
+  void keysThatRefreshKeysListAreNoProblemWithTheirElementsAndParents() {
+    withoutKeys(Shop.asBean())
+        .withInitializer(configured(Map.of("shop.tags[0]", "a", "shop.prices.tea", "1")))
+        .withPropertyValues(
+            "gossip.settings.keys=shop.tags,shop.tags.*,shop.prices.*",
+            "gossip.settings.refresh-keys=shop.tags,shop.prices.*")
+        .run(context ->
+            assertThat(context.getBean(SettingsService.class).problem(new NodeId("shop")))
+                .isNull());
+  }
+
+  @Test
   void readInARunnerFailsTheStartToo() {
     record Runner() {
       @Bean

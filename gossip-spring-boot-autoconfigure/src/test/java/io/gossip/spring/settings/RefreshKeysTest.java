@@ -25,6 +25,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +145,27 @@ class RefreshKeysTest {
       assertThat(settings(context).outcome("shop.limit").refused()).containsKey("shop");
       assertThat(set(context, "shop.limit", "6").refreshed()).isOne();
     });
+  }
+
+  @RepeatedTest(4) // the wave of a member is drawn by chance
+  void newcomerServesWithTheLastGoodValueWithoutWaitingForItsWave() {
+    UnaryOperator<ApplicationContextRunner> shop =
+        runner ->
+            refreshing(runner)
+                .withPropertyValues(
+                    "spring.application.name=shop", "gossip.settings.wave-interval=1h");
+    member("one", checkedBean())
+        .with(shop)
+        .run(one -> {
+          set(one, "shop.limit", "5");
+          set(one, "shop.limit", "500");
+          Applications.awaitRecord(one, "shop.limit");
+
+          member("two", checkedBean())
+              .with(shop)
+              .with(Applications.joining(one))
+              .run(two -> assertThat(two.getBean(Checked.class).getLimit()).isEqualTo(5));
+        });
   }
 
   @Test

@@ -67,6 +67,28 @@ class WholeUpdatesTest {
   }
 
   @Test
+  void newcomerKeepsAKeyWhoseDeletionWasRefusedWithAnother() {
+    member("shop")
+        .with(partner)
+        .run(first -> {
+          settings(first).update(Map.of("shop.host", "second", "shop.token", "second"));
+          Map<String, String> update = new HashMap<>(Map.of("shop.host", "down"));
+          update.put("shop.token", null);
+          settings(first).update(update);
+          Applications.awaitRecord(first, "shop.token");
+
+          member("newcomer")
+              .with(partner)
+              .with(Applications.joining(first))
+              .run(second ->
+                  assertThat(Applications.shop(second, Partner.class))
+                      .isEqualTo(new Partner("second", "second")));
+        });
+
+    assertThat(connected).containsOnly("old/old", "second/second");
+  }
+
+  @Test
   void restartedMemberAndNewcomerGetTheLastGoodPair(@TempDir Path folder) {
     ApplicationContextRunner stored =
         member("shop")

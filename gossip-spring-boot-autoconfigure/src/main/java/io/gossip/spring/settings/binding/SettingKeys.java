@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.env.Environment;
 
 /**
  * The properties that may be set from outside. Names are compared as Spring Boot binds them, so
@@ -119,14 +116,6 @@ public final class SettingKeys {
       }
     }
     return null;
-  }
-
-  /** Returns whether an application allows any key. */
-  public static boolean areIn(Environment environment) {
-    return !Binder.get(environment)
-        .bind(PROPERTY, Bindable.listOf(String.class))
-        .orElseGet(List::of)
-        .isEmpty();
   }
 
   public boolean isAllowed(String key) {
