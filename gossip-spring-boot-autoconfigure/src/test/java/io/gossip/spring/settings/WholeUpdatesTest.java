@@ -169,8 +169,10 @@ class WholeUpdatesTest {
 
                   await()
                       .atMost(Cluster.PATIENCE)
-                      .until(() -> settings(reader).values().equals(list));
-                  assertThat(Applications.shop(reader, Pool.class).servers()).hasSize(150);
+                      .untilAsserted(() -> {
+                        assertThat(settings(reader).values()).isEqualTo(list);
+                        assertThat(Applications.shop(reader, Pool.class).servers()).hasSize(150);
+                      });
                   assertThat(Cluster.node(reader).settings().entries()).hasSize(300);
                   assertThat(output).doesNotContain("is not used here");
                 }));
