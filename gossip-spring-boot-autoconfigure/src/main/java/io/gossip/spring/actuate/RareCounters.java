@@ -2,6 +2,7 @@ package io.gossip.spring.actuate;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
@@ -36,10 +37,8 @@ final class RareCounters {
 
   /** Registers the counters that have counted something. */
   void update() {
-    for (Rare each : waiting) {
-      if (each.count.getAsLong() > 0 && waiting.remove(each)) {
-        each.registration.run();
-      }
-    }
+    List<Rare> due = waiting.stream().filter(each -> each.count.getAsLong() > 0).toList();
+    waiting.removeAll(due);
+    due.forEach(each -> each.registration.run());
   }
 }

@@ -54,10 +54,9 @@ public final class GossipMetricsAutoConfiguration {
             context.getBeanProvider(FlapScores.class).getIfAvailable(),
             context.getBeanProvider(Balancing.class).getIfAvailable(),
             properties.loadbalancer().feedback().enabled()));
-    if (context.getBeanProvider(GossipEventPublisher.class).getIfAvailable()
-        instanceof GossipEventPublisher events) {
-      parts.add(new DispatchMeters(events));
-    }
+    context
+        .getBeanProvider(GossipEventPublisher.class)
+        .ifAvailable(events -> parts.add(new DispatchMeters(events)));
     return new GossipMeters(parts);
   }
 }

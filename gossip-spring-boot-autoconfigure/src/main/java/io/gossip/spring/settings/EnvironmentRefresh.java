@@ -73,7 +73,8 @@ final class EnvironmentRefresh {
       return;
     }
     binding.failures.increment();
-    if (refresh(refreshed, keys, isStarting) instanceof Throwable again) {
+    Throwable again = refresh(refreshed, keys, isStarting);
+    if (again != null) {
       log.warn("The refresh fails with the old values too", OneLine.trace(again));
     }
     // Last, because the outcome "refused" says that the old values are in force.

@@ -43,7 +43,9 @@ class RefusedValuesTest {
   @Test
   void newcomerWhoseCallbackRefusesAValueGetsTheLastGoodOne() {
     record Zone(@DefaultValue("UTC") String zone) {}
-    var zones = Applications.subscribing(Zone.class, now -> ZoneId.of(now.zone()).getRules());
+    var zones =
+        Applications.subscribing(
+            Zone.class, now -> assertThat(ZoneId.of(now.zone()).getRules()).isNotNull());
     member("first")
         .with(zones)
         .run(first -> {

@@ -53,7 +53,9 @@ class SignedSettingsTest {
           ApplicationContextRunner shops =
               trusting("shop")
                   .with(
-                      Applications.subscribing(Zone.class, now -> ZoneId.of(now.zone()).getRules()))
+                      Applications.subscribing(
+                          Zone.class,
+                          now -> assertThat(ZoneId.of(now.zone()).getRules()).isNotNull()))
                   .with(Applications.joining(admin))
                   .withPropertyValues("gossip.settings.file=" + file);
           if (wasSet) {

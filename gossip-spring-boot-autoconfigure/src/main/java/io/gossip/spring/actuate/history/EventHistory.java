@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * again.
  *
  * <p>Each start, stop and change of readiness causes updates, so that after a day of deployments
- * nothing else would be left. Therefore, only updates that matter are recorded ({@link
+ * nothing else would be left. Therefore, only updates that matter are recorded ({@code
  * RelevantChanges}), and they are dropped first as long as they use more than a quarter of the
  * capacity. Problems, such as failures, always keep a quarter: the replacement of a hundred members
  * alone causes three hundred transitions. So the reason why a member was declared dead is not lost

@@ -1,6 +1,7 @@
 package io.gossip.spring.settings.binding;
 
 import io.gossip.spring.support.beans.PropertyView;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ public final class BindTarget {
                 AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class),
                 () -> MergedAnnotation.of(ConfigurationProperties.class, Map.of()).synthesize()),
             AnnotatedElementUtils.hasAnnotation(type, Validated.class));
-    target.parts.get(); // may create converter beans, which must not happen under a lock
+    var _ = target.parts.get(); // may create converter beans, which must not happen under a lock
     return target;
   }
 
@@ -137,7 +138,7 @@ public final class BindTarget {
     for (String key : blamed.isEmpty() ? changes.keySet() : blamed) {
       reasons.put(key, fault.reason(key, view.find(SettingKeys.parse(key)) == null));
     }
-    return reasons;
+    return Collections.unmodifiableMap(reasons);
   }
 
   @Override

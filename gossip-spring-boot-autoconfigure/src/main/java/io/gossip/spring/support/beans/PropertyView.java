@@ -110,8 +110,11 @@ public final class PropertyView implements Iterable<ConfigurationPropertySource>
         return property == null ? null : property.getValue();
       }
       for (ConfigurationPropertySource each : source) {
-        if (each.getUnderlyingSource() instanceof PropertySource<?> raw
-            && raw.getProperty(key) instanceof Object value) {
+        Object value =
+            each.getUnderlyingSource() instanceof PropertySource<?> raw
+                ? raw.getProperty(key)
+                : null;
+        if (value != null) {
           return value;
         }
       }
