@@ -1,6 +1,5 @@
 package io.gossip.applications;
 
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossip.lab.Lab;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -164,7 +164,9 @@ class ReadmeTest {
     String name = "io.gossip.samples." + service + "." + mainClass;
     Path sources = Build.ROOT.resolve("samples/minimal", service, "src/main/java");
     return Application.compileText(
-        name, Files.readString(sources.resolve(name.replace('.', '/') + ".java")), ClassPath.of(POM));
+        name,
+        Files.readString(sources.resolve(name.replace('.', '/') + ".java")),
+        ClassPath.of(POM));
   }
 
   private static Application readme() throws IOException {
