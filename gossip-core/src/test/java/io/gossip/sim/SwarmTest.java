@@ -60,6 +60,11 @@ class SwarmTest {
   }
 
   @Test
+  void settingsLeaveRoomForGossipWhereABurstIsSmallerThanTheReserve() {
+    assertThat(failure(Schedule.draw(17_740_477_686_302L))).isNull();
+  }
+
+  @Test
   void memberThatReturnsByItsAckMayBeProbedInTheSameTurn() {
     assertThat(failure(Schedule.draw(1_208_783_329_248L))).isNull();
   }

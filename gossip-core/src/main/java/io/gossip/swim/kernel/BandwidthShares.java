@@ -99,7 +99,7 @@ public final class BandwidthShares {
 
   /** Counts a packet of a share. */
   void spend(long now, Share share, int bytes) {
-    if (share == Share.DATA || (share == Share.URGENT_DATA && !membership.has(now, reserve))) {
+    if (share == Share.DATA || (share == Share.URGENT_DATA && membership.level(now) < reserve)) {
       if (!leftOver.has(now, 1) && messages.has(now, 1)) {
         membership.spend(now, bytes);
       }
