@@ -78,16 +78,16 @@ class UnusedPartsTest {
             "revocation",
             """
             ClusterRevocations GossipRevocationsEndpoint MemberClocks OwnStanding
-            RevocationHealthIndicator RevocationMeters RevocationMonitor RevocationsDescriptor
-            RevokedReadiness SourcePoller
+            RevocationFactory RevocationHealthIndicator RevocationMeters RevocationMonitor
+            RevocationsDescriptor RevokedReadiness SourcePoller
             """),
         arguments(
             "settings",
             """
-            BoundContext ClusterSettings ConditionReads DefinitionPlaceholders FileKeeper
-            GossipSettingsEndpoint Inspection RefusalWatch SettingKeys SettingOutcome
-            SettingsBinding SettingsFile SettingsHandle SettingsMeters SettingsPostProcessor
-            SettingsService SettingsStart SettingsWebExtension SettingsWriter
+            BindTarget BoundContext CloudRefresh ClusterSettings FileKeeper GossipSettingsEndpoint
+            HandleFactory LocalUse RefusalWatch SettingOutcome SettingsAuthority SettingsBinding
+            SettingsFile SettingsHandle SettingsHints SettingsMeters SettingsPostProcessor
+            SettingsService SettingsStart SettingsWriter
             """));
   }
 
