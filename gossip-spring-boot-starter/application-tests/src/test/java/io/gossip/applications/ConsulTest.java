@@ -147,8 +147,9 @@ class ConsulTest {
       ill.awaitStarted();
       desk.awaitStarted();
       desk.awaitThat(() -> assertThat(desk.get("/instances/prices")).hasLineCount(2));
-      assertThat(List.of(desk.get("/call/prices"), desk.get("/call/prices")))
-          .doesNotHaveDuplicates();
+      desk.awaitThat(() ->
+          assertThat(List.of(desk.get("/call/prices"), desk.get("/call/prices")))
+              .doesNotHaveDuplicates());
 
       ill.get("/health/DOWN");
       desk.awaitLine("(prices) is not called because it is not among the instances");

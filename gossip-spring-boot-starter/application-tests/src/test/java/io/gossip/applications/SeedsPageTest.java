@@ -42,11 +42,13 @@ class SeedsPageTest {
   @Test
   void configServerIsFoundThroughTheTable(@TempDir Path folder) {
     Pom pom = Pom.of(Pom.STARTER, Pom.boot("jdbc"), "com.h2database:h2");
+    // Stays open in the first process, because H2 needs seconds to pass its lock file on.
+    String database = folder.resolve("shop") + ";AUTO_SERVER=TRUE;DB_CLOSE_DELAY=-1";
     String[] table = {
       "-Dh2.bindAddress=" + Ports.HOST,
       "-Dgossip.seed-table.enabled=true",
       "-Dgossip.encryption.keys=" + Lab.KEY,
-      "-Dspring.datasource.url=jdbc:h2:" + folder.resolve("shop") + ";AUTO_SERVER=TRUE"
+      "-Dspring.datasource.url=jdbc:h2:" + database
     };
     Application server =
         Application.compile(
