@@ -401,6 +401,15 @@ groups:
           description: >-
             It keeps its last good value. The endpoint gossipsettings has the key and the reason: set a valid value, or delete the key.
           runbook_url: docs/observability/ALERTS.md#gossipsettingrefused
+      - alert: GossipSettingIgnored
+        expr: max by (gossip_cluster, application) (gossip_problems{kind="setting-ignored"}) == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.application }} reads a key from its Environment, which settings do not reach'
+          description: >-
+            That code has the configured value, whatever is set. The log (SETTING_IGNORED) names the key and the remedies.
+          runbook_url: docs/observability/ALERTS.md#gossipsettingignored
       - alert: GossipRevocationStale
         expr: gossip_revocation_stale > 0
         for: 1m

@@ -333,12 +333,15 @@ tests:
       - {series: 'gossip_settings_file_problems{instance="b"}', values: '0x7 1'}
       - {series: 'gossip_settings_keys{instance="a", state="refused"}', values: '1x8'}
       - {series: 'gossip_settings_keys{instance="b", state="held"}', values: '1x8'}
+      - {series: 'gossip_problems{instance="a", kind="setting-ignored", member="a"}', values: '1x8'}
+      - {series: 'gossip_problems{instance="b", kind="setting-ignored", member="b"}', values: '1x8'}
     promql_expr_test:
       - expr: *firing
         eval_time: 8m
         exp_samples:
           - {labels: '{alertname="GossipSettingsFile"}', value: 1}
           - {labels: '{alertname="GossipSettingRefused"}', value: 1}
+          - {labels: '{alertname="GossipSettingIgnored"}', value: 1}
 
   - name: a stale revocation list and lasting failures are alerts, one failure is not
     interval: 1m
