@@ -53,6 +53,7 @@ class OperationsTest {
                 "management.endpoint.gossip.show-values=always",
                 "management.endpoint.serviceregistry.access=unrestricted",
                 "management.info.gossip.enabled=true",
+                "gossip.metrics.all-series=true",
                 "gossip.instance.zone=eu-1a",
                 "gossip.instance.metadata.tier=gold",
                 "gossip.instance.ports.grpc=9090"));
