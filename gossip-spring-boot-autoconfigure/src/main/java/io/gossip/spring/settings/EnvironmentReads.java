@@ -111,12 +111,13 @@ public final class EnvironmentReads {
       throw new InvalidGossipPropertyException(
           PROPERTY,
           "",
-          "must be set, because the application reads "
+          "must be set (the application reads "
               + names
               + " from its Environment (by @Value, @ConfigurationProperties or a call), which"
               + " settings do not reach. "
               + REMEDIES
-              + OR_NONE);
+              + OR_NONE
+              + ")");
     }
   }
 
