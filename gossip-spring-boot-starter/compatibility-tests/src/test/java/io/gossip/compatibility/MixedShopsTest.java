@@ -66,7 +66,7 @@ class MixedShopsTest {
     writer.web().post("/actuator/gossipsettings", "{'key':'shop.colour','value':'" + good + "'}");
 
     JsonNode applied = writer.web().get(OUTCOME + "?timeout=30s&value=" + good);
-    assertThat(applied.path("applied").asInt()).as("%s", applied).isEqualTo(2);
+    assertThat(takers(applied)).as("%s", applied).isEqualTo(2);
     assertThat(other.web().get("/shop").path("colour").asString()).isEqualTo(good);
 
     writer
@@ -76,7 +76,7 @@ class MixedShopsTest {
     writer.awaitAnswer(
         OUTCOME,
         outcome -> {
-          assertThat(outcome.path("applied").asInt()).isEqualTo(1);
+          assertThat(takers(outcome)).isEqualTo(1);
           assertThat(outcome.at("/refused/" + other.id()).asString("")).contains("refused by Shop");
         });
     assertThat(other.web().get("/shop").path("colour").asString()).isEqualTo(good);
@@ -130,6 +130,11 @@ class MixedShopsTest {
     first.awaitAnswer(
         "/actuator/gossipinstances?service=" + service,
         answer -> assertThat(answer.path("instances")).isEmpty());
+  }
+
+  /** The release counts a member that has refreshed as one that has applied the value. */
+  private static int takers(JsonNode outcome) {
+    return outcome.path("applied").asInt() + outcome.path("refreshed").asInt(0);
   }
 
   private static void setStatus(ShopProcess asked, String instance, String status) {

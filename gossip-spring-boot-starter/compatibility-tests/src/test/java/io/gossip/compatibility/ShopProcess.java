@@ -20,9 +20,11 @@ record ShopProcess(NodeProcess process, Http web, Http eureka) implements AutoCl
     arguments.add("--gossip.eureka.port=" + eureka.port());
     arguments.add("--gossip.instance.service-id=shop");
     arguments.add("--gossip.settings.keys=shop.*");
-    if (version == Version.PRESENT
-        && arguments.stream().noneMatch(each -> each.startsWith("--gossip.settings.file"))) {
-      arguments.add("--gossip.settings.file=none");
+    if (version == Version.PRESENT) { // the upgrade steps of the changelog
+      arguments.add("--gossip.settings.refresh-keys=shop.*");
+      if (arguments.stream().noneMatch(each -> each.startsWith("--gossip.settings.file"))) {
+        arguments.add("--gossip.settings.file=none");
+      }
     }
     arguments.add("--management.endpoints.access.default=unrestricted");
     NodeProcess process = new NodeProcess(name, version, ShopProgram.class, arguments);
