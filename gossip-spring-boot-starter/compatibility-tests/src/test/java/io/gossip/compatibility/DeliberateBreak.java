@@ -28,6 +28,7 @@ enum DeliberateBreak {
   OWN_ROW("A process joins through the table of seeds only with a row of its own."),
   SETTINGS_REACH_HANDLES(
       "A setting reaches handles, flags and log levels, and no longer the `Environment`.",
+      "event Wave",
       "property gossip.settings.inspect-code:",
       "property gossip.settings.refresh-scope:"),
   WHOLE_UPDATES("A handle takes or refuses its changed keys together."),
