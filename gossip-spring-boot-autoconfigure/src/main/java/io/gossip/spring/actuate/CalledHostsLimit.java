@@ -2,16 +2,12 @@ package io.gossip.spring.actuate;
 
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MeterRegistryCustomizer;
-import org.springframework.context.annotation.Fallback;
 
 /**
  * Actuator keeps meters for each host that is called. That would fill the heap of a crawler that
  * has Actuator only through the starter. A registry that exports its meters is left alone.
  */
-@Fallback
-@ConditionalOnClass(MeterRegistryCustomizer.class)
 public final class CalledHostsLimit implements MeterRegistryCustomizer<SimpleMeterRegistry> {
 
   private static final int MOST_HOSTS = 1_000;

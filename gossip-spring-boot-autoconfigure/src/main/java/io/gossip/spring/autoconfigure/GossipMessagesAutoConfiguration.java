@@ -9,6 +9,7 @@ import io.gossip.spring.message.LocalMessages;
 import io.gossip.spring.message.MessageDelivery;
 import io.gossip.spring.message.MessageMeters;
 import io.gossip.spring.message.MessageReport;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -18,7 +19,7 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -30,7 +31,6 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
-@Import(MessageMeters.class)
 public final class GossipMessagesAutoConfiguration {
 
   @Bean
@@ -67,5 +67,17 @@ public final class GossipMessagesAutoConfiguration {
   @ConditionalOnMissingBean(value = MessageDelivery.class, search = SearchStrategy.CURRENT)
   static ChildContextStart gossipChildContextStart(ApplicationContext context) {
     return new ChildContextStart(context);
+  }
+
+  /** For applications with Micrometer. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
+  static class MetersConfiguration {
+
+    @Bean
+    MessageMeters gossipMessageMeters(MessageReport report, ApplicationContext context) {
+      return new MessageMeters(report, context);
+    }
   }
 }

@@ -21,15 +21,15 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MeterRegistryCustomizer;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Configuration;
 
 /** The meters {@code gossip.*}. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(MeterBinder.class)
 @ConditionalOnBean(GossipNode.class)
-@Import(CalledHostsLimit.class)
 public final class GossipMetricsAutoConfiguration {
 
   @Bean
@@ -58,5 +58,16 @@ public final class GossipMetricsAutoConfiguration {
         .getBeanProvider(GossipEventPublisher.class)
         .ifAvailable(events -> parts.add(new DispatchMeters(events)));
     return new GossipMeters(parts);
+  }
+
+  /** For applications with Spring Boot's meters. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterRegistryCustomizer.class)
+  static class MetersConfiguration {
+
+    @Bean
+    CalledHostsLimit gossipCalledHostsLimit() {
+      return new CalledHostsLimit();
+    }
   }
 }

@@ -7,6 +7,7 @@ import io.gossip.spring.number.GossipNumbersEndpoint;
 import io.gossip.spring.number.NumberMeters;
 import io.gossip.spring.number.SharedNumbers;
 import io.gossip.spring.service.OwnServiceId;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -19,7 +20,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -28,7 +28,6 @@ import org.springframework.context.annotation.Lazy;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
-@Import(NumberMeters.class)
 public final class GossipNumbersAutoConfiguration {
 
   @Bean
@@ -63,6 +62,18 @@ public final class GossipNumbersAutoConfiguration {
     @ConditionalOnMissingBean
     GossipNumbersEndpoint gossipNumbersEndpoint(SharedNumbers numbers) {
       return new GossipNumbersEndpoint(numbers);
+    }
+  }
+
+  /** For applications with Micrometer. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
+  static class MetersConfiguration {
+
+    @Bean
+    NumberMeters gossipNumberMeters(GossipNode node, SharedNumbers numbers) {
+      return new NumberMeters(node, numbers);
     }
   }
 }

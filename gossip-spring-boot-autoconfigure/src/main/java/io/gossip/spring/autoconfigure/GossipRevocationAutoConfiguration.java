@@ -11,6 +11,7 @@ import io.gossip.spring.revocation.RevocationHealthIndicator;
 import io.gossip.spring.revocation.RevocationMeters;
 import io.gossip.spring.revocation.RevocationMonitor;
 import io.gossip.spring.revocation.RevokedReadiness;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -28,7 +29,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -37,7 +37,6 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)
-@Import(RevocationMeters.class)
 public final class GossipRevocationAutoConfiguration {
 
   @Bean
@@ -109,6 +108,18 @@ public final class GossipRevocationAutoConfiguration {
     @Nullable RevocationHealthIndicator gossipRevocationHealthIndicator(
         ObjectProvider<RevocationMonitor> monitor) {
       return monitor.stream().findFirst().map(RevocationHealthIndicator::new).orElse(null);
+    }
+  }
+
+  /** For applications with Micrometer. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  @ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
+  static class MetersConfiguration {
+
+    @Bean
+    RevocationMeters gossipRevocationMeters(ObjectProvider<RevocationMonitor> monitor) {
+      return new RevocationMeters(monitor.getIfAvailable());
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.gossip.spring.message;
 
-import io.gossip.GossipNode;
 import io.gossip.spring.actuate.MessageCounts;
 import io.gossip.spring.support.beans.FirstUse;
 import io.gossip.spring.support.beans.SendsMessages;
@@ -13,13 +12,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 
 /** Meters for the messages of applications; {@code gossip.messages} has those of the protocol. */
-@ConditionalOnClass(MeterBinder.class)
-@ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
 public final class MessageMeters implements MeterBinder {
 
   private final Supplier<MessageCounts> counts;

@@ -18,16 +18,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToDoubleFunction;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 
 /**
  * The meters {@code gossip.numbers*}. Once the application uses numbers, they exist while an active
  * member has the number. Names come from the network, so only {@value #MAX_NAMES} get meters.
  */
-@ConditionalOnClass(MeterBinder.class)
-@ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
 public final class NumberMeters implements MeterBinder, AutoCloseable {
 
   static final int MAX_NAMES = 32;

@@ -1,6 +1,5 @@
 package io.gossip.spring.revocation;
 
-import io.gossip.GossipNode;
 import io.gossip.revocation.RevocationList;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -8,13 +7,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 
 /** The meters {@code gossip.revocation.*}. */
-@ConditionalOnClass(MeterBinder.class)
-@ConditionalOnBean(value = GossipNode.class, search = SearchStrategy.CURRENT)
 public final class RevocationMeters implements MeterBinder {
 
   private final @Nullable RevocationMonitor monitor;
