@@ -131,7 +131,9 @@ class ClassPathsTest {
             "--gossip.settings.refresh-keys=shop.path",
             "--management.endpoints.web.exposure.include=*",
             "--management.endpoint.gossipsettings.access=unrestricted")) {
-      assertThat(set(gateway.awaitStarted(), "shop.path", "/new")).contains("\"refreshed\":1");
+      set(gateway.awaitStarted(), "shop.path", "/new");
+      assertThat(gateway.get("/actuator/gossipsettings/shop.path?value=/new&timeout=30s"))
+          .contains("\"refreshed\":1");
       await()
           .ignoreExceptions()
           .untilAsserted(() -> assertThat(gateway.get("/new")).isEqualTo("partner"));
