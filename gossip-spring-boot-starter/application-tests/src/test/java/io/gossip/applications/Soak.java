@@ -70,6 +70,7 @@ class Soak {
               "--spring.http.clients.connect-timeout=1s",
               "--spring.http.clients.read-timeout=2s",
               "--gossip.instance.zone=" + (i < INSTANCES / 2 ? "a" : "b"),
+              "--gossip.metrics.all-series=true", // so that only a leak adds series
               "--gossip.settings.file=none",
               "--gossip.settings.keys=soak.*"));
       fleet.start(Fleet.STOCK, command);
