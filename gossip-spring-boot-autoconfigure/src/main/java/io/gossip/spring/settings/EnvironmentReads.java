@@ -97,6 +97,9 @@ public final class EnvironmentReads {
 
   /** A map or list is asked for as a whole and in parts, and may be listed in either way. */
   private boolean isRefreshed(ConfigurationPropertyName name) {
+    if (maps.contains(name) && keys.exceedBelow(name, refreshKeys)) {
+      return false;
+    }
     ConfigurationPropertyName list = ConfiguredValues.listOf(name);
     return refreshKeys.concerns(name) || (list != null && refreshKeys.include(list));
   }

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
@@ -126,6 +127,19 @@ class EnvironmentReadsTest {
         .run(context ->
             assertThat(context.getBean(SettingsService.class).problem(new NodeId("shop")))
                 .isNull());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop.prices.*, true", "shop.*, true", "shop.prices.tea, false"})
+  void mapIsAProblemIfRefreshKeysLeaveOutSomeOfItsAllowedEntries(String keys, boolean isProblem) {
+    withoutKeys(Shop.asBean())
+        .withInitializer(configured(Map.of("shop.prices.tea", "1")))
+        .withPropertyValues(
+            "gossip.settings.keys=" + keys, "gossip.settings.refresh-keys=shop.prices.tea")
+        .run(context -> {
+          Object problem = context.getBean(SettingsService.class).problem(new NodeId("shop"));
+          assertThat(String.valueOf(problem).contains("shop.prices")).isEqualTo(isProblem);
+        });
   }
 
   @Test

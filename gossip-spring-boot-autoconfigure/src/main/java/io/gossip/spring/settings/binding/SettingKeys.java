@@ -143,6 +143,18 @@ public final class SettingKeys {
     return include(name) || areBelow(name);
   }
 
+  /** Returns whether a choice of these keys leaves out one that lies below a name. */
+  public boolean exceedBelow(ConfigurationPropertyName name, SettingKeys choice) {
+    return names.stream().anyMatch(each -> name.isAncestorOf(each) && !choice.include(each))
+        || prefixes.stream()
+            .anyMatch(each -> name.isAncestorOf(each) && !choice.includeAllBelow(each))
+        || (includeAllBelow(name) && !choice.includeAllBelow(name));
+  }
+
+  private boolean includeAllBelow(ConfigurationPropertyName name) {
+    return prefixes.stream().anyMatch(each -> each.equals(name) || each.isAncestorOf(name));
+  }
+
   private boolean areBelow(ConfigurationPropertyName name) {
     return names.stream().anyMatch(name::isAncestorOf)
         || prefixes.stream()
