@@ -1,5 +1,7 @@
 package io.gossip.spring.autoconfigure;
 
+import io.gossip.spring.lifecycle.AfterLastBean;
+import io.gossip.spring.lifecycle.LastingReactorLoops;
 import io.gossip.spring.loadbalancer.clients.FeignCalls;
 import io.gossip.spring.loadbalancer.clients.GatewayAddressees;
 import io.gossip.spring.loadbalancer.clients.GatewayAnswers;
@@ -21,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.gateway.config.HttpClientCustomizer;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -68,6 +71,21 @@ final class ClientConfigurations {
     @Bean
     static WebClientCalls gossipWebClientCalls(ConfigurableListableBeanFactory beans) {
       return new WebClientCalls(new Declarations(beans));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(
+      name = {
+        "reactor.netty.http.client.HttpClient",
+        "org.springframework.http.client.ReactorResourceFactory"
+      })
+  static class ForReactorNetty {
+
+    @Bean
+    static LastingReactorLoops gossipLastingReactorLoops(
+        AfterLastBean last, ConfigurableApplicationContext context) {
+      return new LastingReactorLoops(last, context::isClosed);
     }
   }
 

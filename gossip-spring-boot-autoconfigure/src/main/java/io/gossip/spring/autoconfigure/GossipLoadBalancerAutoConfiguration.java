@@ -47,6 +47,7 @@ import org.springframework.util.StringUtils;
   OtherRegistriesConfiguration.class,
   ClientConfigurations.ForRestClient.class,
   ClientConfigurations.ForWebClient.class,
+  ClientConfigurations.ForReactorNetty.class,
   ClientConfigurations.ForFeign.class,
   ClientConfigurations.ForGateway.class,
   ClientConfigurations.ForMvcGateway.class,
