@@ -27,6 +27,7 @@ public final class AddresseeCheck {
   private final GossipNode node;
   private final Addressee.Cluster cluster;
   private final Supplier<String> ownService;
+  private final MemberCalls calls = new MemberCalls();
   private final long createdAt = System.nanoTime();
   private final TokenBucket warnings = new TokenBucket(1, 1 / 60.0);
 
@@ -43,6 +44,11 @@ public final class AddresseeCheck {
     this.cluster = new Addressee.Cluster(node.cluster());
     this.ownService = ownService;
     this.accepted = cluster.prefixOf("");
+  }
+
+  /** Returns the calls that the web server has not refused. */
+  public MemberCalls calls() {
+    return calls;
   }
 
   /** Tells callers that such a server checks the header, and removes it. */

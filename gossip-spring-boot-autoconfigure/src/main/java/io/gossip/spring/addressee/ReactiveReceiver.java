@@ -37,7 +37,10 @@ public final class ReactiveReceiver implements HttpHandlerDecoratorFactory, Orde
       Addressee addressee = new Addressee(header);
       return check.refuses(addressee, () -> WebAddress.ofSocket(request.getLocalAddress()))
           ? refuse(addressee, request, response)
-          : application.handle(withoutHeader(request), response);
+          : application
+              .handle(withoutHeader(request), response)
+              .doFirst(check.calls()::begin)
+              .doFinally(_ -> check.calls().end());
     };
   }
 

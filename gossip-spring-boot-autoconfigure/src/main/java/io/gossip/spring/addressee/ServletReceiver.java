@@ -69,7 +69,13 @@ public final class ServletReceiver extends FilterRegistrationBean<Filter>
           && check.obtain().refuses(addressee, () -> socketOf(http))) {
         refuse(addressee, http, (HttpServletResponse) response);
       } else {
-        chain.doFilter(new WithoutHeader(http), response);
+        MemberCalls calls = check.obtain().calls();
+        calls.begin();
+        try {
+          chain.doFilter(new WithoutHeader(http), response);
+        } finally {
+          calls.end();
+        }
       }
     }
   }

@@ -20,7 +20,7 @@ import org.springframework.core.Ordered;
 /**
  * Lets callers stop calling before the web server stops. It tells the other members as soon as the
  * application begins to close, and delays the shutdown until the news can have reached them. Until
- * then, each call is answered.
+ * then, each call is answered. After that it waits for the {@link WaitingRequests}.
  *
  * <p>When the context closes, it waits in the first listener of that event, because executors and
  * others begin to stop in later ones. For a stop or a pause of the context, its phase is above that
@@ -46,6 +46,7 @@ public final class GossipLeaveLifecycle
   private final AtomicBoolean hasDrained = new AtomicBoolean();
   private volatile boolean running;
   private volatile long leftAt;
+  private volatile @Nullable WaitingRequests waiting;
   private volatile CompletionStage<@Nullable SpreadResult> spreadResult =
       CompletableFuture.completedStage(null);
 
@@ -71,6 +72,10 @@ public final class GossipLeaveLifecycle
     this.readiness = readiness;
     this.drainDelay = drainDelay;
     this.gossipInterval = gossipInterval;
+  }
+
+  void alsoWaitFor(@Nullable WaitingRequests requests) {
+    waiting = requests;
   }
 
   @Override
@@ -149,7 +154,7 @@ public final class GossipLeaveLifecycle
 
   private void afterDrain(Runnable callback) {
     if (announcement.isCalled()) {
-      spreadResult.whenComplete((result, failure) -> drain(result, callback));
+      spreadResult.whenComplete((result, _) -> drain(result, () -> afterRequests(callback)));
     } else {
       callback.run(); // there are no callers to wait for
     }
@@ -175,6 +180,29 @@ public final class GossipLeaveLifecycle
     if (waits) {
       Timeouts.completeAfter(rest, new CompletableFuture<>(), callback).thenAccept(Runnable::run);
     } else {
+      callback.run();
+    }
+  }
+
+  private void afterRequests(Runnable callback) {
+    WaitingRequests requests = waiting;
+    if (requests == null) {
+      callback.run();
+      return;
+    }
+    Runnable wait =
+        () -> {
+          try {
+            requests.await();
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          } finally {
+            callback.run();
+          }
+        };
+    try {
+      Thread.ofPlatform().name("gossip-drain").daemon().start(wait);
+    } catch (OutOfMemoryError _) { // no thread; the stop must go on
       callback.run();
     }
   }

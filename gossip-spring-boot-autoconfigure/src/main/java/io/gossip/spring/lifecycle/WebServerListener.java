@@ -1,10 +1,15 @@
 package io.gossip.spring.lifecycle;
 
+import io.gossip.spring.addressee.AddresseeCheck;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.server.Shutdown;
 import org.springframework.boot.web.server.WebServer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
@@ -51,6 +56,7 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
     if (!MANAGEMENT.equals(source.getServerNamespace())) {
       if (counts(source)) {
         announcement.webServer(port, source);
+        leaving.alsoWaitFor(waitingRequests(source, port));
         warnOfSecondServer(source, port);
         if (!context.equals(source) && source instanceof ConfigurableApplicationContext child) {
           child.addApplicationListener(
@@ -60,6 +66,20 @@ public final class WebServerListener implements ApplicationListener<WebServerIni
     } else if (counts(source.getParent())) {
       service.managementServer(port);
     }
+  }
+
+  /** Returns {@code null} if the web server does not even finish the requests that have begun. */
+  private static @Nullable WaitingRequests waitingRequests(ApplicationContext source, int port) {
+    Binder binder = Binder.get(source.getEnvironment());
+    if (binder.bind("server.shutdown", Shutdown.class).orElse(null) == Shutdown.IMMEDIATE) {
+      return null;
+    }
+    InetAddress bound = binder.bind("server.address", InetAddress.class).orElse(null);
+    InetAddress host =
+        bound == null || bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
+    AddresseeCheck check = source.getBeanProvider(AddresseeCheck.class).getIfUnique();
+    return new WaitingRequests(
+        new InetSocketAddress(host, port), () -> check != null && check.calls().mayBeFollowed());
   }
 
   private void warnOfSecondServer(ApplicationContext source, int port) {
