@@ -66,6 +66,9 @@ public final class LostCalls {
   private final Rounds rounds = new Rounds("gossip-lost-calls", this::check, this::hasWork);
   private final LongAdder ended = new LongAdder();
 
+  /** Whether the probe may still keep connections, which a further round has to close. */
+  private volatile boolean hasProbed;
+
   /**
    * Creates it without a thread.
    *
@@ -78,13 +81,7 @@ public final class LostCalls {
       Supplier<Membership> view,
       Function<String, List<Callee>> listed,
       Consumer<Callee> vanished) {
-    this(
-        silence,
-        view,
-        listed,
-        vanished,
-        instances -> PortProbe.check(instances, Rounds.TIMEOUT),
-        System::nanoTime);
+    this(silence, view, listed, vanished, new KeptProbes()::check, System::nanoTime);
   }
 
   LostCalls(
@@ -125,8 +122,10 @@ public final class LostCalls {
     Set<Callee> witnesses = new HashSet<>();
     findDoubts(doubts, witnesses);
     if (doubts.isEmpty()) {
+      endProbes();
       return;
     }
+    hasProbed = true;
     long now = nanoTime.getAsLong();
     Set<Callee> instances = new HashSet<>(witnesses);
     for (Wait each : doubts.keySet()) {
@@ -147,6 +146,13 @@ public final class LostCalls {
         endIfDue(wait, doubt, now);
       }
     });
+  }
+
+  private synchronized void endProbes() {
+    if (hasProbed) {
+      hasProbed = false;
+      Map<Callee, Result> _ = probe.apply(List.of());
+    }
   }
 
   private void findDoubts(Map<Wait, Doubt> doubts, Set<Callee> witnesses) {
@@ -225,11 +231,12 @@ public final class LostCalls {
   }
 
   private boolean hasWork() {
-    return waits.values().stream().anyMatch(each -> !each.isEmpty());
+    return hasProbed || waits.values().stream().anyMatch(each -> !each.isEmpty());
   }
 
   /** Ends the checks of ports. */
   public void stop() {
     rounds.stop();
+    endProbes();
   }
 }

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 
 /** Opens connections to the web ports of instances, all at once, and closes them unused. */
 public final class PortProbe {
@@ -56,12 +57,22 @@ public final class PortProbe {
 
   /** Returns the result for each instance. */
   public static Map<Callee, Result> check(Collection<Callee> instances, Duration timeout) {
+    return check(instances, timeout, (_, _) -> false);
+  }
+
+  /**
+   * Returns the result for each instance.
+   *
+   * @param keeps gets each open connection, and returns whether it takes over closing it
+   */
+  static Map<Callee, Result> check(
+      Collection<Callee> instances, Duration timeout, BiPredicate<Callee, SocketChannel> keeps) {
     Map<Callee, Result> results = new HashMap<>();
     List<Callee> all = List.copyOf(instances);
     for (int from = 0; from < all.size(); from += MAX_AT_ONCE) {
       List<Callee> part = all.subList(from, Math.min(all.size(), from + MAX_AT_ONCE));
       try {
-        checkAtOnce(part, timeout, results);
+        checkAtOnce(part, timeout, keeps, results);
       } catch (IOException e) {
         part.forEach(each -> results.putIfAbsent(each, Result.UNKNOWN));
       }
@@ -70,7 +81,11 @@ public final class PortProbe {
   }
 
   private static void checkAtOnce(
-      List<Callee> instances, Duration timeout, Map<Callee, Result> results) throws IOException {
+      List<Callee> instances,
+      Duration timeout,
+      BiPredicate<Callee, SocketChannel> keeps,
+      Map<Callee, Result> results)
+      throws IOException {
     List<SocketChannel> channels = new ArrayList<>();
     try (Selector selector = Selector.open()) {
       for (Callee each : instances) {
@@ -91,8 +106,11 @@ public final class PortProbe {
         }
       }
     } finally {
-      for (SocketChannel channel : channels) {
-        channel.close();
+      for (int i = 0; i < channels.size(); i++) {
+        SocketChannel channel = channels.get(i);
+        if (!channel.isConnected() || !keeps.test(instances.get(i), channel)) {
+          channel.close();
+        }
       }
     }
   }
