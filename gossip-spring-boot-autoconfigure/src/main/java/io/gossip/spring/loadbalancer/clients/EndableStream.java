@@ -15,6 +15,7 @@ final class EndableStream extends InputStream {
   private final InputStream body;
   private final Attempt attempt;
   private volatile @Nullable InstanceLostException lost;
+  private @Nullable Wait ofReads;
   private boolean hasEnded;
 
   EndableStream(InputStream body, Attempt attempt) {
@@ -24,24 +25,32 @@ final class EndableStream extends InputStream {
 
   @Override
   public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    Wait wait = beginRead();
+    int next;
+    try {
+      next = body.read();
+    } catch (IOException | RuntimeException e) {
+      throwIfLost();
+      throw e;
+    } finally {
+      endRead(wait);
+    }
+    return next < 0 ? atEnd() : next;
   }
 
   @Override
   public int read(byte[] buffer, int offset, int length) throws IOException {
+    Wait wait = beginRead();
     int count;
-    try (Wait _ = beginWait()) {
+    try {
       count = body.read(buffer, offset, length);
     } catch (IOException | RuntimeException e) {
       throwIfLost();
       throw e;
+    } finally {
+      endRead(wait);
     }
-    if (count < 0) {
-      throwIfLost(); // a closed stream may look like the end of the answer
-      hasEnded = true;
-    }
-    return count;
+    return count < 0 ? atEnd() : count;
   }
 
   @Override
@@ -52,6 +61,7 @@ final class EndableStream extends InputStream {
   @Override
   public void close() throws IOException {
     hasEnded = true;
+    closeWaitOfReads();
     body.close();
   }
 
@@ -59,6 +69,42 @@ final class EndableStream extends InputStream {
   void whileWaiting(Runnable reading) {
     try (Wait _ = beginWait()) {
       reading.run();
+    } finally {
+      closeWaitOfReads();
+    }
+  }
+
+  private @Nullable Wait beginRead() {
+    Wait wait = ofReads;
+    while (wait == null || !wait.beginRead()) {
+      closeWaitOfReads();
+      wait = beginWait();
+      if (wait == null) {
+        return null;
+      }
+      ofReads = wait;
+    }
+    return wait;
+  }
+
+  private static void endRead(@Nullable Wait wait) {
+    if (wait != null) {
+      wait.endRead();
+    }
+  }
+
+  private int atEnd() throws InstanceLostException {
+    closeWaitOfReads();
+    throwIfLost(); // a closed stream may look like the end of the answer
+    hasEnded = true;
+    return -1;
+  }
+
+  private void closeWaitOfReads() {
+    Wait wait = ofReads;
+    if (wait != null) {
+      ofReads = null;
+      wait.close();
     }
   }
 

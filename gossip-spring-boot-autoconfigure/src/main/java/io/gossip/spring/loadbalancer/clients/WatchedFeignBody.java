@@ -42,7 +42,7 @@ final class WatchedFeignBody implements Response.Body {
 
   @Override
   public InputStream asInputStream() throws IOException {
-    return new WatchedStream(body.asInputStream(), attempt);
+    return WatchedStream.of(body.asInputStream(), attempt);
   }
 
   @Override
@@ -53,6 +53,7 @@ final class WatchedFeignBody implements Response.Body {
   @Override
   public void close() throws IOException {
     attempt.call().endBody();
+    attempt.call().endReading(); // of a run of small reads
     body.close();
   }
 }

@@ -34,7 +34,7 @@ final class WatchedResponse extends WrappedResponse {
   @Override
   public InputStream getBody() throws IOException {
     try {
-      return new WatchedStream(response.getBody(), attempt);
+      return WatchedStream.of(response.getBody(), attempt);
     } catch (IOException | RuntimeException e) { // some clients wait here for the first bytes
       attempt.bodyFailures().accept(e);
       throw e;
@@ -50,6 +50,7 @@ final class WatchedResponse extends WrappedResponse {
       throw e;
     } finally {
       attempt.call().endBody();
+      attempt.call().endReading(); // of a run of small reads
     }
   }
 }

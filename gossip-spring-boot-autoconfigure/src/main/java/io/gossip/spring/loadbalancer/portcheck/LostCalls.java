@@ -166,6 +166,7 @@ public final class LostCalls {
           SingletonSupplier.of(() -> new HashSet<>(listed.apply(service)));
       boolean needsWitnesses = false;
       for (Wait each : all) {
+        each.roundBegins();
         Doubt doubt =
             DoubtedInstances.isMember(each.instance)
                 ? doubtAboutMember(each.instance, dead)

@@ -4,12 +4,16 @@ import io.gossip.spring.diagnostics.InstanceLostException;
 import io.gossip.spring.loadbalancer.calls.Callee;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A call that {@link LostCalls} watches until it is closed. It can be ended only between {@link
  * #begin} and {@link #pause}, and only silence in that time counts. Thread-safe.
+ *
+ * <p>The reads of a body share a wait, because one for each would cost more than reading a byte.
+ * After the first {@link #beginRead}, only silence within one read counts.
  */
 public final class Wait implements AutoCloseable {
 
@@ -23,6 +27,14 @@ public final class Wait implements AutoCloseable {
 
   /** When the first of the probes in a row began that the host has not answered. */
   private @Nullable Long silentSince;
+
+  /** Counts the begins and ends of reads, so it is odd during one. Only the reader writes it. */
+  private final AtomicLong steps = new AtomicLong();
+
+  private long stepsAtRound;
+
+  /** Whether a round has found no read since the one before. The next one may close it. */
+  private volatile boolean isStale;
 
   Wait(Set<Wait> all, Callee instance) {
     this.all = all;
@@ -45,14 +57,45 @@ public final class Wait implements AutoCloseable {
     silentSince = null;
   }
 
+  /** Notes that a read begins. Returns {@code false} if the reader has to take a new wait. */
+  public boolean beginRead() {
+    steps.setRelease(steps.getPlain() + 1);
+    return !isStale;
+  }
+
+  /** Notes that the read has ended. */
+  public void endRead() {
+    steps.setRelease(steps.getPlain() + 1);
+  }
+
   @Override
   public void close() {
     pause();
     all.remove(this);
   }
 
+  /**
+   * Looks at the reads, and closes the wait of a reader that has stopped. That takes two rounds, so
+   * that a read which begins just now is seen without a memory fence.
+   */
+  synchronized void roundBegins() {
+    long before = stepsAtRound;
+    stepsAtRound = steps.get();
+    if (stepsAtRound != before) {
+      silentSince = null;
+    } else if (isBetweenReads() && isStale) {
+      close();
+    } else if (isBetweenReads()) {
+      isStale = true;
+    }
+  }
+
+  private boolean isBetweenReads() {
+    return stepsAtRound != 0 && stepsAtRound % 2 == 0;
+  }
+
   synchronized void probeBegins(long now) {
-    if (silentSince == null && end != null) {
+    if (silentSince == null && end != null && !isBetweenReads()) {
       silentSince = now;
     }
   }
@@ -63,7 +106,9 @@ public final class Wait implements AutoCloseable {
 
   /** Returns what ends the call, once, if the host has been silent for this long. */
   synchronized @Nullable Consumer<InstanceLostException> endAfter(Duration silence, long now) {
-    if (silentSince == null || now - silentSince < silence.toNanos()) {
+    if (silentSince == null
+        || now - silentSince < silence.toNanos()
+        || steps.get() != stepsAtRound) {
       return null;
     }
     Consumer<InstanceLostException> ending = end;
