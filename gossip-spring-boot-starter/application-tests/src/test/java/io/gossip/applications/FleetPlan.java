@@ -163,12 +163,12 @@ record FleetPlan(
     return List.of(route + "id=stock", route + "uri=lb://stock", route + "predicates[0]=Path=/**");
   }
 
-  /** Spring ends a gateway's server, Reactor's client and Feign's pool before it waits for jobs. */
+  /** Spring ends a gateway's server, and Apache's pool where it is a bean, before jobs. */
   private static boolean outlastsTheStop(Client client, String library) {
     return switch (client) {
-      case WEB_CLIENT, GATEWAY, MVC_GATEWAY -> false;
-      case FEIGN -> !library.equals("http-components");
-      default -> !library.equals("reactor");
+      case GATEWAY, MVC_GATEWAY -> false;
+      case FEIGN, WEB_CLIENT -> !library.equals("http-components");
+      default -> true;
     };
   }
 

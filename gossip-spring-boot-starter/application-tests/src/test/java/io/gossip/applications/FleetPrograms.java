@@ -52,6 +52,7 @@ final class FleetPrograms {
                   "fleet.caller.Caller",
                   blocking.with(
                       Pom.boot("webclient"),
+                      "org.springframework.boot:spring-boot-reactor-netty",
                       Pom.cloud("openfeign"),
                       Pom.FEIGN_JDK_CLIENT,
                       "io.github.openfeign:feign-hc5",
