@@ -12,6 +12,8 @@ public interface Client {
 
   void post(String path) throws Exception;
 
+  void put(String path) throws Exception;
+
   /** Reads an answer, takes this long for each line, and returns the number of lines. */
   long get(String path, long millisPerLine) throws Exception;
 

@@ -76,7 +76,7 @@ public final class Load {
   private Call draw(Work work, int millis) {
     boolean heads = random.nextBoolean();
     return switch (work) {
-      case QUICK -> heads ? order(0, 200) : id -> expect(1, client.get("/stock/price?id=" + id, 0));
+      case QUICK -> quick();
       case BURST -> order(1_000, 200);
       case LONG -> order(millis, 200);
       case REDIRECT -> order(9_000, heads ? 302 : 303);
@@ -86,8 +86,19 @@ public final class Load {
     };
   }
 
+  private Call quick() {
+    return switch (random.nextInt(3)) {
+      case 0 -> order(0, 200);
+      case 1 -> id -> client.put("/stock/price?id=" + id);
+      default -> id -> expect(1, client.get("/stock/price?id=" + id, 0));
+    };
+  }
+
   private Call order(int millis, int status) {
-    return id -> client.post("/stock/orders?millis=" + millis + "&status=" + status + "&id=" + id);
+    return id -> {
+      Ledger.note("POSTS", id, "");
+      client.post("/stock/orders?millis=" + millis + "&status=" + status + "&id=" + id);
+    };
   }
 
   private Call items(int count, int width, int millisToSend, int millisToRead) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /** What an instance does for its callers. */
@@ -16,6 +17,13 @@ public class Orders {
   String price(String id) {
     Ledger.note("RECEIVED", id, "");
     return "1";
+  }
+
+  /** Books nothing, because a PUT may reach two instances. */
+  @PutMapping("/stock/price")
+  String setPrice(String id, HttpServletRequest request) throws IOException {
+    request.getInputStream().readAllBytes();
+    return price(id);
   }
 
   /** Takes this long, and answers with the status: a redirect leads to the receipt. */

@@ -11,6 +11,11 @@ public record ThroughRestClient(RestClient client) implements Client {
   }
 
   @Override
+  public void put(String path) {
+    client.put().uri("http://stock" + path).body("2").retrieve().body(String.class);
+  }
+
+  @Override
   public long get(String path, long millisPerLine) {
     return client
         .get()

@@ -9,6 +9,7 @@ import java.net.URI;
 import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 
 /** Calls with Feign. */
@@ -18,6 +19,9 @@ record ThroughFeign(Stock stock) implements Client {
   interface Stock {
     @PostMapping
     String post(URI path, @RequestBody String body);
+
+    @PutMapping
+    String put(URI path, @RequestBody String body);
 
     @GetMapping
     Response get(URI path);
@@ -41,6 +45,11 @@ record ThroughFeign(Stock stock) implements Client {
   @Override
   public void post(String path) {
     stock.post(URI.create("http://stock" + path), "apple");
+  }
+
+  @Override
+  public void put(String path) {
+    stock.put(URI.create("http://stock" + path), "2");
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.net.URI;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
+import org.springframework.web.service.annotation.PutExchange;
 
 /** Calls with an HTTP interface. */
 record ThroughInterface(Stock stock) implements Client {
@@ -15,6 +16,9 @@ record ThroughInterface(Stock stock) implements Client {
     @PostExchange
     String post(URI path, @RequestBody String body);
 
+    @PutExchange
+    String put(URI path, @RequestBody String body);
+
     @GetExchange
     InputStream get(URI path);
   }
@@ -22,6 +26,11 @@ record ThroughInterface(Stock stock) implements Client {
   @Override
   public void post(String path) {
     stock.post(URI.create("http://stock" + path), "apple");
+  }
+
+  @Override
+  public void put(String path) {
+    stock.put(URI.create("http://stock" + path), "2");
   }
 
   @Override

@@ -14,6 +14,11 @@ record ThroughRestTemplate(RestTemplate template) implements Client {
   }
 
   @Override
+  public void put(String path) {
+    template.put("http://stock" + path, "2");
+  }
+
+  @Override
   public long get(String path, long millisPerLine) {
     return template.execute(
         "http://stock" + path,

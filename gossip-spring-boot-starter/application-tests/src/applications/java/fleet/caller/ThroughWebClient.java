@@ -16,6 +16,11 @@ record ThroughWebClient(WebClient client) implements Client {
   }
 
   @Override
+  public void put(String path) {
+    send(client.put().uri("http://stock" + path).bodyValue("2"));
+  }
+
+  @Override
   public long get(String path, long millisPerLine) {
     return client
         .get()

@@ -28,6 +28,11 @@ final class Browser implements Client {
   }
 
   @Override
+  public void put(String path) throws IOException, InterruptedException {
+    read(request(path).PUT(HttpRequest.BodyPublishers.ofString("2")), 0);
+  }
+
+  @Override
   public long get(String path, long millisPerLine) throws IOException, InterruptedException {
     return read(request(path), millisPerLine);
   }

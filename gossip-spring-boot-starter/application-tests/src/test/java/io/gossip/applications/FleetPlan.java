@@ -46,7 +46,7 @@ record FleetPlan(
 
   /** The calls of the applications' class Load. */
   enum Work {
-    /** Ten GETs or POSTs a second. */
+    /** Ten GETs, PUTs or POSTs a second. */
     QUICK,
     /** Many POSTs at once, which fill the pool of connections. */
     BURST,

@@ -200,10 +200,12 @@ record FleetPromises(Ledger ledger) {
 
   /**
    * A slow reader returns its connection to the pool after the process at the other end has gone.
-   * Apache's client checks a connection only if that has been idle for two seconds.
+   * Apache's client checks a connection only if that has been idle for two seconds. Other methods
+   * than POST are retried.
    */
   private boolean mayHaveTakenClosedConnection(Request request) {
-    return request.receivers.isEmpty()
+    return request.isPost
+        && request.receivers.isEmpty()
         && ledger.requests().stream()
             .filter(read -> read.work == Work.LARGE && read.endedAt <= request.endedAt)
             .filter(read -> request.beganAt - read.endedAt < UNCHECKED_MILLIS)

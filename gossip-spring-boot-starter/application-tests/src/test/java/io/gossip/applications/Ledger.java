@@ -56,6 +56,7 @@ final class Ledger {
     final List<Life> bookers = new ArrayList<>(1);
     @Nullable Life caller;
     FleetPlan.@Nullable Work work;
+    boolean isPost;
     long beganAt = NEVER;
 
     /** When an instance has handed its whole answer to its operating system. */
@@ -184,6 +185,7 @@ final class Ledger {
         request.receivers.add(from);
         from.received.add(at);
       }
+      case "POSTS" -> request.isPost = true;
       case "BOOKED" -> request.bookers.add(from);
       case "SENT" -> request.sentAt = at;
       case "SUCCEEDED", "GIVEN_UP" -> request.endedAt = at;
