@@ -113,6 +113,15 @@ record FleetPlan(
     return (int) steps.stream().filter(step -> step.event().kind().needsSpareHost()).count();
   }
 
+  /** Returns how many connections the caller has to an instance at most. */
+  int poolSize() {
+    return switch (library) {
+      case "http-components" -> client == Client.FEIGN ? 50 : 5;
+      case "jetty" -> 64;
+      default -> Integer.MAX_VALUE;
+    };
+  }
+
   /** Returns the arguments of the caller. */
   List<String> arguments() {
     List<String> settings = new ArrayList<>();

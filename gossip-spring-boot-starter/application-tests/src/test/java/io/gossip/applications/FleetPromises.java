@@ -26,6 +26,10 @@ record FleetPromises(Ledger ledger) {
   private static final long REUNION_MILLIS = 30_000;
 
   private static final long QUICK_MILLIS = 1_000;
+
+  /** The drain waits 10 s for the calls in a pool. One may have begun just after the stop. */
+  private static final long DRAIN_MILLIS = 9_000;
+
   private static final long UNCHECKED_MILLIS = 2_000;
 
   /** More calls than a trial, or than get through by chance. */
@@ -38,6 +42,10 @@ record FleetPromises(Ledger ledger) {
   private static final Set<Work> WHOLE =
       EnumSet.of(Work.QUICK, Work.BURST, Work.LONG, Work.STREAM, Work.LARGE);
 
+  /** The works that keep a connection for longer than the drain waits for one call. */
+  private static final Set<Work> LASTING =
+      EnumSet.of(Work.LONG, Work.REDIRECT, Work.STREAM, Work.LARGE);
+
   /** Once. A client's own repeat goes to the same address, and the starter's to another one. */
   List<Request> bookedTwice() {
     return read(() ->
@@ -46,11 +54,11 @@ record FleetPromises(Ledger ledger) {
   }
 
   /** In good order, nothing fails. */
-  List<Request> failedInGoodOrder() {
+  List<Request> failedInGoodOrder(int poolSize) {
     return read(() ->
         failed()
             .filter(each -> EnumSet.of(Work.QUICK, Work.BURST, Work.JOB).contains(each.work))
-            .filter(each -> !hasWaitedInCaller(each))
+            .filter(each -> !hasOutwaitedTheDrain(each, poolSize))
             .filter(each -> ledger.faults.stream().noneMatch(fault -> mayFail(fault, each)))
             .filter(each -> !mayHaveTakenClosedConnection(each))
             .filter(each -> instances().anyMatch(life -> wasReadyFor(life, each))));
@@ -191,11 +199,25 @@ record FleetPromises(Ledger ledger) {
   }
 
   /**
-   * A call that waits for a connection of a full pool is no quick one. Its instance was chosen
-   * before it left, and may have stopped by the time that the request is written.
+   * The instance of a call that waits in a full pool was chosen before it left. It drains only up
+   * to a limit, and not while long calls keep all connections.
    */
-  private static boolean hasWaitedInCaller(Request request) {
-    return request.receivers.isEmpty() && request.endedAt - request.beganAt > QUICK_MILLIS;
+  private boolean hasOutwaitedTheDrain(Request request, int poolSize) {
+    long waited = request.endedAt - request.beganAt;
+    return poolSize < Integer.MAX_VALUE
+        && request.receivers.isEmpty()
+        && waited > QUICK_MILLIS
+        && (waited > DRAIN_MILLIS
+            || instances()
+                .filter(life -> life.stoppedAt < request.endedAt)
+                .anyMatch(life -> lastingCalls(life, request) >= poolSize));
+  }
+
+  private long lastingCalls(Life instance, Request during) {
+    return ledger.requests().stream()
+        .filter(each -> LASTING.contains(each.work) && each.receivers.contains(instance))
+        .filter(each -> each.beganAt <= during.endedAt && each.endedAt >= during.beganAt)
+        .count();
   }
 
   /**

@@ -81,7 +81,7 @@ class FleetTest {
 
     List<String> broken = new ArrayList<>();
     note(broken, "booked twice", outcome.promises.bookedTwice());
-    note(broken, "failed in good order", outcome.promises.failedInGoodOrder());
+    note(broken, "failed in good order", outcome.promises.failedInGoodOrder(plan.poolSize()));
     List<Request> brokenOff = without(outcome.brokenOff, anyway.brokenOff, call -> call.work);
     note(
         broken,
