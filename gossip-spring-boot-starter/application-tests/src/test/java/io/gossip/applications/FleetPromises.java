@@ -17,6 +17,19 @@ import org.jspecify.annotations.Nullable;
 /** The product's promises, as invariants of a ledger. Each returns what breaks it. */
 record FleetPromises(Ledger ledger) {
 
+  /**
+   * The time in which an instance got no calls.
+   *
+   * @param millis counted from the fault before its start, at which a client gets stuck
+   * @param hasEnded whether it was called in the end
+   */
+  record Delay(Life life, long millis, boolean hasEnded) {
+
+    static Delay endless(Life life) {
+      return new Delay(life, Ledger.NEVER, false);
+    }
+  }
+
   private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
 
   /** News reaches each member of a small fleet within this time. */
@@ -114,9 +127,9 @@ record FleetPromises(Ledger ledger) {
   }
 
   /** It heals: returns the new processes that got no calls for this time, without a fault. */
-  List<Life> newButNotCalled(Duration time) {
+  List<Delay> newButNotCalled(Duration time) {
     return read(() ->
-        instances().filter(life -> !ledger.hasDamping && hasWaitedInVain(life, time.toMillis())));
+        instances().filter(life -> !ledger.hasDamping && hasWaitedInVain(life, time.toMillis())).map(this::delayOf));
   }
 
   /** It heals: returns the running instances that have got no calls since this moment. */
@@ -154,13 +167,33 @@ record FleetPromises(Ledger ledger) {
         && request.caller.stoppedAt < request.endedAt;
   }
 
-  /** The time of a process that has started beside the old one begins when that has ended. */
-  private boolean hasWaitedInVain(Life life, long millis) {
-    long from =
+  private Delay delayOf(Life life) {
+    long from = callableFrom(life);
+    long faultAt =
         ledger.faults.stream()
-            .filter(fault -> fault.kind == Kind.OVERLAP && fault.from < life.readyAt)
-            .mapToLong(fault -> fault.to)
-            .reduce(life.readyAt, Math::max);
+            .mapToLong(fault -> fault.from)
+            .filter(at -> at < life.readyAt)
+            .max()
+            .orElseThrow();
+    return life.received.stream()
+        .filter(at -> at >= from)
+        .skip(SOME_CALLS - 1)
+        .findFirst()
+        .map(at -> new Delay(life, at - faultAt, true))
+        .orElse(
+            new Delay(life, Math.min(life.stoppedAt, System.currentTimeMillis()) - faultAt, false));
+  }
+
+  /** The time of a process that has started beside the old one begins when that has ended. */
+  private long callableFrom(Life life) {
+    return ledger.faults.stream()
+        .filter(fault -> fault.kind == Kind.OVERLAP && fault.from < life.readyAt)
+        .mapToLong(fault -> fault.to)
+        .reduce(life.readyAt, Math::max);
+  }
+
+  private boolean hasWaitedInVain(Life life, long millis) {
+    long from = callableFrom(life);
     if (from > System.currentTimeMillis() - millis) {
       return false;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossip.applications.FleetFaults.Kind;
+import io.gossip.applications.FleetPromises.Delay;
 import io.gossip.applications.FleetSetup.Seeding;
 import io.gossip.applications.Ledger.Life;
 import io.gossip.applications.Ledger.Request;
@@ -37,7 +38,7 @@ class FleetTest {
   private record Outcome(
       FleetPromises promises,
       List<Request> brokenOff,
-      List<Life> notCalled,
+      List<Delay> notCalled,
       List<String> wrongLists) {
 
     boolean needsControl() {
@@ -91,8 +92,9 @@ class FleetTest {
     note(
         broken,
         "not called",
-        without(
-            outcome.notCalled, anyway.notCalled, life -> life.host.charAt(life.host.length() - 1)));
+        outcome.notCalled.stream()
+            .filter(delay -> anyway.notCalled.stream().noneMatch(plain -> explains(plain, delay)))
+            .toList());
     note(broken, "refused while draining", outcome.promises.refusedWhileDraining());
     note(broken, "at the wrong service", outcome.promises.atWrongService());
     note(broken, "wrong lists", outcome.wrongLists);
@@ -128,8 +130,9 @@ class FleetTest {
       long calmSince = causeEvents(plan, fleet);
       List<String> wrongLists = after(LISTS, () -> wrongLists(fleet));
       after(LAST_CALLS, () -> promises.underWaySince(calmSince));
-      List<Life> notCalled =
-          new ArrayList<>(after(HEALING, () -> promises.notCalledSince(calmSince)));
+      List<Delay> notCalled = new ArrayList<>();
+      after(HEALING, () -> promises.notCalledSince(calmSince))
+          .forEach(life -> notCalled.add(Delay.endless(life)));
       notCalled.addAll(promises.newButNotCalled(firstCalls));
       fleet.ledger.close();
       return new Outcome(promises, promises.brokenOff(plan.readTimeout()), notCalled, wrongLists);
@@ -187,6 +190,16 @@ class FleetTest {
         .filter(FleetMember::answersOutsiders)
         .flatMap(member -> fleet.outsider.wrongLists(member.host, running).stream())
         .toList();
+  }
+
+  /** A client that is stuck without the starter explains as long a delay, and the promised one. */
+  private static boolean explains(Delay plain, Delay delay) {
+    return hostNumber(plain.life()) == hostNumber(delay.life())
+        && (!plain.hasEnded() || delay.millis() <= plain.millis() + FIRST_CALLS.toMillis());
+  }
+
+  private static char hostNumber(Life life) {
+    return life.host.charAt(life.host.length() - 1);
   }
 
   /** Some clients break their own calls at any time, and so by chance also during a fault. */
