@@ -129,7 +129,9 @@ record FleetPromises(Ledger ledger) {
   /** It heals: returns the new processes that got no calls for this time, without a fault. */
   List<Delay> newButNotCalled(Duration time) {
     return read(() ->
-        instances().filter(life -> !ledger.hasDamping && hasWaitedInVain(life, time.toMillis())).map(this::delayOf));
+        instances()
+            .filter(life -> !ledger.hasDamping && hasWaitedInVain(life, time.toMillis()))
+            .map(this::delayOf));
   }
 
   /** It heals: returns the running instances that have got no calls since this moment. */

@@ -84,10 +84,7 @@ class FleetTest {
     note(broken, "booked twice", outcome.promises.bookedTwice());
     note(broken, "failed in good order", outcome.promises.failedInGoodOrder(plan.poolSize()));
     List<Request> brokenOff = without(outcome.brokenOff, anyway.brokenOff, call -> call.work);
-    note(
-        broken,
-        "broken off in vain",
-        without(brokenOff, anyway.promises.failedByThemselves(), FleetTest::kindOfFailure));
+    note(broken, "broken off in vain", beyond(brokenOff, anyway.promises.failedByThemselves()));
     note(broken, "damaged", outcome.promises.damages());
     note(
         broken,
@@ -202,7 +199,18 @@ class FleetTest {
     return life.host.charAt(life.host.length() - 1);
   }
 
-  /** Some clients break their own calls at any time, and so by chance also during a fault. */
+  /**
+   * Some clients break their own calls at any time, and so by chance also during a fault. Each such
+   * failure of the control excuses one with the same text.
+   */
+  private static List<Request> beyond(List<Request> failures, List<Request> ofControl) {
+    List<String> excuses = new ArrayList<>();
+    ofControl.forEach(call -> excuses.add(kindOfFailure(call)));
+    List<Request> rest = new ArrayList<>(failures);
+    rest.removeIf(call -> excuses.remove(kindOfFailure(call)));
+    return rest;
+  }
+
   private static String kindOfFailure(Request call) {
     return String.valueOf(call.failure).replaceAll("[0-9]+", "");
   }
